@@ -13,6 +13,11 @@ const ACTS: Acts = {
     sim.clients.some(({ name, parked }) => name === client && (parked !== null) === stalled),
   clock: ({ member, percent }, sim) =>
     sim.member(member).tickMicros === Math.round((sim.config.heartbeatMs * 100_000) / percent),
+  'long-timers': (_, sim) =>
+    sim.members.every(({ server }) => {
+      const raft = server?.node.status()
+      return raft === undefined || raft.randomizedElectionTimeout >= Math.floor(raft.electionTimeout * 1.5)
+    }),
   'torn-write': ({ member }, sim) => sim.member(member).tearsNext || sim.member(member).status === 'down',
   loss: ({ permille }, sim) => sim.links.lossPermille === permille,
   latency: ({ from, to, micros }, sim) => sim.links.latencyMicros(from, to) === micros,

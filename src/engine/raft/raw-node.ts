@@ -236,7 +236,7 @@ export class RawNode {
     return typeof found === 'string' ? undefined : found[0]
   }
 
-  /** For transcripts, which leave nothing to chance. */
+  /** For transcripts and stories, which leave nothing to chance. */
   setRandomizedElectionTimeout(ticks: number): void {
     this.raft.randomizedElectionTimeout = ticks
   }

@@ -11,6 +11,11 @@ export const raftWords = {
       zh: (i) => p`${b`${member(i.member)} 应要求参选`}：就当它的选举定时器到期了。`,
     },
   },
+  'long-timers': {
+    sign: 'M-3.5-5H3.5L-3.5 5H3.5Z',
+    mark: { en: () => 'long timers', zh: () => '定时器偏长' },
+    done: { en: () => p`the timers are long this time`, zh: () => p`这一次定时器都偏长` },
+  },
   transfer: {
     sign: 'M-5 0H4M1-3L4.5 0L1 3',
     mark: { en: (i) => `transfer to ${i.member}`, zh: (i) => `移交给 ${i.member}` },

@@ -150,6 +150,15 @@ export const INPUTS = {
     lines: ['campaign {member}'],
     swarm: 2,
   },
+  /**
+   * Every election timer that runs has been drawn from the longer half of its range, as chance does now and then. So a story can
+   * wait until the old leader is no longer trusted and then say who stands first. The next draw is by chance again.
+   */
+  'long-timers': {
+    fields: {},
+    lines: ['long-timers'],
+    swarm: 0,
+  },
   /** The leader hands over to this member. */
   transfer: {
     fields: { member: member() },

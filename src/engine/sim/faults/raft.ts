@@ -24,6 +24,19 @@ export const raftFaults = {
     },
   },
 
+  /** A draw from the shorter half moves to its place in the longer one, so the timers stay as different as they were. */
+  'long-timers': {
+    refuses: () => null,
+    apply({ members }) {
+      for (const { server } of members) {
+        if (server === null) continue
+        const { electionTimeout, randomizedElectionTimeout: drawn } = server.node.status()
+        const half = Math.floor(electionTimeout / 2)
+        if (drawn < electionTimeout + half) server.node.setRandomizedElectionTimeout(drawn + half)
+      }
+    },
+  },
+
   /** The leader is asked to hand its office to a member, as by etcdctl's move-leader. */
   transfer: {
     refuses(cluster, { member }) {
