@@ -25,14 +25,12 @@ describe('our own transcripts', () => {
   })
 })
 
-describe.runIf(existsSync(SHARED))("the library's transcripts", () => {
-  it.each(existsSync(SHARED) ? textFiles(SHARED) : [])('%s comes out word for word', (file) => {
-    expect(diffOf(SHARED + file)).toBe('')
-  })
-})
-
-describe.skipIf(existsSync(SHARED))("the library's transcripts", () => {
-  it.skip('are not here: ../shared/fixtures/raft beside the checkout is missing', () => undefined)
+describe("the library's transcripts", () => {
+  if (existsSync(SHARED))
+    it.each(textFiles(SHARED))('%s comes out word for word', (file) => {
+      expect(diffOf(SHARED + file)).toBe('')
+    })
+  else it.skip('are not here: ../shared/fixtures/raft beside the checkout is missing', () => undefined)
 })
 
 describe('the transcript runner', () => {
