@@ -15,6 +15,10 @@ const MODULES = { generateScopedName: scopedName }
 /** What a script cannot start without is one part. Split by who else needs it, it was sixty, which spent their bytes on naming each other. */
 const AT_THE_START: Rolldown.CodeSplittingOptions = { groups: [{ name: 'start', tags: ['$initial'] }] }
 
+/** What needs nothing of Vite's, and imports nothing that does. In tests Node runs it as it is, which is faster. */
+const LEFT_TO_NODE =
+  /\/src\/(?!.*(\.test\.ts|our-pages\/|load-guide|story-texts))(base|pb|run|story|protocol|metrics|pasted|find|why|history|engine|etcdctl|shell|worker|swarm|cli|i18n|scene)\/.*\.ts$/
+
 /**
  * One build for every place: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque
  * origin and `file://`, where module scripts do not. Only the worker's file name contains `worker`.
@@ -59,6 +63,8 @@ export default defineConfig({
     maxWorkers: 2,
     // Test files share the modules that they import: loading them anew for each costs as much as the tests.
     isolate: false,
+    execArgv: ['--import', new URL('tests/load-typescript.mjs', import.meta.url).href],
+    server: { deps: { external: [LEFT_TO_NODE] } },
   },
 })
 

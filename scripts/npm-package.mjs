@@ -62,4 +62,5 @@ export function addCommand(folder) {
   chmodSync(join(folder, COMMAND), 0o755)
   for (const path of ['guide', 'src/app/tokens.css'])
     cpSync(join(root, path), join(folder, 'command', path), { recursive: true })
+  return join(folder, COMMAND)
 }

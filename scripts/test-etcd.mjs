@@ -11,6 +11,7 @@ import { runSequences } from './etcd-sequences.mjs'
 import { compareSession, releasesWithout } from './etcdctl-sessions.mjs'
 import { freePorts } from './free-ports.mjs'
 import { bothSay, whyNoReaders } from './independent-readers.mjs'
+import { addCommand } from './npm-package.mjs'
 
 /**
  * A real etcd boots from exported members and must then hold what the simulation held: revision, keys, members and
@@ -57,6 +58,8 @@ if (!hasTool('etcd', '--version') || !hasTool('etcdctl', 'version')) {
 const noReaders = whyNoReaders()
 if (noReaders !== null) console.log(`No second reader of the exports: ${noReaders}`)
 const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-etcd-'))
+/** Bundled once: `bin/etcdscope.js` would do it anew for each of some seventy calls. */
+const command = addCommand(scratch)
 const running = new Set()
 try {
   await checkSequences(`${SEQUENCES} random sequences of requests`)
@@ -613,7 +616,7 @@ function etcdctlText(endpoint, ...args) {
 }
 
 function etcdscope(...args) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/etcdscope.js', ...args], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], {
     cwd: root,
     encoding: 'utf8',
     maxBuffer: 1 << 28,

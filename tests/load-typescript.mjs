@@ -1,0 +1,23 @@
+import { transform } from 'esbuild'
+import { readFile } from 'node:fs/promises'
+import { register } from 'node:module'
+import { isMainThread } from 'node:worker_threads'
+
+/**
+ * Lets Node itself import TypeScript, which Node 20 cannot (`--import` this file). Vitest would turn every use of an imported
+ * name into a call of a getter, and the engine would take twice as long. So `vite.config.ts` leaves the engine to Node.
+ */
+if (isMainThread) register(import.meta.url)
+
+/** @type {import('node:module').LoadHook} */
+export async function load(url, context, next) {
+  if (!url.endsWith('.ts')) return next(url, context)
+  const { code } = await transform(await readFile(new URL(url), 'utf8'), {
+    loader: 'ts',
+    target: 'es2022',
+    sourcefile: url,
+    sourcemap: 'inline',
+    sourcesContent: false,
+  })
+  return { format: 'module', source: code, shortCircuit: true }
+}
