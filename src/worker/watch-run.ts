@@ -1,4 +1,5 @@
-import type { Checker, CheckerKind, Violation } from '../engine/sim/checkers/checker.ts'
+import { CheckerSet } from '../engine/sim/checkers/checker-set.ts'
+import type { CheckerKind, Violation } from '../engine/sim/checkers/checker.ts'
 import type { Simulation } from '../engine/sim/simulation.ts'
 import { EpisodeBuilder } from '../run/pacing/episodes.ts'
 import { START, type Pos } from '../run/position.ts'
@@ -13,29 +14,23 @@ export class RunWatch {
   /** Trace events seen. */
   traced = 0
   readonly episodes: EpisodeBuilder
-  private readonly checkers: readonly Checker[]
+  private readonly checkers: CheckerSet
 
-  private constructor(episodes: EpisodeBuilder, checkers: readonly Checker[]) {
+  private constructor(episodes: EpisodeBuilder, checkers: CheckerSet) {
     this.episodes = episodes
     this.checkers = checkers
   }
 
   static start(recording: Recording, promises: readonly CheckerKind[]): RunWatch {
-    return new RunWatch(
-      new EpisodeBuilder(recording.config),
-      promises.map((promise) => promise.create()),
-    )
+    return new RunWatch(new EpisodeBuilder(recording.config), CheckerSet.of(promises))
   }
 
   get checkerCount(): number {
-    return this.checkers.length
+    return this.checkers.size
   }
 
   clone(): RunWatch {
-    const copy = new RunWatch(
-      this.episodes.clone(),
-      this.checkers.map((checker) => checker.clone()),
-    )
+    const copy = new RunWatch(this.episodes.clone(), this.checkers.clone())
     copy.pos = this.pos
     copy.traced = this.traced
     return copy
@@ -45,7 +40,7 @@ export class RunWatch {
   observe(sim: Simulation): readonly Violation[] {
     const events = sim.trace.since(this.traced)
     for (const event of events) this.episodes.observe(event)
-    const found = this.checkers.flatMap((checker) => checker.observe(events, sim))
+    const found = this.checkers.observe(events, sim)
     this.pos = sim.pos
     this.traced = sim.trace.length
     return found

@@ -1,7 +1,7 @@
 import { breaksPromises } from '../../run/releases/bugs.ts'
 import type { SimMicros } from '../../run/position.ts'
 import type { GuideMoment } from '../../story/moment.ts'
-import type { Checker } from '../sim/checkers/checker.ts'
+import { CheckerSet } from '../sim/checkers/checker-set.ts'
 import { CHECKERS } from '../sim/checkers/index.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { SimMoment } from './sim-moment.ts'
@@ -13,7 +13,7 @@ export class RunReader {
   leaderless: SimMicros | null = null
   private lost: SimMicros | null = null
   private readonly told: TraceIndex
-  private readonly checkers: readonly { readonly name: string; readonly checker: Checker }[]
+  private readonly checkers: CheckerSet
   private readonly broken: string[] = []
   private seen: number
 
@@ -24,17 +24,16 @@ export class RunReader {
     // With every rule on, and a release without such bugs, no promise breaks; the swarm sees to that.
     const { rulesOff, release } = sim.config
     const watched = isDoubted || rulesOff.length > 0 || breaksPromises(release) ? CHECKERS : []
-    this.checkers = watched.map((kind) => ({ name: kind.name, checker: kind.create() }))
+    this.checkers = CheckerSet.of(watched)
   }
 
   /** The run as it is now. To be called after every step, with the same simulation. */
   read(sim: Simulation): GuideMoment {
     this.told.observe(sim)
-    if (this.checkers.length > 0 && sim.trace.length > this.seen) {
+    if (this.checkers.size > 0 && sim.trace.length > this.seen) {
       const events = sim.trace.range(this.seen, sim.trace.length)
-      for (const { name, checker } of this.checkers) {
-        if (checker.observe(events, sim).length > 0 && !this.broken.includes(name)) this.broken.push(name)
-      }
+      for (const { claim } of this.checkers.observe(events, sim))
+        if (!this.broken.includes(claim)) this.broken.push(claim)
     }
     this.seen = sim.trace.length
     if (sim.leader() === null) this.lost ??= sim.pos.at

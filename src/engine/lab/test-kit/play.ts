@@ -2,6 +2,7 @@ import type { TraceKind, TraceOf } from '../../../run/events/trace.ts'
 import { defaultConfig } from '../../../run/recording/config.ts'
 import { parseLabScript } from '../../../run/script/lab-script.ts'
 import { openingOf } from '../../../run/script/script-opening.ts'
+import { CheckerSet } from '../../sim/checkers/checker-set.ts'
 import { CHECKERS } from '../../sim/checkers/index.ts'
 import { Simulation } from '../../sim/simulation.ts'
 import { LabRunner, type LineResult } from '../lab-runner.ts'
@@ -23,14 +24,14 @@ export function play(script: string, seed = 1, members = 3): Played {
   const opening = openingOf(script, defaultConfig(members))
   if (!lines.ok || !opening.ok) throw new Error('the script can be read')
   const sim = Simulation.create(seed, opening.value.config)
-  const checkers = CHECKERS.map((kind) => kind.create())
+  const checkers = CheckerSet.of(CHECKERS)
   const broken: string[] = []
   const rules = new Set<string>()
   let seen = 0
   const runner = new LabRunner(sim, () => {
     const events = sim.trace.since(seen)
     seen = sim.trace.length
-    for (const { claim, detail } of checkers.flatMap((checker) => checker.observe(events, sim))) {
+    for (const { claim, detail } of checkers.observe(events, sim)) {
       broken.push(detail)
       rules.add(claim)
     }

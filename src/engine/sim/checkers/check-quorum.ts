@@ -2,11 +2,25 @@ import { quorumOf } from '../../../base/quorum.ts'
 import { defined } from '../../../base/assert.ts'
 import type { Name } from '../../../run/input/input.ts'
 import type { SimMicros } from '../../../run/position.ts'
-import type { TraceEvent } from '../../../run/events/trace.ts'
+import type { TraceOf } from '../../../run/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'check-quorum'
+const HEARS = [
+  'role',
+  'crashed',
+  'stopped',
+  'written',
+  'resumed',
+  'configured',
+  'applied',
+  'transfer',
+  'input',
+  'received',
+  'sent',
+] as const
+type Heard = (typeof HEARS)[number]
 /** While an fsync of a larger part of a tick is under way ticks are lost, and with them the leader's sense of time. */
 const PROMPT_PART = 1 / 5
 /** The two time-outs may begin and end within a tick, and a busy disk may hold one up. */
@@ -19,6 +33,7 @@ const SPARE_TICKS = 5
 export const checkQuorum: CheckerKind = {
   name: NAME,
   claim: 'a leader that no majority answers stops leading within two election time-outs',
+  hears: HEARS,
   create: () => checker(new Map()),
 }
 
@@ -30,7 +45,7 @@ interface Office {
   readonly answers: Map<Name, SimMicros>
 }
 
-function checker(start: ReadonlyMap<Name, Office>): Checker {
+function checker(start: ReadonlyMap<Name, Office>): Checker<Heard> {
   const offices = new Map([...start].map(([name, one]) => [name, { ...one, answers: new Map(one.answers) }]))
   return {
     observe(events, sim) {
@@ -67,7 +82,7 @@ function leaveOf(leader: Name, sim: Simulation): SimMicros {
   return (2 * (electionMs / heartbeatMs) + SPARE_TICKS) * sim.member(leader).tickMicros
 }
 
-function follow(offices: Map<Name, Office>, event: TraceEvent, sim: Simulation): void {
+function follow(offices: Map<Name, Office>, event: TraceOf<Heard>, sim: Simulation): void {
   switch (event.kind) {
     case 'role':
       if (event.to === 'leader')

@@ -1,6 +1,6 @@
 import type { Name } from '../../../run/input/input.ts'
 import type { SimMicros } from '../../../run/position.ts'
-import type { TraceEvent } from '../../../run/events/trace.ts'
+import type { TraceEvent, TraceKind } from '../../../run/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
 
 /** A promise was broken: by whom, where in the log, and how, in a sentence. */
@@ -15,16 +15,18 @@ export interface Violation {
   readonly detail: string
 }
 
-/** Watches one promise. Called after each step (or several) with the events since its last call; changes nothing. */
-export interface Checker {
-  observe(events: readonly TraceEvent[], sim: Simulation): readonly Violation[]
-  clone(): Checker
+/** Watches one promise. Called after each step (or several) with the events of the kinds `Heard`, if there are any; changes nothing. */
+export interface Checker<Heard extends TraceKind = TraceKind> {
+  observe(events: readonly (TraceEvent & { readonly kind: Heard })[], sim: Simulation): readonly Violation[]
+  clone(): Checker<Heard>
 }
 
 export interface CheckerKind {
   readonly name: string
   /** What it promises, in one sentence. */
   readonly claim: string
+  /** The events that concern it. A step without one of them costs it nothing. */
+  readonly hears: readonly TraceKind[]
   create(): Checker
 }
 

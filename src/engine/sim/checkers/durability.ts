@@ -5,6 +5,8 @@ import { violation, type Checker, type CheckerKind, type Violation } from './che
 import { holds } from './log-terms.ts'
 
 const NAME = 'durability-of-acknowledged-writes'
+const HEARS = ['applied', 'client-done', 'crashed', 'truncated'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * What a client was told is done survives any crash: the entry is on the disks of a quorum, and stays there. Looked at
@@ -13,6 +15,7 @@ const NAME = 'durability-of-acknowledged-writes'
 export const durability: CheckerKind = {
   name: NAME,
   claim: 'a write that was acknowledged is never lost',
+  hears: HEARS,
   create: () => checker(new Map(), NOTHING),
 }
 
@@ -25,7 +28,7 @@ interface Written {
 const NOTHING: Written = { index: 0, term: 0 }
 
 /** `applied`: the entry that made each revision; `acknowledged`: the last one that a client was told of. */
-function checker(applied: Map<number, Written>, acknowledged: Written): Checker {
+function checker(applied: Map<number, Written>, acknowledged: Written): Checker<Heard> {
   let highest = acknowledged
   return {
     observe(events, sim) {

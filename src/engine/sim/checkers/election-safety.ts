@@ -3,15 +3,18 @@ import type { TraceEvent } from '../../../run/events/trace.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'election-safety'
+const HEARS = ['role'] as const
+type Heard = (typeof HEARS)[number]
 
 /** Raft figure 3: election safety. */
 export const electionSafety: CheckerKind = {
   name: NAME,
   claim: 'at most one member is elected leader in a term',
+  hears: HEARS,
   create: () => checker(new Map()),
 }
 
-function checker(winners: Map<number, Name>): Checker {
+function checker(winners: Map<number, Name>): Checker<Heard> {
   return {
     observe(events) {
       const found: Violation[] = []

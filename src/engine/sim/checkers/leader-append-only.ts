@@ -2,15 +2,18 @@ import type { Name } from '../../../run/input/input.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'leader-append-only'
+const HEARS = ['role', 'crashed', 'stopped', 'truncated'] as const
+type Heard = (typeof HEARS)[number]
 
 /** Raft figure 3: leader append-only. */
 export const leaderAppendOnly: CheckerKind = {
   name: NAME,
   claim: 'a leader never overwrites or deletes entries in its log, it only appends',
+  hears: HEARS,
   create: () => checker(new Set()),
 }
 
-function checker(leading: Set<Name>): Checker {
+function checker(leading: Set<Name>): Checker<Heard> {
   return {
     observe(events) {
       const found: Violation[] = []

@@ -3,6 +3,8 @@ import { CommittedLog } from './committed-log.ts'
 import { holds } from './log-terms.ts'
 
 const NAME = 'leader-completeness'
+const HEARS = ['applied', 'committed', 'role'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * Raft figure 3: leader completeness, looked at when a leader is elected. What counts is the term in which an entry was
@@ -11,10 +13,11 @@ const NAME = 'leader-completeness'
 export const leaderCompleteness: CheckerKind = {
   name: NAME,
   claim: 'an entry that is committed in a term is in the log of every leader of a later term',
+  hears: HEARS,
   create: () => checker(new CommittedLog()),
 }
 
-function checker(log: CommittedLog): Checker {
+function checker(log: CommittedLog): Checker<Heard> {
   return {
     observe(events, sim) {
       const found: Violation[] = []

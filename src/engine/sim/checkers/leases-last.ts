@@ -8,6 +8,16 @@ import { violation, type Checker, type CheckerKind, type Violation } from './che
 import { heardAnswer } from './heard-answer.ts'
 
 const NAME = 'leases-last'
+const HEARS = [
+  'input',
+  'client-sent',
+  'client-heard',
+  'client-done',
+  'client-again',
+  'lease-expired',
+  'applied',
+] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * A client may count on a lease for the time that it was told, from when it asked. Whoever is cut off renews until it notices that it
@@ -16,6 +26,7 @@ const NAME = 'leases-last'
 export const leasesLast: CheckerKind = {
   name: NAME,
   claim: 'a lease that is renewed in time is not revoked',
+  hears: HEARS,
   create: () => checker(new Map(), new Map(), new Set(), new Set()),
 }
 
@@ -25,7 +36,7 @@ function checker(
   asked: Map<number, { readonly at: SimMicros; readonly heard: number }>,
   early: Set<string>,
   untrue: Set<Name>,
-): Checker {
+): Checker<Heard> {
   return {
     observe(events, sim) {
       const found: Violation[] = []

@@ -2,6 +2,8 @@ import { isKeyRequest } from '../../../run/input/client-request.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'linearizability'
+const HEARS = ['client-sent', 'client-done'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * Client history in real time, by revisions: they order all writes, so an answer may not be older than what any client
@@ -12,11 +14,12 @@ const NAME = 'linearizability'
 export const linearizability: CheckerKind = {
   name: NAME,
   claim: 'what a client is told is never older than what any client was told before it asked',
+  hears: HEARS,
   create: () => checker(0, new Map()),
 }
 
 /** `told`: highest revision in an answer so far; `began`: `told` at each open request's start. */
-function checker(before: number, began: Map<number, number>): Checker {
+function checker(before: number, began: Map<number, number>): Checker<Heard> {
   let told = before
   return {
     observe(events, sim) {

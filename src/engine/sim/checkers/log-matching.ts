@@ -4,6 +4,8 @@ import { violation, type Checker, type CheckerKind, type Violation } from './che
 import { storedEntries, storedLast } from './log-terms.ts'
 
 const NAME = 'log-matching'
+const HEARS = ['truncated', 'synced', 'started'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * Raft figure 3: log matching. Every stored (index, term) is remembered with the term before it and its payload; a second
@@ -12,6 +14,7 @@ const NAME = 'log-matching'
 export const logMatching: CheckerKind = {
   name: NAME,
   claim: 'if two logs hold an entry with the same index and term, they are identical up to it',
+  hears: HEARS,
   create: () => checker(new Map(), new Map()),
 }
 
@@ -21,7 +24,7 @@ interface Seen {
   readonly by: Name
 }
 
-function checker(seen: Map<string, Seen>, looked: Map<Name, number>): Checker {
+function checker(seen: Map<string, Seen>, looked: Map<Name, number>): Checker<Heard> {
   return {
     observe(events, sim) {
       const found: Violation[] = []

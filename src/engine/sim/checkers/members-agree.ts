@@ -4,11 +4,14 @@ import { violation, type Checker, type CheckerKind, type Violation } from './che
 import { type Change, changeOf, keyOf } from './key-changes.ts'
 
 const NAME = 'members-agree'
+const HEARS = ['started', 'applied'] as const
+type Heard = (typeof HEARS)[number]
 
 /** What each revision changed is compared with what it changed on the first member that came to it. Older ones are forgotten. */
 export const membersAgree: CheckerKind = {
   name: NAME,
   claim: 'members at the same revision hold the same keys and values',
+  hears: HEARS,
   create: () => checker(new Map(), new Map()),
 }
 
@@ -20,7 +23,7 @@ interface First {
   readonly change: Change
 }
 
-function checker(firsts: Map<number, First>, reached: Map<Name, number>): Checker {
+function checker(firsts: Map<number, First>, reached: Map<Name, number>): Checker<Heard> {
   return {
     observe(events, sim) {
       const found: Violation[] = []

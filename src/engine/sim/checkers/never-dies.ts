@@ -6,6 +6,8 @@ import type { Simulation } from '../simulation.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'no-process-dies-by-itself'
+const HEARS = ['stopped'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * A panic of the library or a log that cannot be read means that some other promise was broken before. A full disk is no surprise,
@@ -14,10 +16,11 @@ const NAME = 'no-process-dies-by-itself'
 export const neverDies: CheckerKind = {
   name: NAME,
   claim: 'no process dies by itself as long as its disk keeps what it was told',
+  hears: HEARS,
   create: checker,
 }
 
-function checker(): Checker {
+function checker(): Checker<Heard> {
   return {
     observe(events, sim) {
       const found: Violation[] = []

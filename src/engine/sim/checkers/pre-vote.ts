@@ -7,6 +7,8 @@ import type { Simulation } from '../simulation.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'pre-vote'
+const HEARS = ['input', 'started', 'resumed', 'vote', 'received', 'campaign'] as const
+type Heard = (typeof HEARS)[number]
 /** A voter is loyal for an election time-out of its own ticks, one of which may be half over. */
 const SPARE_TICKS = 2
 /** How many election time-outs a majority must have heard the leader. */
@@ -20,6 +22,7 @@ const STEADY = 3
 export const preVote: CheckerKind = {
   name: NAME,
   claim: 'no member raises its term while a majority of the others hears a leader',
+  hears: HEARS,
   create: () => checker(new Map(), new Map(), new Map()),
 }
 
@@ -41,7 +44,7 @@ function checker(
   start: ReadonlyMap<Name, Hearing>,
   paused: ReadonlyMap<Name, SimMicros>,
   granted: ReadonlyMap<Name, FirstYes>,
-): Checker {
+): Checker<Heard> {
   const hearings = new Map(start)
   const yeses = new Map(granted)
   const resumedAt = new Map(paused)

@@ -7,6 +7,8 @@ import { violation, type Checker, type CheckerKind, type Violation } from './che
 import { holds, storedLast, storedTerm } from './log-terms.ts'
 
 const NAME = 'prompt-commit'
+const HEARS = ['input', 'role', 'received'] as const
+type Heard = (typeof HEARS)[number]
 /** Disks and links that take more than this part of an election time-out excuse everything: 50 ms of etcd's second. */
 const PROMPT_PART = 1 / 20
 
@@ -18,6 +20,7 @@ export const promptCommit: CheckerKind = {
   name: NAME,
   claim:
     'what a majority stores is committed within two election time-outs of an election, without a new write',
+  hears: HEARS,
   create: () => checker(null, 0),
 }
 
@@ -31,7 +34,7 @@ interface Election {
   readonly reached: number
 }
 
-function checker(start: Election | null, disturbed: SimMicros): Checker {
+function checker(start: Election | null, disturbed: SimMicros): Checker<Heard> {
   let election = start
   let disturbedAt = disturbed
   return {

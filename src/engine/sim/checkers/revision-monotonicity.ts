@@ -1,6 +1,8 @@
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'revision-monotonicity'
+const HEARS = ['started', 'applied', 'snapshot-restored'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * A member's revision (etcd mvcc) only ever grows, by one a change, as long as its process lives; a snapshot takes it further, never
@@ -9,6 +11,7 @@ const NAME = 'revision-monotonicity'
 export const revisionMonotonicity: CheckerKind = {
   name: NAME,
   claim: 'a member applies entries in order, and its revision never falls',
+  hears: HEARS,
   create: () => checker(new Map()),
 }
 
@@ -17,7 +20,7 @@ interface Applied {
   readonly revision: number
 }
 
-function checker(last: Map<string, Applied>): Checker {
+function checker(last: Map<string, Applied>): Checker<Heard> {
   return {
     observe(events) {
       const found: Violation[] = []

@@ -2,6 +2,8 @@ import type { Name } from '../../../run/input/input.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'state-machine-safety'
+const HEARS = ['applied', 'snapshot-restored'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * Raft figure 3: state machine safety. Entries of one index and term are one entry by log matching. A snapshot stands for all that
@@ -10,6 +12,7 @@ const NAME = 'state-machine-safety'
 export const stateMachineSafety: CheckerKind = {
   name: NAME,
   claim: 'no two members apply different entries at the same index',
+  hears: HEARS,
   create: () => checker([]),
 }
 
@@ -19,7 +22,7 @@ interface Applied {
   readonly by: Name
 }
 
-function checker(applied: (Applied | undefined)[]): Checker {
+function checker(applied: (Applied | undefined)[]): Checker<Heard> {
   return {
     observe(events) {
       const found: Violation[] = []

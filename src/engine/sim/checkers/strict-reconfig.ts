@@ -8,6 +8,8 @@ import type { Simulation } from '../simulation.ts'
 import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
 
 const NAME = 'strict-reconfig-check'
+const HEARS = ['client-sent', 'proposed', 'configured'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * What the strict check is for: a member that is added or removed does not cost a cluster the majority that it had. Not
@@ -17,6 +19,7 @@ const NAME = 'strict-reconfig-check'
 export const strictReconfig: CheckerKind = {
   name: NAME,
   claim: 'no accepted change of the members takes the majority from a cluster that had it',
+  hears: HEARS,
   create: () => checker(new Map(), new Map()),
 }
 
@@ -28,7 +31,10 @@ interface TakenOn {
   readonly reached: readonly Id64[]
 }
 
-function checker(asked: ReadonlyMap<number, MemberRequest>, before: ReadonlyMap<number, TakenOn>): Checker {
+function checker(
+  asked: ReadonlyMap<number, MemberRequest>,
+  before: ReadonlyMap<number, TakenOn>,
+): Checker<Heard> {
   const requests = new Map(asked)
   const taken = new Map(before)
   return {

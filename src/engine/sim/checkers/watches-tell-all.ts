@@ -10,6 +10,8 @@ import { heardAnswer } from './heard-answer.ts'
 import { changeOf } from './key-changes.ts'
 
 const NAME = 'watches-tell-all'
+const HEARS = ['applied', 'client-sent', 'client-done', 'client-again', 'client-heard'] as const
+type Heard = (typeof HEARS)[number]
 
 /**
  * Judged whenever a client hears of a change: it is one that he was not told of yet, and none was left out since the last. What he would
@@ -18,6 +20,7 @@ const NAME = 'watches-tell-all'
 export const watchesTellAll: CheckerKind = {
   name: NAME,
   claim: 'a watch tells every change once, in order, and none from before it began',
+  hears: HEARS,
   create: () => checker(new Map(), new Map(), 0),
 }
 
@@ -40,7 +43,7 @@ type Changes = Map<number, readonly Changed[]>
 
 const KEPT_REVISIONS = 20_000
 
-function checker(watches: Map<number, Watch>, changes: Changes, newest: number): Checker {
+function checker(watches: Map<number, Watch>, changes: Changes, newest: number): Checker<Heard> {
   let last = newest
   return {
     observe(events, sim) {

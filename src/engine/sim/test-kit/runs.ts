@@ -6,6 +6,7 @@ import type { Input, Name } from '../../../run/input/input.ts'
 import { endOf } from '../../../run/position.ts'
 import type { RecordedInput, Recording } from '../../../run/recording/recording.ts'
 import type { TraceKind, TraceOf } from '../../../run/events/trace.ts'
+import { CheckerSet } from '../checkers/checker-set.ts'
 import { CHECKERS, type Checker, type Violation } from '../checkers/index.ts'
 import type { SimMember } from '../member.ts'
 import { Simulation } from '../simulation.ts'
@@ -81,13 +82,13 @@ export function eventsOf<K extends TraceKind>(sim: Simulation, kind: K, from = 0
 
 /** Runs with every checker watching. */
 export function watch(sim: Simulation, until: number, inputs: readonly RecordedInput[] = []): Violation[] {
-  const checkers = CHECKERS.map((kind) => kind.create())
+  const checkers = CheckerSet.of(CHECKERS)
   const found: Violation[] = []
   let seen = 0
   const look = (): void => {
     const events = sim.trace.since(seen)
     seen = sim.trace.length
-    for (const checker of checkers) found.push(...checker.observe(events, sim))
+    found.push(...checkers.observe(events, sim))
   }
   for (const { pos, input } of inputs) {
     while ((sim.nextAt() ?? Infinity) <= pos.at) {
