@@ -6,7 +6,7 @@ import type { Simulation } from '../engine/sim/simulation.ts'
 import { missingRules } from '../run/recording/missing-rules.ts'
 import type { Pos } from '../run/position.ts'
 import { printMicros, printPos } from '../run/position-text.ts'
-import type { SeenViolation } from '../swarm/watch-run.ts'
+import type { Violation } from '../engine/sim/checkers/checker.ts'
 
 /** What `run --json` prints. */
 export interface RunReport {
@@ -46,7 +46,7 @@ export interface MemberReport {
 export function reportOf(
   sim: Simulation,
   at: Pos,
-  violations: readonly SeenViolation[],
+  violations: readonly Violation[],
   client: readonly LineResult[],
 ): RunReport {
   const members = sim.members.map(memberReport)

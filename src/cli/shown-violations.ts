@@ -4,7 +4,7 @@ import type { Recording } from '../run/recording/recording.ts'
 import { addressOf } from './link.ts'
 import { shortestStory, storyOf, type FailingScript } from '../swarm/shortest-story.ts'
 import type { SwarmViolation } from '../swarm/report.ts'
-import type { SeenViolation } from '../swarm/watch-run.ts'
+import type { Violation } from '../engine/sim/checkers/checker.ts'
 
 /** So long before it breaks a promise is shown. */
 const BEFORE: SimMicros = 500_000
@@ -13,7 +13,7 @@ const BEFORE: SimMicros = 500_000
 export function shownViolations(
   seed: number,
   recording: Recording,
-  violations: readonly SeenViolation[],
+  violations: readonly Violation[],
 ): readonly SwarmViolation[] {
   let last: FailingScript | null = null
   return violations.map(({ claim, at }) => {

@@ -9,9 +9,17 @@ import { badUsage, type Io } from './io.ts'
 import { parseSeeds, runInJobs, type Seeds } from './jobs.ts'
 import { readJson, readText } from './recording-source.ts'
 import { biasOf, RULE_PROMISES } from '../swarm/bias.ts'
-import { merge, mergeFiles, NOTHING, type SwarmReport, type SwarmViolation } from '../swarm/report.ts'
+import {
+  hasFound,
+  merge,
+  mergeFiles,
+  NOTHING,
+  type SwarmReport,
+  type SwarmViolation,
+} from '../swarm/report.ts'
 import { shownViolations } from './shown-violations.ts'
 import { swarmRun, type SwarmOptions, type SwarmOutcome } from '../swarm/swarm-run.ts'
+import { metTwoOutcomes } from '../swarm/two-outcomes.ts'
 
 const FLAGS = {
   seeds: 'value',
@@ -61,7 +69,7 @@ export async function swarmCommand(argv: readonly string[], io: Io): Promise<num
   }
   io.out(json ? `${JSON.stringify(report)}\n` : humanReport(report, passedOn(args.value)))
   if (rulesOff.length > 0) return report.violations.length > 0 ? 0 : 1
-  return report.violations.length > 0 || report.unconverged.length > 0 ? 1 : 0
+  return hasFound(report) ? 1 : 0
 }
 
 /** `swarm merge FILE…` */
@@ -71,22 +79,24 @@ function mergeReports(args: Args, io: Io): number {
   const report = mergeFiles(paths, readText)
   if (!report.ok) return badUsage(io, report.error)
   io.out(args.flags.has('json') ? `${JSON.stringify(report.value)}\n` : humanReport(report.value, null))
-  return report.value.violations.length > 0 || report.value.unconverged.length > 0 ? 1 : 0
+  return hasFound(report.value) ? 1 : 0
 }
 
 /** With a rule off it stops at the first violation. `io`: where to tell each bad seed as it is found. */
 export function runSeeds({ first, last }: Seeds, options: SwarmOptions, io: Io | null): SwarmReport {
   let report = NOTHING
   for (let seed = first; seed <= last; seed++) {
-    const outcome = swarmRun(seed, options)
+    const plain = swarmRun(seed, options)
+    const isKnown = metTwoOutcomes(plain)
+    const outcome = isKnown ? swarmRun(seed, { ...options, sparesTwoOutcomes: true }) : plain
     if (io !== null) tell(outcome, io)
-    report = merge(report, reportOf(outcome, options))
+    report = merge(report, { ...reportOf(outcome, options), twoOutcomes: isKnown ? [seed] : [] })
     if (options.rulesOff.length > 0 && report.violations.length > 0) break
   }
   return report
 }
 
-function reportOf(outcome: SwarmOutcome, { rulesOff }: SwarmOptions): SwarmReport {
+function reportOf(outcome: SwarmOutcome, { rulesOff }: SwarmOptions): Omit<SwarmReport, 'twoOutcomes'> {
   const { seed, events, violations, converged, faults, recording } = outcome
   const stoppedEarly = rulesOff.length > 0 && violations.length > 0
   return {
@@ -163,12 +173,14 @@ function passedOn(args: Args): readonly string[] {
 
 /** `flags`: what the swarm was told beside its seeds; null when nobody knows. */
 function humanReport(report: SwarmReport, flags: readonly string[] | null): string {
-  const { runs, events, violations, unconverged, faults } = report
+  const { runs, events, violations, unconverged, twoOutcomes, faults } = report
   const counts = Object.entries(faults).map(([kind, count]) => `${kind} ${count}`)
   const head = `${runs} runs, ${events} events; ${counts.join(', ')}\n`
   const broken = violations.map((one) => humanViolation(one, flags))
   const apart = unconverged.length === 0 ? '' : `did not converge: seeds ${unconverged.join(', ')}\n`
-  return `${head}${broken.join('')}${apart}${violations.length} violations, ${unconverged.length} unconverged\n`
+  const sum = `${violations.length} violations, ${unconverged.length} unconverged`
+  const known = `${twoOutcomes.length} of the seeds met "One transaction, two outcomes" (etcd's issue 18667), and were played again without that transaction`
+  return `${head}${broken.join('')}${apart}${twoOutcomes.length === 0 ? sum : `${known}\nApart from that: ${sum}`}\n`
 }
 
 function humanViolation(

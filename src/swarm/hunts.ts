@@ -24,6 +24,12 @@ const readsThePast: Attack = (rng, sim) => {
   ]
 }
 
+/** Whether it is the transaction of `readsThePast`. */
+export function readsOldRevision(input: Input): boolean {
+  if (input.kind !== 'client' || input.request.verb !== 'txn') return false
+  return input.request.success.some((op) => op.verb === 'get' && (op.revision ?? 0) > 0)
+}
+
 /** The newest change is a delete, a compaction takes it, and the power goes. */
 const compactsTheLastDelete: Attack = (rng, sim) => {
   const { leader, revision } = placeOf(sim)

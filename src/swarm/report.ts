@@ -18,10 +18,19 @@ export interface SwarmReport {
   readonly events: number
   readonly violations: readonly SwarmViolation[]
   readonly unconverged: readonly number[]
+  /** Seeds that met *One transaction, two outcomes*. All else that is told of them is of a second run, without that transaction. */
+  readonly twoOutcomes: readonly number[]
   readonly faults: Readonly<Record<string, number>>
 }
 
-export const NOTHING: SwarmReport = { runs: 0, events: 0, violations: [], unconverged: [], faults: {} }
+export const NOTHING: SwarmReport = {
+  runs: 0,
+  events: 0,
+  violations: [],
+  unconverged: [],
+  twoOutcomes: [],
+  faults: {},
+}
 
 export function merge(a: SwarmReport, b: SwarmReport): SwarmReport {
   const faults: Record<string, number> = { ...a.faults }
@@ -31,8 +40,14 @@ export function merge(a: SwarmReport, b: SwarmReport): SwarmReport {
     events: a.events + b.events,
     violations: [...a.violations, ...b.violations].sort((x, y) => x.seed - y.seed),
     unconverged: [...a.unconverged, ...b.unconverged].sort((x, y) => x - y),
+    twoOutcomes: [...a.twoOutcomes, ...b.twoOutcomes].sort((x, y) => x - y),
     faults,
   }
+}
+
+/** Whether a promise broke, or members did not come together. */
+export function hasFound({ violations, unconverged, twoOutcomes }: SwarmReport): boolean {
+  return violations.length + unconverged.length + twoOutcomes.length > 0
 }
 
 /** Adds up what several runs printed; a file may hold several reports, one a line. */
@@ -58,7 +73,9 @@ function parseReport(text: string): SwarmReport | null {
     const value = JSON.parse(text) as Partial<SwarmReport> | null
     const { runs, events, violations, unconverged, faults } = value ?? {}
     const isWhole = typeof runs === 'number' && typeof events === 'number' && typeof faults === 'object'
-    return isWhole && Array.isArray(violations) && Array.isArray(unconverged) ? (value as SwarmReport) : null
+    return isWhole && Array.isArray(violations) && Array.isArray(unconverged)
+      ? { ...NOTHING, ...value }
+      : null
   } catch {
     return null
   }

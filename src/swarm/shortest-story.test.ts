@@ -80,6 +80,7 @@ test('swarm merge adds up what several runs printed', async () => {
       { seed: 9, ...violation },
     ],
     unconverged: [7],
+    twoOutcomes: [],
     faults: { crash: 3, heal: 1 },
   })
   expect((await etcdscope('swarm', 'merge', file('fine', JSON.stringify(fine)))).exit).toBe(0)

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { Release } from '../run/releases/releases.ts'
 import { swarmRun, type SwarmOutcome } from './swarm-run.ts'
+import { metTwoOutcomes } from './two-outcomes.ts'
 import { Player } from '../engine/sim/player.ts'
 import { INPUT_KINDS, inputSpec } from '../run/input/input.ts'
 import { endOf } from '../run/position.ts'
@@ -74,10 +75,16 @@ test('on an old patch the swarm finds the bugs that it had, on the newest 3.7 no
   const found = (release: Release, seeds: readonly number[]): readonly string[] =>
     seeds.flatMap((seed) =>
       swarmRun(seed, { micros: 40_000_000, config: null, rulesOff: [], release }).violations.map(
-        ({ rule }) => rule,
+        ({ claim }) => claim,
       ),
     )
   const old = found('3.5.12', [1, 2, 3])
   expect(old).toContain('state-machine-safety')
   expect(found('3.7.4', [1, 2, 3])).toEqual([])
+})
+
+test('the newest 3.6 breaks promises only by One transaction, two outcomes', () => {
+  const asked = { micros: 10_000_000, config: null, rulesOff: [], release: '3.6.17' } as const
+  expect(metTwoOutcomes(swarmRun(1, asked))).toBe(true)
+  expect(swarmRun(1, { ...asked, sparesTwoOutcomes: true })).toMatchObject({ violations: [], apart: '' })
 })

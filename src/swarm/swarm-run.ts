@@ -1,4 +1,5 @@
 import { Rng } from '../base/rng.ts'
+import type { Violation } from '../engine/sim/checkers/checker.ts'
 import type { SimMember } from '../engine/sim/member.ts'
 import { listensWhereTold } from '../engine/sim/members.ts'
 import { Simulation } from '../engine/sim/simulation.ts'
@@ -9,14 +10,14 @@ import { isKeyRequest } from '../run/input/client-request.ts'
 import type { Input } from '../run/input/input.ts'
 import type { SimMicros } from '../run/position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../run/recording/recording.ts'
-import { ClientHistory, HISTORY_PROMISE } from './client-history.ts'
+import { ClientHistory } from './client-history.ts'
 import type { Move } from './attacks.ts'
 import { biasOf } from './bias.ts'
 import { Chaos, healingInputs, MEMBER_WEIGHTS } from './chaos.ts'
-import { calm, hunt } from './hunts.ts'
+import { calm, hunt, readsOldRevision } from './hunts.ts'
 import { notRestored, restoreDrill } from './restore.ts'
 import { Tampering } from './tampering.ts'
-import { CheckerWatch, type SeenViolation } from './watch-run.ts'
+import { CheckerWatch } from './watch-run.ts'
 import { minorNameOf, MINORS, type Release, usualPatch } from '../run/releases/releases.ts'
 
 export interface SwarmOptions {
@@ -31,12 +32,14 @@ export interface SwarmOptions {
   readonly upgrade?: boolean
   /** Every seed runs this one, and comes through the moments in which some release broke a promise. */
   readonly release?: Release | null
+  /** Nobody sends the transaction that has two outcomes before 3.7. */
+  readonly sparesTwoOutcomes?: boolean
 }
 
 export interface SwarmOutcome {
   readonly seed: number
   readonly events: number
-  readonly violations: readonly SeenViolation[]
+  readonly violations: readonly Violation[]
   readonly converged: boolean
   /** Why it did not converge; '' when it did. */
   readonly apart: string
@@ -84,7 +87,10 @@ export function swarmRun(seed: number, options: SwarmOptions): SwarmOutcome {
     if (stopsAtViolation && watch.violations.length > 0) break
     if (hunts?.chance(1, 15) === true) {
       run.tell(calm(sim))
-      run.tell(hunt(hunts, sim) ?? [])
+      const moves = hunt(hunts, sim) ?? []
+      run.tell(
+        options.sparesTwoOutcomes === true ? moves.filter(({ input }) => !readsOldRevision(input)) : moves,
+      )
       continue
     }
     const story = bias.attack !== null && rng.chance(1, 10) ? bias.attack(rng, sim) : null
@@ -124,10 +130,7 @@ export function swarmRun(seed: number, options: SwarmOptions): SwarmOutcome {
   )
     apart = comeTogether() || notRestored(sim)
   const unexplained = history.violation()
-  const violations = [
-    ...watch.violations,
-    ...(unexplained === null ? [] : [{ ...unexplained, rule: HISTORY_PROMISE }]),
-  ]
+  const violations = [...watch.violations, ...(unexplained === null ? [] : [unexplained])]
   const recording: Recording = { version: RECORDING_VERSION, seed, config, inputs: run.inputs }
   return {
     seed,

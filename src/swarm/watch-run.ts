@@ -1,19 +1,15 @@
 import { CHECKERS } from '../engine/sim/checkers/index.ts'
-import type { Checker, Violation } from '../engine/sim/checkers/checker.ts'
+import { CheckerSet } from '../engine/sim/checkers/checker-set.ts'
+import type { Violation } from '../engine/sim/checkers/checker.ts'
 import type { Simulation } from '../engine/sim/simulation.ts'
 import type { ClientHistory } from './client-history.ts'
-
-/** A broken promise, and the name of the checker that saw it. */
-export interface SeenViolation extends Violation {
-  readonly rule: string
-}
 
 const KEPT_EVENTS = 4096
 
 /** Every checker, shown a run step by step. A promise that breaks again is told once. */
 export class CheckerWatch {
-  readonly violations: SeenViolation[] = []
-  private readonly checkers: readonly { readonly name: string; readonly checker: Checker }[]
+  readonly violations: Violation[] = []
+  private readonly checkers = CheckerSet.of(CHECKERS)
   private seen: number
 
   /** `forget`: lets go of the trace behind it, for runs that nobody looks back on. */
@@ -23,7 +19,6 @@ export class CheckerWatch {
     /** Gets to see everything, too. */
     private readonly history: ClientHistory | null = null,
   ) {
-    this.checkers = CHECKERS.map((kind) => ({ name: kind.name, checker: kind.create() }))
     this.seen = sim.trace.firstHeld
   }
 
@@ -33,11 +28,9 @@ export class CheckerWatch {
     const events = sim.trace.range(this.seen, length)
     this.seen = length
     this.history?.observe(events, sim)
-    for (const { name, checker } of this.checkers) {
-      for (const violation of checker.observe(events, sim)) {
-        const told = this.violations.some((other) => other.rule === name && other.claim === violation.claim)
-        if (!told) this.violations.push({ ...violation, rule: name })
-      }
+    for (const violation of this.checkers.observe(events, sim)) {
+      const { claim } = violation
+      if (!this.violations.some((other) => other.claim === claim)) this.violations.push(violation)
     }
     if (this.forget && length - sim.trace.firstHeld > 2 * KEPT_EVENTS)
       sim.trace.dropBefore(length - KEPT_EVENTS)
