@@ -127,3 +127,27 @@ test('who says that it leads while another has applied a newer term leads no mor
   )
   expect([leader, deposed.map(calledOf), knowsLeader]).toEqual([null, ['10.0.0.1:2379'], false])
 })
+
+const saidIn = (text: string): readonly string[] => {
+  const pasted = readPasted(text)
+  return pasted.ok ? pasted.value.sayings.map(({ id }) => id) : []
+}
+
+test('hashes behind different compactions are no sign of damage', () => {
+  const hashes = (...compacted: readonly number[]): string =>
+    JSON.stringify(
+      compacted.map((revision, i) => ({
+        Endpoint: `10.0.0.${i}:2379`,
+        HashKV: { hash: 1000 + i, compact_revision: revision, hash_revision: 100 },
+      })),
+    )
+  expect([saidIn(hashes(50, 90)), saidIn(hashes(50, 50))]).toEqual([[], ['corrupt']])
+})
+
+test('the present is the end of a log, however long it is and whatever its time zones', () => {
+  const lost = '2026-03-01T10:00:00.000Z etcdserver: no leader'
+  const elected = (at: string): string => `${at} raft.node: 8e9e05c5 elected leader 91bc3c39 at term 9`
+  const long = `${lost}\n${'.\n'.repeat(50_000)}${elected('2026-03-02T10:00:00.000Z')}`
+  expect(saidIn(long)).not.toContain('no-leader')
+  expect(saidIn(`${elected('2026-03-01T17:00:00.000123+0800')}\n${lost}`)).toContain('no-leader')
+})

@@ -56,7 +56,7 @@ const RETRIES = /^retrying of unary invoker failed/
 
 class Found {
   members: readonly PastedMember[] = []
-  /** By revision. */
+  /** By what was hashed: `revision 100`, with the compaction before it where that is told. */
   private readonly hashes = new Map<string, Set<string>>()
   private readonly said = new Map<SayingId, { line: string; times: number; at: number | null }>()
   /** When the newest line was written, and when somebody was elected last. */
@@ -64,8 +64,8 @@ class Found {
   private elected: number | null = null
 
   get sayings(): readonly PastedSaying[] {
-    for (const [revision, hashes] of this.hashes) {
-      const line = `revision ${revision}: hashes ${[...hashes].join(', ')}`
+    for (const [hashed, hashes] of this.hashes) {
+      const line = `${hashed}: hashes ${[...hashes].join(', ')}`
       if (hashes.size > 1) this.said.set('corrupt', { line, times: hashes.size, at: null })
     }
     return SAYING_IDS.flatMap((id) => {
@@ -129,8 +129,13 @@ class Found {
     const { Endpoint: endpoint, Status: status, members, msg, health } = document
     if (isRecord(status)) this.status(textOf(endpoint), status)
     else if (isRecord(document.HashKV)) {
-      const { hash, hash_revision: revision } = document.HashKV
-      this.hash(textOf(endpoint), digits(hash), revision === undefined ? null : digits(revision))
+      const { hash, hash_revision: revision, compact_revision: compacted } = document.HashKV
+      this.hash(
+        textOf(endpoint),
+        digits(hash),
+        revision === undefined ? null : digits(revision),
+        numberOf(digits(compacted)),
+      )
     } else if (isList(members)) {
       for (const member of members.filter(isRecord)) {
         const urls = (name: string): string => {
@@ -185,11 +190,17 @@ class Found {
     }
   }
 
-  /** Hashes of one revision can be compared; up to 3.5 it is not told of which they are. */
-  private hash(endpoint: string | null, hash: string | null, revision: string | null): void {
+  /** Hashes of one revision, behind the same compaction, can be compared; up to 3.5 it is not told of which they are. */
+  private hash(
+    endpoint: string | null,
+    hash: string | null,
+    revision: string | null,
+    compacted: number | null = null,
+  ): void {
     this.member({ endpoint: hostOf(endpoint), answers: true })
     if (hash === null || revision === null) return
-    this.hashes.set(revision, (this.hashes.get(revision) ?? new Set()).add(hash))
+    const hashed = `revision ${revision}${compacted ? `, compacted at ${compacted}` : ''}`
+    this.hashes.set(hashed, (this.hashes.get(hashed) ?? new Set()).add(hash))
   }
 
   /** From 3.6 on there are six columns more. */

@@ -11,7 +11,8 @@ export interface PastedText {
   readonly lines: readonly string[]
 }
 
-const LINES_MOST = 50_000
+/** Of a longer text its beginning is read, where tables may stand, and its end: that of a log is the present. */
+const [FIRST_LINES, LAST_LINES] = [5000, 45_000]
 
 export function rowsIn(text: string): PastedText {
   const rows: PrintedRow[] = []
@@ -19,7 +20,8 @@ export function rowsIn(text: string): PastedText {
   const lines: string[] = []
   let header: readonly string[] = []
   let fields: Map<string, string> | null = null
-  const all = text.replaceAll(ANSI, '').split(/\r?\n/).slice(0, LINES_MOST)
+  const all = text.replaceAll(ANSI, '').split(/\r?\n/)
+  all.splice(FIRST_LINES, all.length - FIRST_LINES - LAST_LINES)
   for (let i = 0; i < all.length; i++) {
     const line = (all[i] ?? '').trim()
     const json = /^[[{]/.test(line) ? documentAt(all, i) : null
