@@ -78,8 +78,8 @@ function scriptOf({ lines }, waiting) {
 
 /** Real servers get as long for each condition as ours took, and a little more. */
 function generously({ text, from, to }) {
-  // A real process needs seconds to start.
-  if (/ up to date$/.test(text)) return `wait ${Math.ceil((to.at - from.at) / 1000) + 5000}ms`
+  // A real process needs seconds to start, also one that dies at once: until then the others count it as connected.
+  if (/ up to date$| stops\b/.test(text)) return `wait ${Math.ceil((to.at - from.at) / 1000) + 5000}ms`
   return /everybody is up$/.test(text) && from.at < 1_000_000
     ? 'wait until leader\nwait 300ms'
     : `wait ${Math.ceil((to.at - from.at) / 1000) + 500}ms`
