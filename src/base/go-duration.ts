@@ -5,6 +5,7 @@ export function goDuration(micros: number): string {
   if (micros < 1_000_000) return `${decimals(micros, 1000)}ms`
   const minutes = Math.floor(micros / 60_000_000)
   const seconds = `${decimals(micros % 60_000_000, 1_000_000)}s`
+  if (minutes >= 60) return `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}`
   return minutes === 0 ? seconds : `${minutes}m${seconds}`
 }
 

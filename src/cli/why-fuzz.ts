@@ -76,7 +76,13 @@ export async function whyFuzzCommand(argv: readonly string[], io: Io): Promise<n
 function askSeeds(plan: Plan): WhyReport {
   const { first, last } = plan.seeds
   let report = REPORTS.nothing
-  for (let seed = first; seed <= last; seed++) report = REPORTS.merge(report, askSeed(seed, plan))
+  for (let seed = first; seed <= last; seed++) {
+    try {
+      report = REPORTS.merge(report, askSeed(seed, plan))
+    } catch (cause) {
+      throw new Error(`seed ${seed} cannot be played or told`, { cause })
+    }
+  }
   return report
 }
 

@@ -1,12 +1,13 @@
-import { gatesIn, present } from '../run/recording/server-settings.ts'
+import { gatesIn, present, truthOf } from '../run/recording/server-settings.ts'
 import { factsOf, type Release } from '../run/releases/releases.ts'
+import { serverFlag } from './server-flags.ts'
 
 /**
  * Flags of `etcd` for what a lab does not have. Such a flag may say what is so anyway; whoever wants it otherwise is told that it does
  * nothing here.
  */
 
-/** What is so anyway; of flags that do not stand here: nothing, and `false`. */
+/** What is so anyway; of flags that do not stand here: nothing, or `false` for a switch. */
 const USUAL: Readonly<Record<string, readonly string[]>> = {
   'auth-token': ['simple'],
   'auth-token-ttl': ['300'],
@@ -79,8 +80,14 @@ const CLOSED_GATES = [
   ...['PriorityRequest', 'SetMemberLocalAddr', 'StopGRPCServiceOnDefrag'],
 ]
 
-/** What etcd says of a gate that it does not have; null when it has all. */
-export function unknownGate(value: string): string | null {
+/** What etcd says of a gate that it does not have, or that is neither open nor closed; null when it takes all. */
+export function badGate(value: string): string | null {
+  for (const pair of value.split(',').filter((one) => one !== '')) {
+    const [gate = '', state] = pair.split('=').map((part) => part.trim())
+    if (state === undefined) return `missing bool value for ${gate}`
+    if (truthOf(state) === null)
+      return `invalid value of ${gate}=${state}, err: strconv.ParseBool: parsing "${state}": invalid syntax`
+  }
   const unknown = [...gatesIn(value).keys()].find((gate) => ![...OPEN_GATES, ...CLOSED_GATES].includes(gate))
   return unknown === undefined ? null : `unrecognized feature gate: ${unknown}`
 }
@@ -93,8 +100,11 @@ export function refusesIdle(
   times: { readonly heartbeatMs: number; readonly electionMs: number },
 ): string | null {
   const name = present(flag)
-  const isUsual = value === '' || value === 'false' || usual(name, release, times).includes(value)
-  if (isUsual && !(value === 'false' && USUAL[name]?.[0] === 'true')) return null
+  const isUsual =
+    serverFlag(flag, release) === 'truth'
+      ? truthOf(value) === (USUAL[name]?.[0] === 'true')
+      : value === '' || usual(name, release, times).includes(value)
+  if (isUsual) return null
   const reason = REASONS.find(([is]) => is.test(name))?.[1] ?? 'nothing in a lab changes by it'
   return `--${flag} does nothing here: ${reason}`
 }
@@ -113,8 +123,8 @@ function usual(
 /** Of `--feature-gates` a lab has one gate. */
 export function refusesGates(value: string): string | null {
   for (const [gate, state] of gatesIn(value)) {
-    if (gate === 'InitialCorruptCheck' || String(OPEN_GATES.includes(gate)) === state) continue
-    return `--feature-gates=${gate}=${state} does nothing here: nothing in a lab changes by it`
+    if (gate === 'InitialCorruptCheck' || OPEN_GATES.includes(gate) === state) continue
+    return `--feature-gates=${gate}=${String(state)} does nothing here: nothing in a lab changes by it`
   }
   return null
 }

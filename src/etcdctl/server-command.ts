@@ -1,7 +1,7 @@
 import { quotedText } from '../base/go-quoted.ts'
 import { isSetting, PARSE_ERROR, settingOf } from '../run/recording/server-settings.ts'
 import { factsOf, ofRelease, type ByRelease, type ReleaseName } from '../run/releases/releases.ts'
-import { unknownGate } from './idle-flags.ts'
+import { badGate } from './idle-flags.ts'
 import { badPeerUrls } from './peer-urls.ts'
 import { badValue } from './pflag.ts'
 import { serverFlag } from './server-flags.ts'
@@ -79,7 +79,7 @@ function problemOf(name: string, value: string, takes: 'value' | 'truth'): strin
   if (takes === 'truth')
     return badValue({ name, type: 'truth', help: '' }, value) === null ? null : 'parse error'
   if (name === 'initial-cluster-state') return STATES.includes(value) ? null : 'invalid value'
-  if (name === 'feature-gates') return unknownGate(value)
+  if (name === 'feature-gates') return badGate(value)
   if (isSetting(name)) {
     const setting = settingOf(name, value)
     return setting.ok || setting.error !== PARSE_ERROR ? null : PARSE_ERROR

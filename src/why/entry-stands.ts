@@ -2,7 +2,7 @@ import { halvesOf } from '../protocol/view/halves.ts'
 import type { MemberView, World } from '../protocol/view/world.ts'
 import type { EntryFate, EntryStands, HalfHeld } from '../run/claims/claim.ts'
 import type { Name } from '../run/input/input.ts'
-import { runAt } from './outcomes.ts'
+import { lostAt, runAt } from './outcomes.ts'
 import { termAt } from './term-at.ts'
 
 /** How an entry stands now; null when nobody has such an entry. */
@@ -26,6 +26,7 @@ export function entryStands(world: World, index: number, term: number): EntrySta
     quorum: needed,
   }))
   const [now, old] = halves
+  const counted = leader === null ? [] : countedBy(leader, index, world)
   const [fate, other] = fateOf()
   return {
     kind: 'entry',
@@ -41,21 +42,25 @@ export function entryStands(world: World, index: number, term: number): EntrySta
     lacks: Math.max(0, quorum - holders.length),
     leader: leader?.name ?? null,
     leaderTerm: leader?.term ?? 0,
-    counted: leader === null ? [] : countedBy(leader, index, world),
+    counted,
     reach: leader === null ? 0 : reachOf(leader.name, world),
     joint: now === undefined || old === undefined ? null : { now, old },
   }
 
   function fateOf(): readonly [EntryFate, EntryStands['other']] {
     if (settled?.term === term) return ['committed', null]
-    const lost = committed.lost.findLast((run) => run.term === term && run.from <= index && index <= run.to)
-    if (lost !== undefined) return ['lost', lost.by]
+    const lost = lostAt(committed, index, term)
+    if (lost !== null) return ['lost', lost.by]
     if (settled !== null) return ['struck', { leader: settled.leader, term: settled.term }]
     const [top] = leaders
     if (top !== undefined && top !== leader && top.term > Math.max(term, leader?.term ?? 0))
       return ['rivalled', { leader: top.name, term: top.term }]
     if (leader === null) return ['leaderless', null]
     if (leader.term > term) return ['old-term', null]
+    const isOutrun = leader.progress?.some(({ match }) => match > leader.last.index) === true
+    const isEnough = ({ names, quorum: needed }: { names: readonly Name[]; quorum: number }): boolean =>
+      counted.filter((name) => names.includes(name)).length >= needed
+    if (isOutrun && halvesOf(world).every(isEnough)) return ['outrun', null]
     return [halves.every(({ held, quorum: needed }) => held >= needed) ? 'unheard' : 'counting', null]
   }
 }

@@ -115,8 +115,9 @@ const REFUSED_VOTES = {
 
 function ofVote(event: TraceOf<'vote'>, around: Around): Card {
   if (event.reason === null) return card(event, event.pre ? 'pre-vote' : 'one-vote')
-  const rose = sameStep(around, event).some((other) => other.kind === 'term' && other.member === event.member)
-  const restarted = event.reason === 'stale-log' && rose
+  const did = (kind: 'term' | 'stopped'): boolean =>
+    sameStep(around, event).some((other) => other.kind === kind && other.member === event.member)
+  const restarted = event.reason === 'stale-log' && did('term') && !did('stopped')
   return card(event, REFUSED_VOTES[event.reason], [
     restarted ? { kind: 'timer-restarted', member: event.member } : null,
   ])

@@ -2,7 +2,7 @@ import type { Card } from '../run/claims/card.ts'
 import type { Fact, WriteStands } from '../run/claims/claim.ts'
 import type { TraceOf } from '../run/events/trace.ts'
 import { card, findBack, type Around } from './around.ts'
-import { runAt } from './outcomes.ts'
+import { lostAt, runAt } from './outcomes.ts'
 import { termAt } from './term-at.ts'
 
 type Done = TraceOf<'client-done'>
@@ -60,6 +60,8 @@ function ofWrite({ request, what }: Done, around: Around): readonly (Fact | null
     ]
   const { index, term } = entry
   const isCommitted = runAt(world.cluster.committed, index)?.term === term
+  // It was committed, and another leader committed without it: in whose state it lives on, no log tells.
+  if (!isCommitted && lostAt(world.cluster.committed, index, term) !== null) return [came]
   const members = isCommitted
     ? []
     : world.members.filter((one) => termAt(one, index) === term).map(({ name }) => name)

@@ -14,7 +14,8 @@ const NOTHING_COMMITTED: CommittedView = { last: 0, runs: [], lost: [] }
 export class Outcomes {
   private writes: (LogPoint & { readonly id: number; readonly request: number })[] = []
   private commits: (CommittedView & { readonly id: number })[] = []
-  private revisions: Pick<TraceOf<'applied'>, 'id' | 'at' | 'index' | 'revision'>[] = []
+  private revisions: Pick<TraceOf<'applied'>, 'id' | 'at' | 'index' | 'term' | 'revision'>[] = []
+  private elected: { readonly id: number; readonly term: number }[] = []
   private readonly leaders = new Map<number, Name>()
 
   observe(event: TraceEvent): void {
@@ -29,7 +30,9 @@ export class Outcomes {
           })
         return
       case 'role':
-        if (event.to === 'leader') this.leaders.set(event.term, event.member)
+        if (event.to !== 'leader') return
+        this.leaders.set(event.term, event.member)
+        this.elected.push(event)
         return
       case 'appended':
         for (const { index, term, asked } of event.entries)
@@ -51,6 +54,7 @@ export class Outcomes {
     this.writes = this.writes.filter(before)
     this.commits = this.commits.filter(before)
     this.revisions = this.revisions.filter(before)
+    this.elected = this.elected.filter(before)
   }
 
   clone(): Outcomes {
@@ -58,6 +62,7 @@ export class Outcomes {
     copy.writes = this.writes.slice()
     copy.commits = this.commits.slice()
     copy.revisions = this.revisions.slice()
+    copy.elected = this.elected.slice()
     for (const [term, leader] of this.leaders) copy.leaders.set(term, leader)
     return copy
   }
@@ -78,15 +83,24 @@ export class Outcomes {
     return this.revisions[countBefore(this.revisions, (one) => one.at <= at)]?.id ?? Infinity
   }
 
-  /** What became of a client's write; null while that is open, or when it never entered a log. */
+  /** What became of a client's write; null while that is open, when it never entered a log, or where two histories leave it in doubt. */
   came(request: number, until: number): WriteCame | null {
     const entry = this.entryOf(request, until)
     if (entry === null) return null
     const { index, term } = entry
-    const run = runAt(this.committed(until), index)
+    const committed = this.committed(until)
+    const run = runAt(committed, index)
     const place = countBefore(this.revisions, (one) => one.index < index)
     const made = this.revisions[place]
     if (run === null || made?.index !== index || made.id >= until) return null
+    // In a term with two leaders, an index and a term do not name one entry.
+    const isTwin = (one: number): boolean =>
+      this.elected.filter((win) => win.term === one && win.id < until).length > 1
+    if (isTwin(term) || isTwin(run.term)) return null
+    // Revisions are known of the entries that were applied first at each index.
+    const isOfAnother = (one: LogPoint | undefined): boolean =>
+      one !== undefined && one.term !== (runAt(committed, one.index)?.term ?? one.term)
+    if (run.term === term && [made, this.revisions[place - 1]].some(isOfAnother)) return null
     return {
       kind: 'came',
       request,
@@ -136,6 +150,11 @@ export function runAt(
   index: number,
 ): CommittedRun | null {
   return index > last ? null : (runs.findLast((run) => run.index <= index) ?? null)
+}
+
+/** How an entry that had been committed was lost; null for any other. */
+export function lostAt({ lost }: CommittedView, index: number, term: number): LostRun | null {
+  return lost.findLast((run) => run.term === term && run.from <= index && index <= run.to) ?? null
 }
 
 /** A leader goes on behind what it had committed before, and others lost in between: the entries `from` up to `to`, without that. */

@@ -22,13 +22,19 @@ export const ofDisks = {
         (compacted === 0 ? before(member).firstIndex : compacted + 1)
     )
   },
-  'snapshot-sent': ({ member, to, first, index, term }, { sim }) => {
+  'snapshot-sent': ({ member, to, first, index, term, ahead }, { sim }) => {
     const carries = ({ type, from, to: there, message }: SimFlight): boolean => {
       const at = message?.snapshot?.metadata
       return type === 'MsgSnap' && from === member && there === to && at?.index === index && at.term === term
     }
     const { server } = sim.member(member)
-    return server?.node.storage.firstIndex() === first && [...sim.flights.values()].some(carries)
+    const { progress = [], lastIndex = 0 } = server?.node.status() ?? {}
+    const isAhead = progress.some(({ id, match }) => sim.nameOf(id) === to && match > lastIndex)
+    return (
+      isAhead === (ahead === true) &&
+      server?.node.storage.firstIndex() === first &&
+      [...sim.flights.values()].some(carries)
+    )
   },
   'snapshot-received': ({ member, from, index, term, ...event }, { sim }) =>
     sim.member(member).disk.has(snapDbPath(index)) &&

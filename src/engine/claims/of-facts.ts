@@ -221,11 +221,13 @@ function entryHolds(claim: EntryStands, seen: Seen): boolean {
     const top = sim.leader()
     switch (fate) {
       case 'counting':
-        return known?.term === term && (joint !== null || stored.length < quorum)
+        return known?.term === term && (joint !== null || Math.max(stored.length, counted.length) < quorum)
       case 'unheard':
         return (
           known?.term === term && (joint !== null || (stored.length >= quorum && counted.length < quorum))
         )
+      case 'outrun':
+        return known?.term === term && known.progress.some(({ match }) => match > known.lastIndex)
       case 'old-term':
         return known !== null && known.term > term
       case 'rivalled':

@@ -22,7 +22,7 @@ export const ofLogs = {
     const { sim, committed } = seen
     const wasThere = seen.written(from, oldTerm) !== undefined && seen.before(member).raft?.lastIndex === last
     const areTold = entries.every((entry) =>
-      isSame({ ...entry, committed: undefined }, seen.written(entry.index, entry.term) ?? null),
+      isSame({ ...entry, committed: undefined }, seen.written(entry.index, entry.term, member) ?? null),
     )
     return (
       wasThere &&

@@ -39,16 +39,17 @@ export const ofMachines = {
       lostBytes === lostOf(filesOf(was.disk), filesOf(sim.member(member).disk))
     )
   },
-  stopped: ({ member, why, text, cause, ...pos }, { sim }) => {
+  stopped: ({ member, why, text, cause, ...pos }, seen) => {
+    const { sim } = seen
     const isLogged = stepOf(pos, sim).some(
       (event) => event.kind === 'log-line' && event.member === member && event.text === text,
     )
-    const { status, standing } = sim.member(member)
+    const { status } = sim.member(member)
     const isAsked = cause >= sim.trace.firstHeld && sim.trace.at(cause).kind === 'input'
-    const reason = text !== '' ? 'fatal' : standing === 'removed' && !isAsked ? 'removed' : 'clean'
+    const reason = text !== '' ? 'fatal' : seen.wasRemoved(member) && !isAsked ? 'removed' : 'clean'
     return status === 'down' && why === reason && isLogged === (why === 'fatal')
   },
-  closing: ({ member, clients, until }, { sim }) => {
+  closing: ({ member, clients, at, until }, { sim }) => {
     const listening = [...sim.clients.values()].filter(({ requests }) =>
       requests.some(
         ({ what, to, state, accepted }) =>
@@ -62,7 +63,8 @@ export const ofMachines = {
       clients.length > 0 &&
       listening.map(({ name }) => name).join() === clients.join() &&
       sim.member(member).status === 'running' &&
-      until === sim.pos.at + 7_000_000
+      at === sim.pos.at &&
+      until === at + sim.member(member).clock.lasts(5_000_000 + 2000 * sim.config.electionMs)
     )
   },
   paused: ({ member }, { sim }) => sim.member(member).status === 'paused',

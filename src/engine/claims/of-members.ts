@@ -103,13 +103,13 @@ function isAppliedNow({ sim }: Seen, member: Name, index: number): boolean {
 
 /** What the entry there changes of the members; 'none' for an entry of another kind, null where it was never seen. */
 function changeAt(seen: Seen, member: Name, index: number): string | null {
-  const entry = seen.written(index, termAt(seen.sim, member, index))
+  const entry = seen.written(index, termAt(seen.sim, member, index), member)
   return entry === undefined ? null : entry.kind === 'conf-change' ? entry.value : 'none'
 }
 
 /** Whom the entry there changes; '' where it does not say. */
 function changedAt(seen: Seen, member: Name, index: number): string {
-  return seen.written(index, termAt(seen.sim, member, index))?.subject ?? ''
+  return seen.written(index, termAt(seen.sim, member, index), member)?.subject ?? ''
 }
 
 function votersAfter(what: MemberRequest, { voters }: Membership): number {
@@ -155,10 +155,11 @@ function reasonHolds(
   }
 }
 
-/** Not connected, or not for the five seconds that etcd wants. */
+/** Not connected, or not for the five seconds of its own clock that etcd wants. */
 function isFresh(sim: Simulation, member: Name, other: Name): boolean {
   const since = sim.connectedSince(member, other)
-  return member !== other && (since === null || sim.pos.at - since <= 5_000_000)
+  const { clock } = sim.member(member)
+  return member !== other && (since === null || clock.shows(sim.pos.at) - clock.shows(since) <= 5_000_000)
 }
 
 function nameOfHex(sim: Simulation, hex: string): Name {

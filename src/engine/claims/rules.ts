@@ -101,7 +101,7 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   'read-index': {},
   lease: {
     applied: ({ entry, index, term, member }, seen) => {
-      const id = seen.written(index, term)?.subject
+      const id = seen.written(index, term, member)?.subject
       const lessor = seen.sim.member(member).server?.api.lessor
       return entry !== 'lease-revoke' || lessor?.all.every((lease) => lease.id !== id) !== false
     },
@@ -183,9 +183,10 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   probe: { progress: ({ state, inflight }) => state !== 'StateProbe' || inflight === 0 },
   replicate: { progress: ({ inflight }, { sim }) => inflight <= sim.config.maxInflightMsgs },
   snapshot: {
-    'snapshot-sent': ({ member, to, first }, { sim }) => {
+    'snapshot-sent': ({ member, to, first, ahead }, { sim }) => {
       const known = raftOf(sim, member)?.progress.find(({ id }) => nameOf(sim, id) === to)
-      if (known === undefined) return true
+      // Who is ahead gets one for another reason, which its sentence names.
+      if (known === undefined || ahead === true) return true
       // An answer that was under way may show that the follower has caught up in the meantime.
       return known.state === 'StateSnapshot' ? known.match + 1 < first : known.match + 1 >= first
     },

@@ -1,3 +1,4 @@
+import type { Id64 } from '../../base/id64.ts'
 import type { LogPoint } from '../../pb/raft-state.ts'
 import type { Name } from '../../run/input/input.ts'
 import type { SimMicros } from '../../run/position.ts'
@@ -35,8 +36,10 @@ export interface Seen {
   lostTo(index: number, term: number): By | null
   /** The run when it was over: for what is said of later. */
   readonly end: Seen
-  /** The entry that a leader once made with this index and term. */
-  written(index: number, term: number): EntryFacts | undefined
+  /** The entry that a leader once made with this index and term; where a term had two leaders, the one that `member` got. */
+  written(index: number, term: number, member?: Name): EntryFacts | undefined
+  /** Whether somebody has applied an entry that removes it. Where histories have forked, others may still count it. */
+  wasRemoved(member: Name): boolean
 }
 
 export interface By {
@@ -81,6 +84,7 @@ export class Witness implements Seen {
   private readonly lost = new Map<string, By>()
   private readonly deadlines = new Map<number, SimMicros>()
   private readonly dropped = new Map<number, TraceOf<'proposal-dropped'>>()
+  private readonly removed = new Set<Id64>()
   private traced = 0
 
   /** `ending`: who watched the same run to its end. */
@@ -136,8 +140,12 @@ export class Witness implements Seen {
     return this.reads.get(request) ?? 0
   }
 
-  written(index: number, term: number): EntryFacts | undefined {
-    return this.entries.get(`${index} ${term}`)
+  written(index: number, term: number, member: Name = ''): EntryFacts | undefined {
+    return this.entries.get(`${index} ${term} ${member}`) ?? this.entries.get(`${index} ${term}`)
+  }
+
+  wasRemoved(member: Name): boolean {
+    return this.removed.has(this.sim.member(member).id)
   }
 
   lostTo(index: number, term: number): By | null {
@@ -184,10 +192,12 @@ export class Witness implements Seen {
     if (event.kind === 'role' && event.to === 'leader') this.leaders.set(event.term, event.member)
     if (event.kind === 'applied' && !this.revisions.has(event.index))
       this.revisions.set(event.index, event.revision)
+    if (event.kind === 'applied' && event.entry === 'conf-change')
+      for (const id of this.sim.member(event.member).server?.membership.removed ?? []) this.removed.add(id)
     if (event.kind !== 'appended') return
     for (const entry of event.entries) {
       const { index, term, asked } = entry
-      this.entries.set(`${index} ${term}`, entry)
+      this.entries.set(`${index} ${term}`, entry).set(`${index} ${term} ${event.member}`, entry)
       if (asked !== undefined) this.writes.set(asked.request, { index, term })
     }
   }

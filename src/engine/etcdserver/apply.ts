@@ -6,19 +6,20 @@ import type { DowngradeInfoSetRequest, InternalRaftRequest, Request } from '../.
 import { decodeConfChange } from '../../pb/raftpb-codec.ts'
 import { decodeAttributes } from '../../pb/membership.ts'
 import type { ConfChange, Entry } from '../../pb/raftpb.ts'
-import { goDuration } from '../../run/recording/auto-compaction.ts'
+import { goDuration } from '../../base/go-duration.ts'
 import type { MemberRefusal } from '../../run/events/member-refusal.ts'
 import type { EntryKind } from '../../run/events/trace.ts'
 import { applyV3 } from './apply-v3.ts'
 import { minorOf } from '../../run/releases/releases.ts'
-import { applyJoint } from './membership/joint.ts'
+import { applyJoint, unfitChange } from './membership/joint.ts'
 import { diesOfEntry } from './membership/foreign-entry.ts'
 import { leaderReady } from './leadership.ts'
 import { changedAnswer, refuseChange } from './membership/member-requests.ts'
 import { membersChanged } from './membership/members-changed.ts'
 import { kindOfChange } from './membership/membership.ts'
 import { asksForAlarms, kindOf, memberOfPath } from './payload.ts'
-import { mayChangeVersion, MONITOR_VERSION_MICROS, REQUEST_TIMEOUT_MICROS } from './publish.ts'
+import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
+import { mayChangeVersion, MONITOR_VERSION_MICROS } from './publish.ts'
 import { downgradeAnswer } from './rpc/downgrade.ts'
 import { success, type ServerHost } from './server-host.ts'
 import { firstVersionLine, publishedLine } from './server-log.ts'
@@ -58,6 +59,7 @@ function applyConfChange(server: ServerState, entry: Entry, host: ServerHost): E
   const change = decoded.value
   const refusal = server.membership.refuses(change)
   const state = server.node.applyConfChange(refusal === null ? change : { ...change, nodeId: ID_NONE })
+  if (state === null) return unfitChange(server, host)
   server.confState = state
   if (refusal === null) {
     const kind = kindOfChange(change)
@@ -189,7 +191,7 @@ function answerOwn(server: ServerState, id: Id64, host: ServerHost): void {
   if (pending.kind === 'client') return host.answer(pending.request, success(server, downgradeAnswer(server)))
   if (pending.kind !== 'publish') return
   const { name, clientURLs, clusterId } = server.options
-  host.log(publishedLine(name, clientURLs, clusterId, goDuration(REQUEST_TIMEOUT_MICROS)))
+  host.log(publishedLine(name, clientURLs, clusterId, goDuration(requestTimeoutOf(server.options.config))))
   host.unwake('publish')
   serveClients(server, host)
 }

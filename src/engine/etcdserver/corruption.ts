@@ -2,9 +2,10 @@ import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
 import { internalRaftRequest } from '../../pb/etcdserverpb.ts'
 import { hexOf, ID_NONE, type Id64 } from '../../base/id64.ts'
 import { defined } from '../../base/assert.ts'
+import { goDuration } from '../../base/go-duration.ts'
+import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import type { KvHash } from '../mvcc/kv-hash.ts'
 import { submit } from './propose.ts'
-import { REQUEST_TIMEOUT_MICROS } from './publish.ts'
 import { OWN_READ } from './rpc/read-queue.ts'
 import type { PeerHash, ServerHost } from './server-host.ts'
 import { info, warn, type ServerLogLine } from './server-log-line.ts'
@@ -20,20 +21,19 @@ import type { ServerState } from './server-state.ts'
 export function refusesOwnKeys(server: ServerState, host: ServerHost): string | null {
   const own = server.kv.hashAt()
   const self = hexOf(server.options.id)
+  const timeout = goDuration(requestTimeoutOf(server.options.config))
+  host.log(
+    info(
+      `${self} starting initial corruption check with timeout ${timeout}...`,
+      'starting initial corruption check',
+      [
+        ['local-member-id', self],
+        ['timeout', timeout],
+      ],
+    ),
+  )
   const differ = host.peerHashes(own.revision).filter(({ hash }) => hash !== own.hash)
-  for (const { id, hash, compactRevision } of differ) {
-    const what = compactRevision === own.compactRevision ? 'hash' : 'compact revision'
-    host.log(
-      warn(
-        `${self}'s ${what} ${own.hash} != ${hexOf(id)}'s ${hash}`,
-        `found different ${what} values from remote peer`,
-        [
-          ['local-member-id', self],
-          ['remote-peer-id', hexOf(id)],
-        ],
-      ),
-    )
-  }
+  for (const peer of differ) host.log(differenceLine(self, own, peer))
   if (differ.some(({ compactRevision }) => compactRevision === own.compactRevision))
     return `discovery failed: ${self} found data inconsistency with peers`
   host.log(
@@ -46,18 +46,53 @@ export function refusesOwnKeys(server: ServerState, host: ServerHost): string | 
   return null
 }
 
+/** Hashes of different compact revisions cannot be compared. */
+function differenceLine(self: string, own: KvHash, peer: PeerHash): ServerLogLine {
+  const id = hexOf(peer.id)
+  const fields = [
+    ['local-member-id', self],
+    ['local-member-revision', own.revision],
+    ['local-member-compact-revision', own.compactRevision],
+    ['local-member-hash', own.hash],
+    ['remote-peer-id', id],
+    ['remote-peer-revision', peer.newestRevision],
+    ['remote-peer-compact-revision', peer.compactRevision],
+    ['remote-peer-hash', peer.hash],
+  ] as const
+  if (peer.compactRevision !== own.compactRevision)
+    return warn(
+      `${self} cannot check hash of peer(${id}): peer has a different compact revision ${peer.compactRevision} (revision:${own.revision})`,
+      'found different compact revision values from remote peer',
+      fields,
+    )
+  const plain = `${self}'s hash ${own.hash} != ${id}'s hash ${peer.hash} (revision ${own.revision}, peer revision ${peer.newestRevision}, compact revision ${own.compactRevision})`
+  return {
+    ...warn(plain, 'found different hash values from remote peer', fields),
+    level: 'ERROR',
+    jsonLevel: 'WARN',
+  }
+}
+
 export function startCorruptionCheck(server: ServerState, host: ServerHost): void {
-  const { checkMicros } = server.options.config
-  if (checkMicros > 0) host.wake(host.now + checkMicros, 'corruption-check')
+  const { id, config } = server.options
+  if (config.checkMicros === 0) return
+  const interval = goDuration(config.checkMicros)
+  host.log(
+    info(`enabled corruption checking with ${interval} interval`, 'enabled corruption checking', [
+      ['local-member-id', hexOf(id)],
+      ['interval', interval],
+    ]),
+  )
+  host.wake(host.now + config.checkMicros, 'corruption-check')
 }
 
 /** Every process keeps the time, the leader alone looks; then it waits for a linearizable read. DIFF(etcd): its peers answer at once. */
 export function checkPeers(server: ServerState, host: ServerHost): void {
-  startCorruptionCheck(server, host)
+  host.wake(host.now + server.options.config.checkMicros, 'corruption-check')
   if (!server.isLeader || server.corruptionCheck !== null) return
   const own = server.kv.hashAt()
   server.corruptionCheck = { own, peers: host.peerHashes(own.revision) }
-  host.wake(host.now + REQUEST_TIMEOUT_MICROS, 'corruption-check-late')
+  host.wake(host.now + requestTimeoutOf(server.options.config), 'corruption-check-late')
   server.reads.add(OWN_READ)
 }
 
@@ -65,7 +100,8 @@ export function checkPeers(server: ServerState, host: ServerHost): void {
 export function giveUpCheck(server: ServerState, error: string, host: ServerHost): void {
   server.corruptionCheck = null
   server.reads.cancel(OWN_READ.request)
-  host.log(warn(`failed to check hash KV ${error}`, 'failed to check hash KV', [['error', error]]))
+  // 3.4 says it only when it is debugged.
+  if (server.options.etcd.logs !== 'plain') host.log(warn('', 'failed to check hash KV', [['error', error]]))
 }
 
 /** The read is done: the leader has applied all that a peer can have applied when it was asked. */
@@ -113,13 +149,17 @@ function mismatches(peer: PeerHash, own: KvHash, now: KvHash): ServerLogLine[] {
   if (peer.compactRevision !== own.compactRevision || peer.hash === own.hash) return lines
   return [
     ...lines,
-    warn(`hash mismatch: ${own.hash} != ${peer.hash}`, 'same compact revision then hashes must match', [
-      ['leader-compact-revision', now.compactRevision],
-      ['leader-hash', own.hash],
-      ['follower-compact-revision', peer.compactRevision],
-      ['follower-hash', peer.hash],
-      ['follower-peer-id', id],
-    ]),
+    warn(
+      `hash ${peer.hash} at revision ${own.revision} from member ${id}, expected hash ${own.hash}`,
+      'same compact revision then hashes must match',
+      [
+        ['leader-compact-revision', now.compactRevision],
+        ['leader-hash', own.hash],
+        ['follower-compact-revision', peer.compactRevision],
+        ['follower-hash', peer.hash],
+        ['follower-peer-id', id],
+      ],
+    ),
   ]
 }
 

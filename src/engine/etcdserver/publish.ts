@@ -2,6 +2,7 @@ import { hexOf, type Id64 } from '../../base/id64.ts'
 import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
 import { type InternalRaftRequest, internalRaftRequest } from '../../pb/etcdserverpb.ts'
 import { encodeAttributes } from '../../pb/membership.ts'
+import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { clusterVersionOf, minorOf, type Release } from '../../run/releases/releases.ts'
 import { MIN_CLUSTER_VERSION } from './membership/known-cluster.ts'
 import type { ServerState } from './server-state.ts'
@@ -13,8 +14,6 @@ import type { PeerReleases, ServerHost } from './server-host.ts'
 
 /** What a member tells the cluster by itself: its own name and addresses, and, as leader, the cluster's version. */
 
-/** etcd's request time-out: 5 s and two election time-outs. */
-export const REQUEST_TIMEOUT_MICROS = 7_000_000
 export const MONITOR_VERSION_MICROS = 5_000_000
 
 /** Again after the time-out, until it is applied. */
@@ -22,7 +21,7 @@ export function publishAttributes(server: ServerState, host: ServerHost): void {
   const { id: memberId, name, clientURLs, etcd } = server.options
   const id = server.nextId()
   server.pending.set(id, { kind: 'publish' })
-  host.wake(host.now + REQUEST_TIMEOUT_MICROS, 'publish')
+  host.wake(host.now + requestTimeoutOf(server.options.config), 'publish')
   const data =
     etcd.members === 'backend'
       ? request(id, { clusterMemberAttrSet: { memberId, name, clientURLs } })

@@ -1,7 +1,7 @@
 import { hexOf, type Id64 } from '../../base/id64.ts'
 import type { Member } from '../../pb/membership.ts'
 import type { AlarmMember } from '../../pb/rpcpb.ts'
-import { goDuration } from '../../run/recording/auto-compaction.ts'
+import { goDuration } from '../../base/go-duration.ts'
 import type { SimMicros } from '../../run/position.ts'
 import { MIN_CLUSTER_VERSION } from './membership/known-cluster.ts'
 import type { MemberChange } from './membership/membership.ts'

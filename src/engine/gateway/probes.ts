@@ -3,6 +3,7 @@ import { callOne, type Effect, type Resumed } from '../../etcdctl/program.ts'
 import { expose } from '../../metrics/expose.ts'
 import type { FamilyName } from '../../metrics/families.ts'
 import { Meter } from '../../metrics/meter.ts'
+import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { compareReleases, minorNameOf } from '../../run/releases/release-name.ts'
 import { ofRelease, type Release } from '../../run/releases/releases.ts'
 import type { SimMember } from '../sim/member.ts'
@@ -10,7 +11,6 @@ import type { Simulation } from '../sim/simulation.ts'
 
 type Asking<T> = Generator<Effect, T, Resumed>
 
-const TIMEOUT = 7_000_000
 /** The patches that brought `/livez` and `/readyz`. */
 const PROBES_SINCE: Partial<Record<string, Release>> = { '3.4': '3.4.29', '3.5': '3.5.11' }
 
@@ -31,7 +31,11 @@ export function* probe(
   function* cannotRead(serializable: boolean): Asking<string | null> {
     // DIFF(etcd): it reads inside the server, where a learner may read linearizably too. Here a learner reads only its own keys.
     const request = { verb: 'get', key: 'health', serializable: serializable || isLearner } as const
-    const reply = yield* callOne({ request, endpoints: [address], timeoutMicros: TIMEOUT })
+    const reply = yield* callOne({
+      request,
+      endpoints: [address],
+      timeoutMicros: member.clock.lasts(requestTimeoutOf(sim.config)),
+    })
     return reply.ok || /user name is empty|permission denied/.test(reply.error) ? null : reply.error
   }
   if (path === '/metrics') return metricsOf(sim, member)

@@ -19,8 +19,13 @@ const PLACE = [
   ...['advertise-client-urls', 'listen-client-urls', 'listen-peer-urls'],
 ]
 
-/** What the server itself is told. Refuses a flag that does nothing in a lab. */
-export function ownFlagsOf({ config }: Simulation, { release }: SimMember, flags: Flags): OwnFlags {
+/** What the server itself is told. Refuses a flag that does nothing in a lab. `peerURLs`: what its machine advertises unless it is told. */
+export function ownFlagsOf(
+  { config }: Simulation,
+  { release }: SimMember,
+  flags: Flags,
+  peerURLs: readonly string[],
+): OwnFlags {
   const own: Record<string, string> = {}
   for (const [flag, value] of flags) {
     if (PLACE.includes(flag)) continue
@@ -36,7 +41,12 @@ export function ownFlagsOf({ config }: Simulation, { release }: SimMember, flags
     if (!setting.ok) return { does: 'dies', text: setting.error, exit: 1 }
     own[flag] = value
   }
-  return refusesListening(flags, release ?? config.release) ?? { does: 'tells', flags: own }
+  return (
+    refusesListening(
+      new Map([['initial-advertise-peer-urls', peerURLs.join(',')], ...flags]),
+      release ?? config.release,
+    ) ?? { does: 'tells', flags: own }
+  )
 }
 
 const UNTOLD: ByRelease<string> = {
@@ -51,6 +61,7 @@ function refusesListening(flags: Flags, release: Release): OwnFlags | null {
     flags
       .get(flag)
       ?.split(',')
+      .filter((url) => url !== '')
       .map((url) => /:(\d+)\/?$/.exec(url)?.[1] ?? url)
   if (flags.has('listen-client-urls') && !flags.has('advertise-client-urls'))
     return { does: 'dies', text: ofRelease(UNTOLD, release), exit: 1 }

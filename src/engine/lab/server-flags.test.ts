@@ -240,3 +240,44 @@ etcdctl put b 1`)
   expect(out.at(-5)).toContain('corrupt cluster')
   expect(out.at(-1)).toBe('OK\n')
 })
+
+it.each([
+  ['--election-timeout=false', /does nothing here/],
+  ['--enable-pprof=T', /does nothing here/],
+  ['--listen-peer-urls=http://127.0.0.1:9999', /nobody finds the member/],
+  ['--feature-gates=InitialCorruptCheck=yes', /invalid value of InitialCorruptCheck=yes/],
+])('%s starts nobody', (flag, said) => {
+  expect(play(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(said)
+})
+
+it('a machine takes the flags of the release that it runs, and truths as Go spells them', () => {
+  const { sim } = play(`set release=3.5
+wait until leader
+upgrade n2 3.6
+wait 3s
+stop n2
+etcd --name n2 --corrupt-check-time=3s --feature-gates=InitialCorruptCheck=True`)
+  expect(sim.member('n2').server?.options.config).toMatchObject({
+    checkMicros: 3_000_000,
+    checksAtStart: true,
+  })
+})
+
+it('with --unsafe-no-fsync a slow disk holds nobody up, and the next start without it writes for good', () => {
+  const { out } = play(`set members=1
+set autoStart=false
+etcd --name n1 --unsafe-no-fsync
+wait until leader
+slow-disk n1 20s
+etcdctl put a 1
+slow-disk n1 4ms
+stop n1
+etcd --name n1
+wait until leader
+etcdctl put b 2
+crash n1
+restart n1
+wait until leader
+etcdctl get b`)
+  expect([out[5], out.at(-1)]).toEqual(['OK\n', 'b\n2\n'])
+})

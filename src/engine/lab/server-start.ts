@@ -32,7 +32,10 @@ export function serverStart(
   argv: readonly string[],
   variables: ReadonlyMap<string, string>,
 ): ServerStart {
-  const asked = parseServerLine(argv, variables, sim.config.release)
+  // Its machine may run another release than the cluster began with, and know other flags.
+  const releases = new Set([sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])])
+  const readings = [...releases].map((release) => parseServerLine(argv, variables, release))
+  const asked = readings.find(({ ok }) => ok) ?? parseServerLine(argv, variables, sim.config.release)
   if (!asked.ok) return { ...asked, does: 'dies' }
   const member = machineOf(sim, asked.flags)
   if (member === undefined) return noMachine(asked.flags)
@@ -40,9 +43,9 @@ export function serverStart(
   if (!line.ok) return { ...line, does: 'dies' }
   const { flags } = line
   const name = flags.get('name') ?? DEFAULT_NAME
-  const told = ownFlagsOf(sim, member, flags)
-  if (told.does !== 'tells') return told
   const own = machineFlags(sim, member, name)
+  const told = ownFlagsOf(sim, member, flags, own.peerURLs)
+  if (told.does !== 'tells') return told
   const given = flags.get('initial-cluster')
   const members = given === undefined ? own.members : parseInitialCluster(given)
   const listed = members.find((one) => one.name === name)?.peerURLs

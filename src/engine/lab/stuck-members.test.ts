@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { Scrapes } from '../../metrics/scrapes.ts'
 import { Membership } from '../etcdserver/membership/membership.ts'
 import { raftFaults } from '../sim/faults/raft.ts'
-import { play } from './test-kit/play.ts'
+import { play, told } from './test-kit/play.ts'
 
 /** What a member believes that is stuck while the others go on, as real servers were seen to (3.5.33, 3.7.1, 3.7.4). */
 
@@ -167,4 +167,35 @@ test('a leader hands over only to a voter of its own list of members, whatever t
   const members = server.membership.members.map((one) => ({ ...one, isLearner: one.name === 'n2' }))
   server.membership = Membership.of(members, [])
   expect(refusal()).toEqual({ why: 'no-vote', member: 'n2' })
+})
+
+test('a stuck leader that raft has deposed calls no learner unready: it knows nothing of learners any more', () => {
+  const { out } = play(`set release=3.6
+wait until healthy
+transfer n1
+wait 1s
+etcdctl member add n4 --learner --peer-urls=http://127.0.0.1:42380
+start n4
+wait 2s
+slow-disk n1 20s
+as c2 etcdctl put a 1 --endpoints=127.0.0.1:2379 &
+wait 4s
+etcdctl member promote $n4 --endpoints=127.0.0.1:2379`)
+  expect(out.at(-1)).toContain('context deadline exceeded')
+})
+
+test('a server gives a request five seconds and two election time-outs', () => {
+  const { sim } = play(`set electionMs=5000
+wait until leader
+transfer n1
+wait 1s
+partition n1 | n2 n3
+etcdctl put a 1 --endpoints=127.0.0.1:2379 --command-timeout=60s`)
+  const [sent, done] = [told(sim, 'client-sent').at(-1), told(sim, 'client-done').at(-1)]
+  expect((done?.at ?? 0) - (sent?.at ?? 0)).toBe(15_000_000)
+})
+
+test('a connection is five seconds old by the clock of who asks, however that was set meanwhile', () => {
+  const { sim } = play('wait 3s\nclock n1 200%\nwait 100ms')
+  expect([sim.countsAfter('n1', 'n2'), sim.countsAfter('n2', 'n1')]).toEqual([4_000_000, 5_000_000])
 })

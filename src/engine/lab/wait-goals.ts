@@ -1,8 +1,4 @@
-import type { SimMicros } from '../../run/position.ts'
 import type { Simulation } from '../sim/simulation.ts'
-
-/** As strict reconfiguration asks of peers before a membership change. */
-const CONNECTED_FOR: SimMicros = 5_000_000
 
 /** What `wait until leader` and `wait until healthy` wait for. */
 export function goalReached(what: 'leader' | 'healthy', sim: Simulation): boolean {
@@ -43,8 +39,7 @@ function isHealthy(sim: Simulation): boolean {
       if (from === to) return true
       // The members notice a new wall only after a while.
       if (sim.links.isCut(from.name, to.name)) return false
-      const since = sim.connectedSince(from.name, to.name)
-      return since !== null && now - since >= CONNECTED_FOR
+      return now >= (sim.countsAfter(from.name, to.name) ?? Infinity)
     }),
   )
 }

@@ -35,7 +35,7 @@ test('a key hangs on one lease, and goes with it in the order of the keys', () =
 })
 
 const expired = (lessor: Lessor, now: number, most: number): readonly Id64[] =>
-  lessor.takeExpired(now, most).map(({ lease }) => lease.id)
+  lessor.takeExpired(now, most, 3 * SECOND).map(({ lease }) => lease.id)
 
 test('time runs on the leader alone, and anew with every leader', () => {
   const lessor = granted()
@@ -63,7 +63,7 @@ test('a lease that is named again is known as such, until it is renewed or anoth
   const lessor = granted()
   lessor.promote(0, 0)
   const again = (seconds: number): readonly boolean[] =>
-    lessor.takeExpired(seconds * SECOND, 1).map((one) => one.again)
+    lessor.takeExpired(seconds * SECOND, 1, 3 * SECOND).map((one) => one.again)
   expect([again(5), again(8)]).toEqual([[false], [true]])
   lessor.renew(b, 9 * SECOND)
   expect(again(20)).toEqual([false])

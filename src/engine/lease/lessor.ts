@@ -23,8 +23,6 @@ export interface Expired {
 export type LeaseError = 'ErrLeaseNotFound' | 'ErrLeaseExists' | 'ErrLeaseTTLTooLarge'
 
 const MAX_TTL_SECONDS = 9_000_000_000
-/** A lease that ran out and is still there is revoked again after so long. */
-const RETRY_MICROS = 3_000_000
 /** Leases that one turn of the loop revokes at most: etcd's rate is a thousand a second. */
 const A_TURN = 500
 /** Above so many leases a new leader spreads their ends: no more than 750 a second. */
@@ -173,12 +171,12 @@ export class Lessor {
     this.leases = new Map([...this.leases].map(([id, lease]) => [id, { ...lease, expiry: null }]))
   }
 
-  /** Those to revoke now, soonest first; they are not named again before three seconds have passed. */
-  takeExpired(now: Micros, most: number): readonly Expired[] {
+  /** Those to revoke now, soonest first; they are not named again before `retry` has passed. */
+  takeExpired(now: Micros, most: number, retry: Micros): readonly Expired[] {
     if (!this.primary || most <= 0) return []
     const expired = this.all
       .filter(({ id, expiry }) => {
-        const again = (this.revoking.get(id) ?? -RETRY_MICROS) + RETRY_MICROS
+        const again = (this.revoking.get(id) ?? -retry) + retry
         return expiry !== null && expiry <= now && again <= now
       })
       .sort((a, b) => (a.expiry ?? 0) - (b.expiry ?? 0))

@@ -13,7 +13,8 @@ import { ProgressTracker } from './tracker/progress-tracker.ts'
 
 /** Which configuration a node acts by: changed when a conf change is applied, replaced by a snapshot's (§6). */
 
-export function applyConfChange(r: Raft, change: ConfChangeV2): ConfState {
+/** null: it does not fit the configuration, and changes nothing. The library panics there. */
+export function applyConfChange(r: Raft, change: ConfChangeV2): ConfState | null {
   const changer = new Changer(r.trk, r.log.lastIndex())
   const joint = entersJoint(change)
   const changed = leavesJoint(change)
@@ -21,9 +22,10 @@ export function applyConfChange(r: Raft, change: ConfChangeV2): ConfState {
     : joint !== null
       ? changer.enterJoint(joint.autoLeave, change.changes)
       : changer.simple(change.changes)
-  // The leader checks a change before it proposes it, so a committed one can be applied.
-  assert(changed.ok, changed.ok ? '' : changed.error)
-  return switchToConfig(r, changed.value)
+  // The leader checks a change before it proposes it, so a committed one can be applied, unless committed entries were lost.
+  if (changed.ok) return switchToConfig(r, changed.value)
+  r.journal.holds(false, () => changed.error)
+  return null
 }
 
 /** Starts from a stored or received configuration; the node's progress starts anew. */

@@ -126,8 +126,8 @@ export class RawNode {
     return this.stepLocal(message('MsgProp', { entries: [confChangeEntry(change)] }))
   }
 
-  /** To be called for every committed conf change that the application accepts; None as its id makes it do nothing. */
-  applyConfChange(change: ConfChange | ConfChangeV2): ConfState {
+  /** To be called for every committed conf change that the application accepts; None as its id makes it do nothing. null: it does not fit. */
+  applyConfChange(change: ConfChange | ConfChangeV2): ConfState | null {
     const confState = applyConfChange(this.raft, asV2(change))
     reportChanges(this.raft)
     return confState

@@ -2,6 +2,7 @@ import { defined } from '../../base/assert.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import { isStream, type ClientRequest } from '../../run/input/client-request.ts'
 import type { Name } from '../../run/input/input.ts'
+import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { factsOf, type Release } from '../../run/releases/releases.ts'
 import type { SimMicros } from '../../run/position.ts'
 import { cancelRequest } from '../etcdserver/server.ts'
@@ -15,11 +16,6 @@ import { endRequest, findRequest, hearStream, keepRequest, unscheduleClient } fr
 
 /** etcdctl's --command-timeout. */
 const COMMAND_TIMEOUT_MICROS = 5_000_000
-/**
- * What the server itself gives a request: 5 s and two election time-outs.
- * DIFF(etcd): counted from when the client asked, and noticed there.
- */
-const SERVER_TIMEOUT_MICROS = 7_000_000
 const DEADLINE_TEXT = 'context deadline exceeded'
 const SERVER_TIMEOUT_TEXT = 'etcdserver: request timed out'
 /** The server's time ran out before a leader was there to propose it to. */
@@ -49,7 +45,7 @@ export function beginRequest(
     ? Math.min(timeoutMicros, serverPatience(cluster, target))
     : timeoutMicros
   const deadline = isStream(what) ? NEVER : sentAt + patience
-  const patientUntil = sentAt + Math.min(timeoutMicros, ASKED_MOST * SERVER_TIMEOUT_MICROS)
+  const patientUntil = sentAt + Math.min(timeoutMicros, ASKED_MOST * requestTimeoutOf(cluster.config))
   const id = cluster.emit({ kind: 'client-sent', client, request, to: target, what, byReader, deadline })
   const opened: SimRequest = {
     request,
@@ -79,9 +75,9 @@ export function beginRequest(
   sendOutside(cluster, client, target, request, null)
 }
 
-/** How long a request may take by the clock of the member that was asked. */
+/** How long a request may take by the clock of the member that was asked. DIFF(etcd): counted from when the client asked, and noticed there. */
 function serverPatience(cluster: Cluster, asked: Name): SimMicros {
-  return cluster.member(asked).clock.lasts(SERVER_TIMEOUT_MICROS)
+  return cluster.member(asked).clock.lasts(requestTimeoutOf(cluster.config))
 }
 
 /** What goes through the log ends after the server's time, too; reads are asked again by the client's library. */
@@ -131,7 +127,7 @@ export function timeOut(cluster: Cluster, request: number): void {
   const { release } = cluster.config
   if (byServer && !hasLeader && factsOf(release).asksUnproposedAgain)
     return askAgain(cluster, open.client, open.opened)
-  const isTired = deadline - sentAt === ASKED_MOST * SERVER_TIMEOUT_MICROS
+  const isTired = deadline - sentAt === ASKED_MOST * requestTimeoutOf(cluster.config)
   endRequest(cluster, open.client, open.opened, {
     status: accepted ? 'timeout' : 'unavailable',
     response: null,

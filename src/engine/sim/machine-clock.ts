@@ -5,26 +5,30 @@ import type { SimMicros } from '../../run/position.ts'
  * run's, which nobody in the run can read. Times of both are microseconds; a true clock shows the run's own.
  */
 export class MachineClock {
-  static readonly TRUE = new MachineClock(100, 0, 0)
+  static readonly TRUE = new MachineClock(100, 0, 0, null)
 
   private constructor(
     readonly percent: number,
     private readonly setAt: SimMicros,
     private readonly showed: SimMicros,
+    /** How it went before it was set. */
+    private readonly earlier: MachineClock | null,
   ) {}
 
   /** It goes that fast from now on, and does not jump. */
   set(percent: number, at: SimMicros): MachineClock {
-    return new MachineClock(percent, at, this.shows(at))
+    return new MachineClock(percent, at, this.shows(at), this)
   }
 
-  /** What it shows at a moment of the run. */
+  /** What it shows, or showed, at a moment of the run. */
   shows(at: SimMicros): SimMicros {
+    if (at < this.setAt && this.earlier !== null) return this.earlier.shows(at)
     return this.showed + this.measures(at - this.setAt)
   }
 
   /** The first moment of the run at which it shows that. */
   whenShows(own: SimMicros): SimMicros {
+    if (own < this.showed && this.earlier !== null) return this.earlier.whenShows(own)
     return this.setAt + this.lasts(own - this.showed)
   }
 

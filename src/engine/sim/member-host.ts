@@ -171,12 +171,12 @@ class MemberHost implements ServerHost {
   }
 
   get fsyncMicros(): SimMicros {
-    return this.member.clock.measures(this.member.fsyncMicros)
+    return this.member.clock.measures(this.member.syncTakes)
   }
 
   beginSync(): void {
     const { cluster, member } = this
-    const doneAt = cluster.at + member.fsyncMicros
+    const doneAt = cluster.at + member.syncTakes
     member.sync = { startedAt: cluster.at, doneAt }
     // The event just told is the write that must become durable.
     cluster.schedule(doneAt, cluster.trace.length - 1, { kind: 'disk-done', member: member.name })

@@ -51,6 +51,8 @@ export class SimMember {
   nextTickAt: SimMicros = 0
   sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null = null
   clock = MachineClock.TRUE
+  /** Its newest process was started with `--unsafe-no-fsync`. */
+  skipsFsync = false
   /** What fell due while the process was paused, in order. */
   parked: readonly Task[] = []
   standing: MemberStanding = 'voter'
@@ -102,6 +104,11 @@ export class SimMember {
   /** A member of the cluster that no process ever ran for. */
   get unstarted(): boolean {
     return this.incarnation === this.ranBefore && this.identity.joins
+  }
+
+  /** How long its process waits for its disk: not at all with `--unsafe-no-fsync`. */
+  get syncTakes(): SimMicros {
+    return this.skipsFsync ? 0 : this.fsyncMicros
   }
 
   clone(): SimMember {

@@ -168,6 +168,22 @@ describe('a member that is removed', () => {
     expect(eventsOf(sim, 'stopped')).toMatchObject([{ member: gone }])
   })
 
+  it('does not take down the member that passes its last proposal on', () => {
+    const sim = settled(5)
+    const old = leader(sim).name
+    const [gone = '', next = ''] = followers(sim)
+    sim.apply({ kind: 'latency', from: gone, to: old, micros: 600_000 })
+    sim.apply({ kind: 'client', client: 'c2', request: { verb: 'put', key: 'a', value: '1' }, to: [gone] })
+    runFor(sim, 0.05)
+    sim.apply({ kind: 'transfer', member: next })
+    runFor(sim, 0.1)
+    // It reaches the old leader before that has heard of the removal.
+    sim.apply({ kind: 'latency', from: next, to: old, micros: 800_000 })
+    expect(change(sim, { verb: 'member-remove', id: idOf(sim, gone) })).toContain('removed from cluster')
+    runFor(sim, 3)
+    expect(eventsOf(sim, 'stopped').map(({ member }) => member)).toEqual([gone])
+  })
+
   it('may be the leader: it goes on until the others elect another', () => {
     const sim = settled()
     const old = leader(sim).name

@@ -50,10 +50,10 @@ export function startProcess(cluster: Cluster, member: SimMember, forceNewCluste
     quotaBytes: member.quotaBytes ?? cluster.config.quotaBytes,
     rng,
   }
-  if (options.config.skipsFsync) {
-    member.disk.lies = true
-    member.untrue = true
-  }
+  const { skipsFsync } = options.config
+  if (skipsFsync || member.skipsFsync) member.disk.lies = skipsFsync
+  member.skipsFsync = skipsFsync
+  member.untrue ||= skipsFsync
   const now = member.clock.shows(cluster.at)
   const wallMillis = cluster.config.epochMs + Math.floor(now / 1000)
   const started = startServer(options, member.disk, now, wallMillis)

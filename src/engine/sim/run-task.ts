@@ -90,7 +90,10 @@ function arrive(cluster: Cluster, task: Task, id: number): void {
   cluster.tell({ id: cluster.nextId, at, seq, cause, kind: 'received', msg: id, sent, type, from, to })
   if (member === undefined) return receiveReply(cluster, flight)
   if (message !== null && member.server?.membership.isRemoved(message.from) === true) {
-    return turnAway(cluster, member, cluster.find(from))
+    // A proposal that is passed on keeps the id of who made it. Who only brings it is not turned away.
+    const sender = cluster.find(from)
+    if (sender?.id === message.from) turnAway(cluster, member, sender)
+    return
   }
   const { db } = flight
   if (message !== null && db !== null) {

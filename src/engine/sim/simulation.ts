@@ -13,6 +13,7 @@ import type { SimFlight } from './flight.ts'
 import { leaderAmong } from './leader.ts'
 import type { SimLinks } from './links.ts'
 import type { SimMember } from './member.ts'
+import { HEALTH_MICROS } from '../etcdserver/membership/reconfig-check.ts'
 import { connectedSince } from './members.ts'
 import { runTask } from './run-task.ts'
 import type { TraceLog } from './trace-log.ts'
@@ -180,5 +181,11 @@ export class Simulation {
   /** Since when two members reach each other both ways; null when they do not. */
   connectedSince(a: Name, b: Name): SimMicros | null {
     return connectedSince(this.cluster, this.member(a), this.member(b))
+  }
+
+  /** The moment after which that connection is old enough for a change of the members, by the clock of `a`; null when there is none. */
+  countsAfter(a: Name, b: Name): SimMicros | null {
+    const [since, { clock }] = [this.connectedSince(a, b), this.member(a)]
+    return since === null ? null : clock.whenShows(clock.shows(since) + HEALTH_MICROS)
   }
 }

@@ -1,5 +1,6 @@
 import { isStream } from '../../run/input/client-request.ts'
 import type { Name } from '../../run/name.ts'
+import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { factsOf } from '../../run/releases/releases.ts'
 import type { SimMicros } from '../../run/position.ts'
 import { handOver } from '../etcdserver/server.ts'
@@ -11,10 +12,12 @@ import { stopProcess } from './process-end.ts'
 import type { Task } from './task.ts'
 
 /** etcd's request time-out: so long a process that is told to end waits for its clients, and then a leader for its successor. */
-const WAIT_MOST: SimMicros = 7_000_000
+function waitsUntil(cluster: Cluster, { clock }: SimMember): SimMicros {
+  return cluster.at + clock.lasts(requestTimeoutOf(cluster.config))
+}
 
 /**
- * A process is told to end (SIGTERM). While a client still watches, or keeps a lease alive, it goes on as before, for 7 s at most, but
+ * A process is told to end (SIGTERM). While a client still watches, or keeps a lease alive, it goes on as before, usually for 7 s at most, but
  * takes no new clients (embed's `stopServers`, gRPC's GracefulStop).
  */
 export function beginStop(cluster: Cluster, member: SimMember): void {
@@ -22,7 +25,7 @@ export function beginStop(cluster: Cluster, member: SimMember): void {
   const clients = listenersOf(cluster, member)
   if (clients.length === 0 || factsOf(cluster.config.release).playsAsBefore)
     return handOverAndStop(cluster, member)
-  const until = cluster.at + WAIT_MOST
+  const until = waitsUntil(cluster, member)
   member.closes = true
   cluster.emit({ kind: 'closing', member: member.name, clients, until })
   scheduleStop(cluster, member, 'clients', until)
@@ -52,7 +55,7 @@ function handOverAndStop(cluster: Cluster, member: SimMember): void {
     .sort((a, b) => a.since - b.since)
   if (successor === undefined) return stopProcess(cluster, member, 'clean')
   drive(cluster, member, (leader, host) => handOver(leader, successor.peer.id, host))
-  scheduleStop(cluster, member, 'successor', cluster.at + WAIT_MOST)
+  scheduleStop(cluster, member, 'successor', waitsUntil(cluster, member))
 }
 
 /** Looks whether its clients are gone, or whether the office has passed on. */

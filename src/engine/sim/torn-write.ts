@@ -13,7 +13,7 @@ export function tearNextWrite(cluster: Cluster, member: SimMember): void {
 export function tearIfWanted(cluster: Cluster, member: SimMember): void {
   if (!member.tearsNext) return
   member.tearsNext = false
-  const middle = cluster.at + Math.floor(member.fsyncMicros / 2)
+  const middle = cluster.at + Math.floor(member.syncTakes / 2)
   cluster.schedule(middle, cluster.cause, { kind: 'tear', member: member.name })
 }
 

@@ -23,9 +23,13 @@ export const diskSentences = {
   },
   'snapshot-sent': {
     en: (e) =>
-      p`${b`${member(e.member)} sends ${member(e.to)} its whole state`}: what ${member(e.to)} needs next is no longer in the log, which begins at ${e.first}. The snapshot stands at ${entry(e.index, e.term)}.`,
+      e.ahead === true
+        ? p`${b`${member(e.member)} sends ${member(e.to)} its whole state`}: ${member(e.to)} has confirmed entries that the leader’s log does not have. The snapshot stands at ${entry(e.index, e.term)}.`
+        : p`${b`${member(e.member)} sends ${member(e.to)} its whole state`}: what ${member(e.to)} needs next is no longer in the log, which begins at ${e.first}. The snapshot stands at ${entry(e.index, e.term)}.`,
     zh: (e) =>
-      p`${b`${member(e.member)} 把整份数据发给 ${member(e.to)}`}：${member(e.to)} 接下来要的条目，日志里已经没有了，现在从 ${e.first} 才开始。这份快照到条目 ${entry(e.index, e.term)}。`,
+      e.ahead === true
+        ? p`${b`${member(e.member)} 把整份数据发给 ${member(e.to)}`}：${member(e.to)} 确认的条目，领导者的日志里没有。这份快照到条目 ${entry(e.index, e.term)}。`
+        : p`${b`${member(e.member)} 把整份数据发给 ${member(e.to)}`}：${member(e.to)} 接下来要的条目，日志里已经没有了，现在从 ${e.first} 才开始。这份快照到条目 ${entry(e.index, e.term)}。`,
   },
   'snapshot-received': {
     en: (e) =>

@@ -26,6 +26,8 @@ function sentenceEn(s: Carried<EntryStands>): readonly Part[] {
       return s.joint === null
         ? p`${b`Not committed`}: ${disks}, but ${leader} has heard of ${s.counted.length}, and it needs ${s.quorum}.`
         : p`${b`Not committed`}: ${disks}, but ${leader} has not heard of both majorities.`
+    case 'outrun':
+      return p`${b`Not committed`}: ${disks}, but ${leader} gets confirmations of entries that its own log does not have.`
     case 'old-term':
       return p`${b`Not committed`}: ${disks}, but ${leader} leads ${term(s.leaderTerm, 'en')} and may count only entries of its own term (§5.4.2).`
     case 'rivalled':
@@ -69,6 +71,8 @@ function sentenceZh(s: Carried<EntryStands>): readonly Part[] {
       return s.joint === null
         ? p`${b`还没提交`}：${disks}，可 ${leader} 只收到 ${s.counted.length} 块的确认，需要 ${s.quorum} 块。`
         : p`${b`还没提交`}：${disks}，可 ${leader} 还没有收到两边各自过半的确认。`
+    case 'outrun':
+      return p`${b`还没提交`}：${disks}，可 ${leader} 收到的确认，说的是它自己日志里没有的条目。`
     case 'old-term':
       return p`${b`还没提交`}：${disks}，可 ${leader} 领导的是${term(s.leaderTerm, 'zh')}，只能数自己任期的条目（§5.4.2）。`
     case 'rivalled':

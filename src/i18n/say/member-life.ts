@@ -1,4 +1,4 @@
-import { b, clients, count, member, p, point, term, type SayTable } from '../part.ts'
+import { b, clients, duration, count, member, p, point, term, type SayTable } from '../part.ts'
 
 const MENDED = {
   log: { en: ' The end of its log was torn, and is cut off.', zh: '日志末尾有一条没写完，已经截掉。' },
@@ -50,9 +50,9 @@ export const processSentences = {
   },
   closing: {
     en: (e) =>
-      p`${b`${member(e.member)} is told to end`} and takes no new requests. It waits for ${clients(e.clients, 'en')} to hang up, 7 seconds at most.`,
+      p`${b`${member(e.member)} is told to end`} and takes no new requests. It waits for ${clients(e.clients, 'en')} to hang up, ${duration(e.until - e.at, 'en')} at most.`,
     zh: (e) =>
-      p`${b`${member(e.member)} 收到停止的命令`}，不再接新的请求。它在等${clients(e.clients, 'zh')}断开，最多等 7 秒。`,
+      p`${b`${member(e.member)} 收到停止的命令`}，不再接新的请求。它在等${clients(e.clients, 'zh')}断开，最多等 ${duration(e.until - e.at, 'zh')}。`,
   },
   paused: {
     en: (e) => p`${b`${member(e.member)}’s process is paused:`} it does nothing, its messages wait.`,

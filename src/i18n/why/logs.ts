@@ -71,6 +71,8 @@ export const logQuestions = {
             return p`${disks} ${s.joint === null ? p`${leader} has counted ${s.counted.length} and needs ${s.quorum}. ` : ''}Before that its client gets no answer: an answer is a promise.`
           case 'unheard':
             return p`${disks} Stored is not enough: ${leader} must know.`
+          case 'outrun':
+            return p`${disks} A follower has committed more than ${leader} has in its log, and confirms that much. ${leader} cannot commit up to an entry that it does not have.`
           case 'old-term':
             return p`${disks} It can still be struck by a leader whose last entry is of a later term (Figure 8). It is committed together with the first entry of ${term(s.leaderTerm, 'en')} that a majority has.`
           case 'rivalled':
@@ -104,6 +106,8 @@ export const logQuestions = {
             return p`${disks}${s.joint === null ? p`${leader} 数到了 ${s.counted.length} 个，需要 ${s.quorum} 个。` : ''}在那之前客户端等不到回复：回复就是承诺。`
           case 'unheard':
             return p`${disks}光存下还不够：得 ${leader} 知道才行。`
+          case 'outrun':
+            return p`${disks}有跟随者提交得比 ${leader} 的日志还远，确认的也是那个位置。自己没有的条目，${leader} 提交不了。`
           case 'old-term':
             return p`${disks}它仍可能被截掉，只要最后条目任期更高的成员当选（图 8）。${term(s.leaderTerm, 'zh')}的第一个条目过半存下时，它才一起提交。`
           case 'rivalled':
@@ -136,7 +140,9 @@ export const logQuestions = {
           case 'StateReplicate':
             return p`${peer} has answered: it holds everything up to ${s.match}. ${s.next} is sent next. ${sent}`
           case 'StateSnapshot':
-            return p`What ${peer} lacks after ${s.match} is no longer in the log, so entries alone cannot bring it up.`
+            return s.match >= s.next
+              ? p`${peer} has confirmed entries up to ${s.match}, and the leader’s log does not reach so far: it has no entry to go on from.`
+              : p`What ${peer} lacks after ${s.match} is no longer in the log, so entries alone cannot bring it up.`
         }
       },
     },
@@ -160,7 +166,9 @@ export const logQuestions = {
           case 'StateReplicate':
             return p`${peer} 已经确认：到 ${s.match} 为止它都有。接着发 ${s.next}。有 ${s.inflight} 条追加还没有确认，最多 ${s.most} 条。`
           case 'StateSnapshot':
-            return p`${peer} 在 ${s.match} 之后缺的，日志里已经没有了，光靠条目追不上。`
+            return s.match >= s.next
+              ? p`${peer} 确认到了条目 ${s.match}，可领导者的日志没有那么长，接不上。`
+              : p`${peer} 在 ${s.match} 之后缺的，日志里已经没有了，光靠条目追不上。`
         }
       },
     },

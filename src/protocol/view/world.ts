@@ -236,6 +236,8 @@ export interface StandingView {
   readonly peerURLs: readonly string[]
   /** Since when it and `asked` are connected; null while they are not. */
   readonly connectedSince: SimMicros | null
+  /** After this moment the connection is old enough for a change of the members, by the clock of `asked`; null without one. */
+  readonly countsAfter: SimMicros | null
 }
 
 export interface ViolationView {

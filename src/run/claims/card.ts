@@ -100,7 +100,7 @@ export const RULES = {
   'told-to-campaign': { thesis: '§3.10, §4.2.3', code: 'raft/raft.go campaign (campaignTransfer)' },
   probe: { raft: '§5.3', thesis: '§10.2.1', code: 'raft/tracker/progress.go' },
   replicate: { raft: '§5.3', thesis: '§10.2.1', code: 'raft/tracker/progress.go' },
-  snapshot: { needs: ['majority-quorum'], raft: '§7', code: 'raft/raft.go maybeSendAppend' },
+  snapshot: { raft: '§7', code: 'raft/raft.go maybeSendAppend' },
   'snapshot-stands': { raft: '§7', code: 'etcdserver/server.go applySnapshot' },
   'kept-promise': { raft: '§5.1', code: 'raft/log.go commitTo' },
   'empty-dir': { raft: '§5.2', code: 'etcdserver/server.go NewServer, isMemberBootstrapped' },

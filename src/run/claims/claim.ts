@@ -93,6 +93,7 @@ export interface HalfHeld {
  * `committed` and `struck` are for ever: another entry was committed in its place. Only where a rule is off or a disk was damaged
  * is one `lost`: committed, and yet no part of what is committed now. Open are `counting`: on too few disks ·
  * `unheard`: on a quorum's disks, the leader does not know yet · `old-term`: a later leader has it and may not count it (§5.4.2) ·
+ * `outrun`: the leader has counted enough, but some confirm more than its log holds, as only happens after a loss ·
  * `rivalled`: a later leader lacks it · `leaderless`: nobody leads who has it.
  */
 export type EntryFate =
@@ -101,6 +102,7 @@ export type EntryFate =
   | 'lost'
   | 'counting'
   | 'unheard'
+  | 'outrun'
   | 'old-term'
   | 'rivalled'
   | 'leaderless'

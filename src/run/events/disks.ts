@@ -46,6 +46,8 @@ export type DiskFacts =
       readonly index: number
       readonly term: number
       readonly first: number
+      /** Another reason: `to` has confirmed more than the leader's log holds. Only where something committed was lost. */
+      readonly ahead?: true
     }
   /** The leader's key space lies on the disk, beside the own one. */
   | {

@@ -44,11 +44,3 @@ function inBounds(period: number, text: string): Result<AutoCompaction> {
     ? ok({ mode: 'periodic', period: Math.round(period) })
     : refuse(`"${text}" is no period to compact by`)
 }
-
-/** As Go prints a duration: `1h0m0s`, `1m30s`, `500ms`. */
-export function goDuration(micros: SimMicros): string {
-  if (micros < 1_000_000) return micros < 1000 ? `${micros}µs` : `${micros / 1000}ms`
-  const [hours, minutes] = [Math.floor(micros / HOUR_MICROS), Math.floor(micros / 60_000_000) % 60]
-  const seconds = `${(micros % 60_000_000) / 1_000_000}s`
-  return hours > 0 ? `${hours}h${minutes}m${seconds}` : minutes > 0 ? `${minutes}m${seconds}` : seconds
-}

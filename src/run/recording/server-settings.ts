@@ -48,7 +48,7 @@ const whole =
 const truth =
   (name: Named<boolean>): Reads =>
   (value) =>
-    ok({ [name]: ['1', 't', 'T', 'true', 'TRUE', 'True'].includes(value) })
+    ok({ [name]: truthOf(value) === true })
 
 const duration =
   (name: Named<number>): Reads =>
@@ -70,7 +70,7 @@ const READS: Readonly<Record<string, Reads>> = {
     return read.ok ? ok({ autoCompactionRetention: value }) : refuse(`discovery failed: ${read.error}`)
   },
   'corrupt-check-time': duration('checkMicros'),
-  'feature-gates': (value) => ok({ checksAtStart: gatesIn(value).get('InitialCorruptCheck') === 'true' }),
+  'feature-gates': (value) => ok({ checksAtStart: gatesIn(value).get('InitialCorruptCheck') === true }),
   'initial-corrupt-check': truth('checksAtStart'),
   'max-request-bytes': whole('maxRequestBytes'),
   'max-snapshots': whole('maxSnapshots'),
@@ -100,10 +100,18 @@ export function serverConfig(config: ClusterConfig, flags: ServerFlags): ServerC
   })
 }
 
-/** `A=true,B=false` */
-export function gatesIn(value: string): ReadonlyMap<string, string> {
+/** As Go's `ParseBool` reads it; null for what it refuses. */
+export function truthOf(value: string): boolean | null {
+  if (/^(1|t|T|true|TRUE|True)$/.test(value)) return true
+  return /^(0|f|F|false|FALSE|False)$/.test(value) ? false : null
+}
+
+/** `A=true,B=false`; null for a gate that is neither. */
+export function gatesIn(value: string): ReadonlyMap<string, boolean | null> {
   const pairs = value.split(',').filter((pair) => pair !== '')
-  return new Map(pairs.map((pair) => [pair.split('=')[0] ?? '', pair.split('=')[1] ?? '']))
+  return new Map(
+    pairs.map((pair) => [pair.split('=')[0]?.trim() ?? '', truthOf(pair.split('=')[1]?.trim() ?? '')]),
+  )
 }
 
 /** What newer releases call a flag that once was an experiment. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { autoCompactionOf, goDuration } from './auto-compaction.ts'
+import { goDuration } from '../../base/go-duration.ts'
+import { autoCompactionOf } from './auto-compaction.ts'
 import { defaultConfig } from './config.ts'
 import { missingRules } from './missing-rules.ts'
 import { openingOf } from '../script/script-opening.ts'

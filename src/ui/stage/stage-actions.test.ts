@@ -26,6 +26,7 @@ test('a member whose etcd is not the newest is offered the next one, until it ha
     release,
     peerURLs: [],
     connectedSince: null,
+    countsAfter: null,
   })
   const standings = [standing('n1', '3.6.17'), standing('n2', '3.7.4')]
   const world = { ...calm, cluster: { ...calm.cluster, standings, version: '3.6.0' } }
@@ -87,6 +88,7 @@ test('a member that was added is started, and of one that was removed only the l
     release: '3.7.4' as const,
     peerURLs: [],
     connectedSince: null,
+    countsAfter: null,
     ...over,
   })
   const standings = [standing('n2', { unstarted: true }), standing('n3', { standing: 'removed' as const })]

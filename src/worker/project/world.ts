@@ -166,7 +166,7 @@ function projectCluster(
     unstarted,
     release: server?.options.etcd.release ?? release ?? sim.config.release,
     peerURLs: knowing?.server?.membership.member(id)?.peerURLs ?? [],
-    connectedSince: connectedSince(sim, asked, name),
+    ...connectionOf(sim, asked, name),
   }))
   return {
     leader: view?.name ?? null,
@@ -211,6 +211,12 @@ function jointOf(sim: Simulation, status: RaftStatus | undefined): JointView | n
   }
 }
 
-function connectedSince(sim: Simulation, asked: Name | null, name: Name): number | null {
-  return asked === null || asked === name ? null : sim.connectedSince(asked, name)
+function connectionOf(
+  sim: Simulation,
+  asked: Name | null,
+  name: Name,
+): Pick<StandingView, 'connectedSince' | 'countsAfter'> {
+  return asked === null || asked === name
+    ? { connectedSince: null, countsAfter: null }
+    : { connectedSince: sim.connectedSince(asked, name), countsAfter: sim.countsAfter(asked, name) }
 }

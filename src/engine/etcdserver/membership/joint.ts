@@ -7,6 +7,7 @@ import { decodeConfChangeV2 } from '../../../pb/raftpb-codec.ts'
 import type { ConfChangeSingle, ConfChangeV2, Entry } from '../../../pb/raftpb.ts'
 import type { Name } from '../../../run/input/input.ts'
 import type { EntryKind } from '../../../run/events/trace.ts'
+import { tellRaftEvents } from '../leadership.ts'
 import { membersChanged } from './members-changed.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
@@ -75,11 +76,18 @@ export function applyJoint(server: ServerState, entry: Entry, host: ServerHost):
   const decoded = decodeConfChangeV2(entry.data ?? NO_BYTES)
   assert(decoded.ok, 'a committed ConfChangeV2 decodes')
   const state = server.node.applyConfChange(decoded.value)
+  if (state === null) return unfitChange(server, host)
   server.confState = state
   const { membership, changes } = server.membership.settled(state, membersIn(decoded.value))
   server.membership = membership
   const made = changes.map((change) => ({ index: entry.index, ...change }))
   membersChanged(server, entry.index, made, host)
+  return 'conf-change'
+}
+
+/** Raft could not apply a committed change, as only happens on a log that is not the cluster's any more: the members stay, and its panic is told. */
+export function unfitChange(server: ServerState, host: ServerHost): EntryKind {
+  tellRaftEvents(server, host)
   return 'conf-change'
 }
 

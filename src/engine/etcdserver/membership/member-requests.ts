@@ -35,8 +35,8 @@ export function memberRequest(
     if (byQuorum) return queueRead(server, asked, host)
     return host.answer(request, memberAnswer(server, what.verb))
   }
-  if (what.verb === 'member-promote' && !server.isLeader) {
-    // Only the leader knows whether a learner is ready.
+  if (what.verb === 'member-promote' && server.node.status().role !== 'leader') {
+    // Only a leader's raft knows whether a learner is ready, whatever its server still believes.
     return relayToLeader(server, asked, host)
   }
   const refusal = refuses(server, what, host)

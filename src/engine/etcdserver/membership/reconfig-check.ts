@@ -7,7 +7,7 @@ import type { MemberRefusal } from '../../../run/events/member-refusal.ts'
 import type { Membership } from './membership.ts'
 
 /** etcd's HealthInterval: a connection counts once it is so old. */
-const HEALTH_MICROS = 5_000_000
+export const HEALTH_MICROS = 5_000_000
 /** A learner may vote once it has this share of the leader's log. */
 const READY_PERCENT = 90
 

@@ -1,6 +1,7 @@
 import { hexOf } from '../../../base/id64.ts'
 import { encodeInternalRaftRequest } from '../../../pb/etcdserverpb-codec.ts'
 import { internalRaftRequest, NOBODY } from '../../../pb/etcdserverpb.ts'
+import { requestTimeoutOf } from '../../../run/recording/request-timeout.ts'
 import { ROOT } from '../auth/auth-store.ts'
 import { scheduleExpiry } from './lease-clock.ts'
 import { submit } from '../propose.ts'
@@ -19,7 +20,12 @@ export function revokeExpired(server: ServerState, host: ServerHost): void {
   // Nobody has asked for it, and it must not be refused.
   const asker = auth.enabled ? { username: ROOT, authRevision: auth.revision } : NOBODY
   const underWay = [...server.pending.values()].filter(({ kind }) => kind === 'expiry').length
-  for (const { lease, again } of server.api.lessor.takeExpired(host.now, REVOKES_AT_ONCE - underWay)) {
+  const expired = server.api.lessor.takeExpired(
+    host.now,
+    REVOKES_AT_ONCE - underWay,
+    requestTimeoutOf(server.options.config),
+  )
+  for (const { lease, again } of expired) {
     const id = server.nextId()
     const data = encodeInternalRaftRequest(internalRaftRequest(id, { leaseRevoke: { id: lease.id } }, asker))
     // It ran out once, however often a leader without a quorum asks for its revocation.

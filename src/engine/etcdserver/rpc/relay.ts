@@ -1,7 +1,7 @@
 import { ID_NONE } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../run/position.ts'
+import { requestTimeoutOf } from '../../../run/recording/request-timeout.ts'
 import type { ServerState } from '../server-state.ts'
-import { REQUEST_TIMEOUT_MICROS } from '../publish.ts'
 import type { ServerHost, ServerRequest } from '../server-host.ts'
 
 /**
@@ -14,7 +14,7 @@ export function relayToLeader(server: ServerState, asked: ServerRequest, host: S
   if (lead !== ID_NONE && lead !== options.id && host.relay(asked.request, lead)) return
   // A lease that is kept alive is renewed again and again.
   if (api.relays.some((relay) => relay.asked.request === asked.request)) return
-  api.relays = [...api.relays, { asked, until: host.now + REQUEST_TIMEOUT_MICROS }]
+  api.relays = [...api.relays, { asked, until: host.now + requestTimeoutOf(options.config) }]
   if (api.relays.length === 1) retryLater(server, host)
 }
 

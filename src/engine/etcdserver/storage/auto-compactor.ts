@@ -1,6 +1,7 @@
 import { encodeInternalRaftRequest } from '../../../pb/etcdserverpb-codec.ts'
 import { internalRaftRequest } from '../../../pb/etcdserverpb.ts'
-import { autoCompactionOf, type AutoCompaction, goDuration } from '../../../run/recording/auto-compaction.ts'
+import { goDuration } from '../../../base/go-duration.ts'
+import { autoCompactionOf, type AutoCompaction } from '../../../run/recording/auto-compaction.ts'
 import type { SimMicros } from '../../../run/position.ts'
 import { NO_COMPACTOR } from './compactor-state.ts'
 import { submit } from '../propose.ts'

@@ -87,7 +87,10 @@ export function sendSnapshots(server: ServerState, host: ServerHost): void {
     const metadata = { index: server.applied, term: server.appliedTerm, confState: server.confState }
     const { index, term } = metadata
     note(server, { sending: [...server.snapshots.sending, { to: m.to, index, until: null }] })
-    host.event({ kind: 'snapshot-sent', to: m.to, index, term, first: server.node.storage.firstIndex() })
+    const { progress, lastIndex } = server.node.status()
+    const isAhead = progress.some(({ id, match }) => id === m.to && match > lastIndex)
+    const first = server.node.storage.firstIndex()
+    host.event({ kind: 'snapshot-sent', to: m.to, index, term, first, ...(isAhead && { ahead: true }) })
     const snapshot = { metadata, data: encodeV2Store(server) }
     host.log(SNAPSHOT_LINES.sending(index, m.to, snapshot.data.length + server.backend.size.total))
     host.sendSnapshot({ ...m, snapshot }, db)

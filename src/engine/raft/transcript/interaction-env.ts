@@ -278,7 +278,7 @@ export class InteractionEnv {
       const former = this.latestSnapshot(node)
       const change = confChangeIn(entry)
       let confState: ConfState = former.metadata.confState
-      if (change !== null) confState = this.on(node, (raw) => raw.applyConfChange(change))
+      if (change !== null) confState = this.on(node, (raw) => raw.applyConfChange(change)) ?? confState
       const update = change === null ? entry.data : change.context
       const snapshot: Snapshot = {
         data: concatBytes([former.data, update].filter((part) => part !== null)),

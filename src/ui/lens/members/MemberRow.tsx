@@ -7,7 +7,6 @@ import type { MemberView, World } from '../../../protocol/view/world.ts'
 import brackets from '../../kit/brackets.module.css'
 import { RoleSign } from '../../kit/RoleSign.tsx'
 import { MemberActions } from './MemberActions.tsx'
-import { HEALTH_MICROS } from './member-plans.ts'
 import styles from './MembersLens.module.css'
 import { rowId } from './use-ask.ts'
 import { membersTexts } from './members-texts.ts'
@@ -78,7 +77,7 @@ export function MemberRow({ member, world, at, more }: RowProps) {
     const since = view?.connectedSince ?? null
     if (since === null) return m('notConnected')
     const age = at - since
-    if (age > HEALTH_MICROS) return duration(age, t.lang)
+    if (at > (view?.countsAfter ?? Infinity)) return duration(age, t.lang)
     return m('young', { seconds: (Math.floor(age / 100_000) / 10).toFixed(1) })
   }
 }

@@ -11,6 +11,7 @@ const voter = (name: string, connectedSince: number | null): StandingView => ({
   release: '3.7.4',
   peerURLs: [],
   connectedSince,
+  countsAfter: connectedSince === null ? null : connectedSince + 5_000_000,
 })
 
 function clusterOf(standings: readonly StandingView[]): ClusterView {

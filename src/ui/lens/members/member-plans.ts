@@ -23,9 +23,6 @@ export interface MemberPlan {
   readonly stuck: boolean
 }
 
-/** etcd's HealthInterval: a connection counts once it is so old. */
-export const HEALTH_MICROS = 5_000_000
-
 /**
  * As things are, an addition first, and the removal of a voter that is not there first. `counted`: the voters that run and
  * reach each other. `strict`: the strict check is on; without it nothing is refused.
@@ -42,10 +39,9 @@ export function memberPlans(
   const n = voters.length
   const up = counted.length
   const missing = voters.filter(
-    ({ name, connectedSince: since }) =>
-      name !== cluster.asked && (since === null || at - since <= HEALTH_MICROS),
+    ({ name, countsAfter }) => name !== cluster.asked && at <= (countsAfter ?? Infinity),
   )
-  const countsFrom = countedFrom(missing.map(({ connectedSince }) => connectedSince))
+  const countsFrom = countedFrom(missing.map(({ countsAfter }) => countsAfter))
   const names = (of: readonly StandingView[]): readonly Name[] => of.map(({ name }) => name)
   const away = names(missing.filter(({ connectedSince }) => connectedSince === null))
   const young = names(missing.filter(({ connectedSince }) => connectedSince !== null))
@@ -88,11 +84,11 @@ export function memberPlans(
   ]
 }
 
-/** The next tenth of a second at which connections that stand since then all count. */
-function countedFrom(since: readonly (SimMicros | null)[]): SimMicros | null {
-  if (since.length === 0 || since.includes(null)) return null
-  const last = Math.max(...since.map((from) => from ?? 0))
-  return Math.ceil((last + HEALTH_MICROS + 1) / 100_000) * 100_000
+/** The next tenth of a second behind all of these moments. */
+function countedFrom(moments: readonly (SimMicros | null)[]): SimMicros | null {
+  if (moments.length === 0 || moments.includes(null)) return null
+  const last = Math.max(...moments.map((from) => from ?? 0))
+  return Math.ceil((last + 1) / 100_000) * 100_000
 }
 
 /** The first `count` of n1, n2 … that no member ever bore. */
