@@ -29,8 +29,10 @@ etcdctl member promote $n4 --endpoints=127.0.0.1:2379`)
   expect(sim.member('n4').standing).toBe('voter')
   expect(first(sim, 'n4', '/readyz/non_learner')).toContain('failed: not supported for learner')
   expect(first(sim, 'n1', '/readyz/non_learner')).toBe('ok\n')
-  // The API would refuse it any other read.
-  expect(JSON.stringify(first(sim, 'n4', '/health'))).toContain('"serializable":true')
+  expect(first(sim, 'n4', '/readyz/linearizable_read')).toContain('failed: context deadline exceeded')
+  sim.apply({ kind: 'heal' })
+  // The API would refuse it this read, so its leader is asked.
+  expect(JSON.stringify(first(sim, 'n4', '/readyz/linearizable_read'))).toContain('"serializable":false')
 })
 
 test.each(['abc.7', 'Bearer abc.7'])('the gateway finds the token in "Authorization: %s"', (header) => {

@@ -7,6 +7,7 @@ import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { compareReleases, minorNameOf } from '../../run/releases/release-name.ts'
 import { ofRelease, type Release } from '../../run/releases/releases.ts'
 import type { SimMember } from '../sim/member.ts'
+import { reaches } from '../sim/members.ts'
 import type { Simulation } from '../sim/simulation.ts'
 
 type Asking<T> = Generator<Effect, T, Resumed>
@@ -29,11 +30,12 @@ export function* probe(
   const isLearner = server?.membership.member(member.id)?.isLearner === true
   /** null: it can. That the asker is nobody does not count against a member. */
   function* cannotRead(serializable: boolean): Asking<string | null> {
-    // DIFF(etcd): it reads inside the server, where a learner may read linearizably too. Here a learner reads only its own keys.
-    const request = { verb: 'get', key: 'health', serializable: serializable || isLearner } as const
+    // DIFF(etcd): it reads inside the server, where a learner may read linearizably too. Here the leader that it reaches reads for it.
+    const reader = isLearner && !serializable ? leaderReached(sim, member) : address
+    if (reader === null) return 'context deadline exceeded'
     const reply = yield* callOne({
-      request,
-      endpoints: [address],
+      request: { verb: 'get', key: 'health', serializable },
+      endpoints: [reader],
       timeoutMicros: member.clock.lasts(requestTimeoutOf(sim.config)),
     })
     return reply.ok || /user name is empty|permission denied/.test(reply.error) ? null : reply.error
@@ -78,6 +80,13 @@ export function* probe(
     lines += error === null ? `[+]${name} ok\n` : `[-]${name} failed: ${error}\n`
   }
   return lines.includes('[-]') ? `${lines}\n` : `${/\bverbose\b/.test(query) ? lines : ''}ok\n`
+}
+
+/** The address of whom a member believes to lead; null when there is none, or no way there and back. */
+function leaderReached(sim: Simulation, member: SimMember): string | null {
+  const leader = sim.memberById(member.server?.lead ?? ID_NONE)
+  if (leader === undefined || !reaches(sim.cluster, member, leader)) return null
+  return leader.identity.clientURLs[0]?.replace(/^\w+:\/\//, '') ?? null
 }
 
 /** DIFF(etcd): only the series that the simulation counts. */
