@@ -47,7 +47,8 @@ export default defineConfig({
       output: {
         format: 'es',
         entryFileNames: 'assets/page-[hash].js',
-        chunkFileNames: 'assets/part-[name]-[hash].js',
+        chunkFileNames: ({ facadeModuleId }) =>
+          `assets/${facadeModuleId?.endsWith('&alone') === true ? 'story' : 'part'}-[name]-[hash].js`,
         codeSplitting: AT_THE_START,
       },
     },

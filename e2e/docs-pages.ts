@@ -2,15 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-import {
-  beforeOf,
-  CAPTURED_OTHERWISE,
-  differenceOf,
-  DOCS_PAGES,
-  textOf,
-  TYPED,
-  type DocsPage,
-} from '../tests/docs-pages.ts'
+import { beforeOf, differenceOf, DOCS_PAGES, textOf, TYPED, type DocsPage } from '../tests/docs-pages.ts'
 
 /** Pages of etcd's documentation for any maker of sites, and a reader who runs them from top to bottom. */
 
@@ -79,11 +71,7 @@ export async function runPage(page: Page, name: string): Promise<readonly Ran[]>
     const difference = differenceOf(name, number, printed)
     const outcome =
       difference === null ? 'run, with nothing captured' : difference === '' ? 'as captured' : 'otherwise'
-    ran.push({
-      number,
-      outcome,
-      difference: CAPTURED_OTHERWISE.includes(`${name} ${number}`) ? '' : (difference ?? ''),
-    })
+    ran.push({ number, outcome, difference: difference ?? '' })
   }
   return ran
 }

@@ -1,5 +1,10 @@
 import AxeBuilder from '@axe-core/playwright'
 
+import { PageSession } from '../src/engine/docs/page-session.ts'
+import type { BlockAct } from '../src/run/blocks.ts'
+import type { Release } from '../src/run/releases/releases.ts'
+import { blocksOfPage, DOCS_PAGES, TYPED } from '../tests/docs-pages.ts'
+import { builtCluster } from './built-blocks.ts'
 import { docsOf, expect, LONG, test } from './site.ts'
 
 const BLOCKS = [
@@ -33,7 +38,7 @@ test('the blocks of a page run on one cluster, under a strict policy, and nothin
   expect(asked).toEqual(['', 'etcdscope/etcd-run.js'])
 
   await run(1).press('Enter')
-  await expect(blocks.nth(1)).toContainText('Block 1 was not run.')
+  await expect(blocks.nth(1)).toContainText('An earlier block was not run.')
   await expect(run(1)).toBeFocused()
   await run(3).click()
   await expect(answer(1)).toHaveText('PUT color blue')
@@ -56,7 +61,7 @@ test('the blocks of a page run on one cluster, under a strict policy, and nothin
   await blocks.nth(0).getByRole('button', { name: 'Start over' }).click()
   await expect(page.getByRole('log')).toHaveCount(0)
   await run(2).click()
-  await expect(blocks.nth(2)).toContainText('Blocks 1 to 2 were not run.')
+  await expect(blocks.nth(2)).toContainText('2 earlier blocks were not run.')
   expect(
     await page.evaluate(
       async () => localStorage.length + (await navigator.serviceWorker.getRegistrations()).length,
@@ -76,6 +81,7 @@ test(
     expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
     await page.getByRole('button', { name: 'See how' }).click()
     const picture = page.locator('etcd-scope')
+    await expect(picture).toBeInViewport({ ratio: 0.95 })
     const revision = () =>
       picture.evaluate(
         async (element: HTMLElementTagNameMap['etcd-scope']) => (await element.state()).revision,
@@ -88,3 +94,32 @@ test(
     await docs.close()
   },
 )
+
+test('the built cluster, whose parts come late, answers every page as the whole one does', LONG, async () => {
+  test.slow()
+  for (const [name, { release }] of Object.entries(DOCS_PAGES)) {
+    const blocks = blocksOfPage(name)
+    const [whole, built] = [new PageSession(blocks, release as Release), builtCluster()]
+    await built.ask({ does: 'open', blocks, release })
+    for (const [block, { number, runs }] of blocks.entries()) {
+      if (!runs) continue
+      const typed = (TYPED[`${name} ${number}`] ?? []).map((text): BlockAct => ({
+        does: 'type',
+        block,
+        text,
+      }))
+      for (const act of [{ does: 'run', block }, ...typed, { does: 'stop', block }] as const)
+        expect(await built.ask(act), `${name} ${number}`).toEqual({ release, answers: whole.act(act) })
+    }
+  }
+})
+
+test('the first press on a page of etcd.io loads 130 kB at most', LONG, async () => {
+  test.slow()
+  for (const [name, { release }] of Object.entries(DOCS_PAGES)) {
+    const [blocks, built] = [blocksOfPage(name), builtCluster()]
+    await built.ask({ does: 'open', blocks, release })
+    await built.ask({ does: 'run', block: blocks.findIndex(({ runs }) => runs) })
+    expect.soft(built.kB(), `${name}: ${built.loaded.join(' ')}`).toBeLessThanOrEqual(130)
+  }
+})

@@ -146,3 +146,16 @@ test('an element plays the story of a file, and says so when the file is missing
   await expect(page.getByText('The story could not be loaded.')).toBeVisible()
   await docs.close()
 })
+
+test('markup that anybody may write loads no script of his', LONG, async ({ page }) => {
+  const docs = await docsOf(
+    `<img name="currentScript" src="/uploads/a">${pageOf('<etcd-scope scene="../../../uploads/x"></etcd-scope><etcd-scope scene="alive"></etcd-scope>')}<script src="etcdscope/etcd-run.js"></script><pre>etcdctl put a 1</pre>`,
+  )
+  const scripts: string[] = []
+  page.on('request', (request) => request.resourceType() === 'script' && scripts.push(request.url()))
+  await page.goto(docs.url)
+  await page.getByRole('button', { name: /^Run/ }).click()
+  await expect.poll(() => scripts.join()).toMatch(/run\/panels/)
+  expect(scripts.filter((url) => url.includes('uploads'))).toEqual([])
+  await docs.close()
+})

@@ -1,9 +1,21 @@
-# The package is a Hugo module: the site goes to /etcdscope/, and the shortcode reads the words of its pictures.
+# The package is a Hugo module: the site goes to /etcdscope/. Of the guide's 2,300 pictures and pages only those that a shortcode names go with it.
 module:
   mounts:
-    - source: static
-      target: static
     - source: layouts
       target: layouts
     - source: static/etcdscope/guide
       target: assets/etcdscope/guide
+    - source: static/etcdscope/assets
+      target: static/etcdscope/assets
+    - source: static/etcdscope/run
+      target: static/etcdscope/run
+    - source: static/etcdscope/index.html
+      target: static/etcdscope/index.html
+    - source: static/etcdscope/etcd-scope.js
+      target: static/etcdscope/etcd-scope.js
+    - source: static/etcdscope/etcd-run.js
+      target: static/etcdscope/etcd-run.js
+    - source: static/etcdscope/favicon.svg
+      target: static/etcdscope/favicon.svg
+    - source: static/etcdscope/licences.txt
+      target: static/etcdscope/licences.txt

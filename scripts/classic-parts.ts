@@ -44,7 +44,7 @@ function started(fileName: string): string {
 }
 
 function loader(): string {
-  return `self.__parts=(${LOADER})(self.document?document.currentScript.src:location.href);`
+  return `self.__parts=(${LOADER})(self.document?Reflect.get(Document.prototype,"currentScript",document).src:location.href);`
 }
 
 /** What `entry` cannot run without: the chunks that it imports, and those that they import. */

@@ -59,7 +59,7 @@ function styles() {
   const tokens = ['bg0', 'bg1', 'l1', 'i1', 'i3']
   const colours = (theme) => tokens.map((token) => `--${token}:${palettes[theme](token)}`).join(';')
   return [
-    `@font-face{font-family:'Inter V';src:url('../assets/${font}') format('woff2');font-weight:100 900;font-display:swap}`,
+    `@font-face{font-family:'Inter V';src:url('../assets/${font}') format('woff2');font-weight:400 900;font-display:swap}`,
     `:root{color-scheme:light dark;${colours('paper')}}`,
     `@media(prefers-color-scheme:dark){:root{${colours('night')}}}`,
     readFileSync(join(root, 'src/pages/guide.css'), 'utf8'),

@@ -89,7 +89,7 @@ const MAY_IMPORT = {
   // curl, and what a member answers over HTTP.
   'engine/gateway': ['base', 'pb', 'run', 'metrics', 'etcdctl', 'engine/sim'],
   // The blocks of a page of documentation, on one cluster.
-  'engine/docs': ['base', 'run', 'shell', 'etcdctl', 'engine/sim', 'engine/lab'],
+  'engine/docs': ['base', 'run', 'shell', 'etcdctl', 'engine/sim', 'engine/lab', 'engine/gateway'],
   'engine/compare': ['base', 'run', 'engine/sim'],
   // Plays a story's page, and holds what it says against the run.
   'engine/story': [

@@ -1,5 +1,5 @@
 import { buildSync } from 'esbuild'
-import { chmodSync, cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -37,10 +37,18 @@ export function makePackage(folder) {
     recursive: true,
     filter: (path) => !/decisions$|\.png$/.test(path),
   })
+  // The stories that the papers link to lie with the command.
+  for (const file of readdirSync(join(folder, 'docs')).filter((one) => one.endsWith('.md'))) {
+    const path = join(folder, 'docs', file)
+    writeFileSync(path, readFileSync(path, 'utf8').replaceAll('](../guide/', '](../command/guide/'))
+  }
   const readme = readFileSync(join(root, 'docs/embed.md'), 'utf8')
   writeFileSync(
     join(folder, 'README.md'),
-    readme.replaceAll('](../src/element/', '](').replace(/\]\((?=[\w-]+\.md)/g, '](docs/'),
+    readme
+      .replaceAll('](../guide/', '](command/guide/')
+      .replaceAll('](../src/element/', '](')
+      .replace(/\]\((?=[\w-]+\.md)/g, '](docs/'),
   )
 }
 

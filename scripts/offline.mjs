@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 
-/** Pages that are read by themselves, and pictures for others: who visits the cluster needs none of them without a network. */
-const LEFT_OUT = /^(guide\/|sitemap\.xml$|sw\.js$)/
+/** Pages that are read by themselves, pictures for others, and single stories, which the whole guide has, too: who visits the cluster needs none of them without a network. */
+const LEFT_OUT = /^(guide\/|assets\/story-|sitemap\.xml$|sw\.js$)/
 
 /**
  * Makes a built site work without a network after one visit. What a reader has open stays as it is; a new release is fetched beside it,

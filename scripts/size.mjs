@@ -11,7 +11,7 @@ const BUDGETS = [
   // One file for all screens, since a page that is opened from a file loads no styles later.
   { name: 'styles', matches: /\.css$/, limit: 32 },
   { name: 'blocks, before a press', folder: '', matches: /^etcd-run\.js$/, limit: 5 },
-  { name: 'blocks, the first press', folder: 'run/', matches: /^(cluster|panels)-/, limit: 160 },
+  { name: 'blocks, the first press', folder: 'run/', matches: /^(cluster|panels)-/, limit: 130 },
 ]
 
 export function sizes() {

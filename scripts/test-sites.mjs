@@ -65,7 +65,7 @@ const SITES = [
   },
   {
     name: 'Docsy',
-    blocks: { pages: Object.keys(DOCS_PAGES), folder: 'content/docs', under: 'docs/' },
+    blocks: { pages: Object.keys(DOCS_PAGES), folder: 'content/docs', under: 'docs/', least: 94 },
     build: ['hugo', '--quiet', '--minify'],
     out: 'public',
   },
@@ -184,6 +184,10 @@ async function testSite(site) {
         .map(([outcome, count]) => `${outcome} ${count}`)
         .join(', ')}`,
     )
+  if (blocks['as captured'] < (site.blocks?.least ?? 0)) {
+    failed++
+    console.log(`${site.name}: not so: ${site.blocks.least} blocks answer as captured`)
+  }
   for (const [what, check] of Object.entries(site.darken ? CHECKS : {})) {
     if (what === FED && site.feed === null) continue
     const page = await browser.newPage({ colorScheme: 'light', locale: 'en-US' })

@@ -9,7 +9,6 @@ import { etcdBuilds } from '../scripts/etcd-builds.mjs'
 import type { EtcdctlCase } from '../src/cli/etcdctl-case.ts'
 import { normalise } from '../src/cli/etcdctl-normal.ts'
 import { PageSession } from '../src/engine/docs/page-session.ts'
-import { curl } from '../src/engine/gateway/curl.ts'
 import type { BlockAnswer } from '../src/run/blocks.ts'
 import { parseRelease } from '../src/run/releases/releases.ts'
 
@@ -111,7 +110,6 @@ for (let seed = 1; seed <= Number(values.orders); seed++) {
     PAGE.map((lines) => ({ text: lines.join('\n'), runs: true, before: null })),
     release.value,
   )
-  session.provide(curl)
   let answers: readonly BlockAnswer[] = []
   for (const block of order) answers = session.act({ does: 'run', block })
   for (const { block, lines } of answers) {

@@ -2,8 +2,13 @@ import { readFileSync } from 'node:fs'
 
 import type { EtcdctlCase } from '../src/cli/etcdctl-case.ts'
 import { normalise } from '../src/cli/etcdctl-normal.ts'
+import { commandOf } from '../src/docs-run/page-blocks.ts'
+import { JOINS, type PageBlock } from '../src/run/blocks.ts'
 
-/** The commands of 18 pages of etcd's documentation, with what real servers answered to them from top to bottom. */
+/**
+ * The commands of 18 pages of etcd's documentation, with what real servers answered to them from top to bottom. Three answers are of a later
+ * session (3.6.17 under goreman 0.3.12): goreman's two, and `snapshot status` after the page's own loop, which the first session had replaced.
+ */
 export interface DocsPage {
   readonly release: string
   /** The typed lines, by the number of their fence in the page's source. */
@@ -30,13 +35,9 @@ export const DOCS_PAGES = JSON.parse(
 const BY_HAND: Readonly<Record<string, string>> = {
   'op-guide/maintenance 8': 'stop infra3',
   'op-guide/maintenance 10': 'start infra3',
-  'op-guide/runtime-configuration 7':
-    'start infra3; member update 9bf1b35fc7761a23 --peer-urls=http://127.0.0.1:42380',
+  'op-guide/runtime-configuration 7': 'member update 9bf1b35fc7761a23 --peer-urls=http://127.0.0.1:42380',
   'op-guide/runtime-configuration 14': 'start 9bf1b35fc7761a23; member promote 9bf1b35fc7761a23',
 }
-
-/** The capture filled its cluster with nine keys; the page's own loop writes one key nine times. */
-export const CAPTURED_OTHERWISE = ['op-guide/maintenance 12']
 
 /** What the reader types when he is asked, in its order. */
 export const TYPED: Readonly<Record<string, readonly string[]>> = {
@@ -73,6 +74,17 @@ export function textOf(name: string, block: number): string {
   return [...typed, ...beside, ...token].join('\n')
 }
 
+/** The blocks of a page as `etcd-run.js` finds them, each with its number. */
+export function blocksOfPage(name: string): readonly (PageBlock & { readonly number: number })[] {
+  return Object.keys((DOCS_PAGES[name] as DocsPage).blocks)
+    .map(Number)
+    .map((number) => {
+      const [text, supposed] = [textOf(name, number), beforeOf(name, number)]
+      const before = supposed === null ? null : { wrapper: number, text: supposed }
+      return { number, text, runs: commandOf(text) !== undefined, before }
+    })
+}
+
 /** What a block was seen to print: for each command its two streams. */
 export interface Printed {
   /** '' where the block has only one. */
@@ -85,13 +97,14 @@ export interface Printed {
 export function differenceOf(name: string, block: number, printed: readonly Printed[]): string | null {
   const { blocks, cases } = DOCS_PAGES[name] as DocsPage
   const words = (line: string): string => line.replace(/\s+/g, ' ').trim()
-  let own = cases.filter((one) => one.block === block)
-  // The same commands once more, or a block that was captured under the number of the one before it.
+  // After a server was started, the capture looked at the members with a line that the page does not have.
+  let own = JOINS.test(textOf(name, block)) ? [] : cases.filter((one) => one.block === block)
+  // The same commands once more.
   if (own.length === 0)
     own = (blocks[block] ?? []).flatMap(
       (line) => cases.findLast((one) => sorted(one.line) === sorted(line)) ?? [],
     )
-  if (own.length === 0 || blocks[block]?.[0]?.startsWith('goreman') === true) return null
+  if (own.length === 0) return null
   if (own.length > 1 && own.every(({ argv }) => argv.includes('watch')))
     own = [{ ...(own[0] as Captured), stdout: own.map(({ stdout }) => stdout).join('') }]
   const left = printed.filter(({ command, stdout, stderr }) => command + stdout + stderr !== '')

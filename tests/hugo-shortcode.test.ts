@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +11,7 @@ const SVG =
   '<svg width="720" height="378"><title>Five &quot;members&quot;.</title><desc>It is cut.</desc></svg>'
 
 /** Builds a site with the module mounted, and one page. */
-function built(page: string): { html: string; errors: string; hasStory: boolean } {
+function built(page: string): { html: string; errors: string; files: readonly string[] } {
   const place = mkdtempSync(join(tmpdir(), 'etcdscope-hugo-'))
   cpSync(join(root, 'hugo'), join(place, 'themes/etcdscope'), { recursive: true })
   for (const [path, text] of Object.entries({
@@ -20,22 +20,26 @@ function built(page: string): { html: string; errors: string; hasStory: boolean 
     'content/_index.markdown': `---\n---\n${page}`,
     'assets/outage.md': '# An outage',
     'assets/outage.svg': SVG,
-    'themes/etcdscope/static/etcdscope/guide/en/two-leaders-2.svg': SVG,
+    'static/etcdscope-0.1.0/guide/en/two-leaders-2.svg': SVG,
+    'themes/etcdscope/static/etcdscope/etcd-scope.js': '//',
+    'themes/etcdscope/static/etcdscope/guide/en/alive-1.svg': SVG,
+    'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.svg': SVG,
+    'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.js': '//',
   })) {
     mkdirSync(dirname(join(place, path)), { recursive: true })
     writeFileSync(join(place, path), text)
   }
   const { status, stdout, stderr } = spawnSync('hugo', { cwd: place, encoding: 'utf8' })
   const html = status === 0 ? readFileSync(join(place, 'public/index.html'), 'utf8') : ''
-  const hasStory = existsSync(join(place, 'public/outage.md'))
+  const files = status === 0 ? readdirSync(join(place, 'public'), { recursive: true, encoding: 'utf8' }) : []
   rmSync(place, { recursive: true })
-  return { html, errors: stdout + stderr, hasStory }
+  return { html, errors: stdout + stderr, files }
 }
 
 test.skipIf(!hasHugo)(
   'the shortcode loads the script of the named version once, and puts in each picture with its words',
   () => {
-    const { html, hasStory } = built(
+    const { html, files } = built(
       '{{< etcdscope scene="two-leaders" step="2" version="0.1.0" />}}\n\n{{< etcdscope src="outage.md" release="3.6" />}}',
     )
     expect(html.match(/(?<=<script src=")[^"]+/g)).toEqual(['/etcdscope-0.1.0/etcd-scope.js'])
@@ -45,7 +49,7 @@ test.skipIf(!hasHugo)(
     expect(html).toMatch(
       /<etcd-scope release="3.6" src="\/outage.md"><img src="\/outage.svg".* alt="Five &#34;members&#34;."><p>It is cut.<\/p>/,
     )
-    expect(hasStory).toBe(true)
+    expect(files).toContain('outage.md')
   },
 )
 
@@ -54,4 +58,15 @@ test.skipIf(!hasHugo)('a scene that is none fails the build', () => {
     html: '',
     errors: expect.stringContaining('has no "two-leadres"') as string,
   })
+})
+
+test.skipIf(!hasHugo)('a bug has its picture, and of the guide only what a page names is published', () => {
+  const { html, files, errors } = built('{{< etcdscope bug="stale-read" />}}')
+  expect(html).toContain('<img src="/etcdscope/guide/en/bug-stale-read-card.svg" width="720"')
+  expect(errors).not.toContain('no still picture')
+  expect(files.filter((file) => /^etcdscope\/.*\./.test(file)).sort()).toEqual([
+    'etcdscope/etcd-scope.js',
+    'etcdscope/guide/en/bug-stale-read-card.js',
+    'etcdscope/guide/en/bug-stale-read-card.svg',
+  ])
 })

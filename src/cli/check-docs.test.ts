@@ -51,3 +51,20 @@ test('other keys than the page has made fail only a strict check; a site without
     said: expect.stringContaining('found no block') as string,
   })
 })
+
+test('a page that is right about another cluster, or leaves a variable to its reader, is not outdated; a mistyped release fails', () => {
+  const blocks = [
+    '$ etcdctl put $KEY $VALUE\nOK',
+    '$ etcdctl endpoint health\n127.0.0.1:2379 is unhealthy: failed to commit proposal: context deadline exceeded',
+    '$ etcdctl member list\n9bf1b35fc7761a23, unstarted, , http://10.0.1.13:2380, , false',
+  ]
+  const page = blocks.map((text) => `<pre>${text}</pre>`).join('')
+  expect(check(page)).toMatchObject({
+    exit: 0,
+    said: expect.stringContaining('0 outdated, 2 differ, 1 not') as string,
+  })
+  expect(check(`<div data-etcd-release=3,6></div>${page}`)).toMatchObject({
+    exit: 2,
+    said: expect.not.stringContaining('no block') as string,
+  })
+})

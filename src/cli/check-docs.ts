@@ -2,7 +2,6 @@ import { parseHTML } from 'linkedom'
 
 import { blocksOf, releaseOf } from '../docs-run/page-blocks.ts'
 import { PageSession } from '../engine/docs/page-session.ts'
-import { curl } from '../engine/gateway/curl.ts'
 import type { BlockAnswer, PageBlock } from '../run/blocks.ts'
 import { NEWEST, parseRelease, type Release } from '../run/releases/release-name.ts'
 import { parseArgs, releaseFlag } from './args.ts'
@@ -42,8 +41,10 @@ export function checkDocsCommand(argv: readonly string[], io: Io): number {
     const html = readText(file)
     if (!html.ok) return badUsage(io, html.error)
     const found = /etcd[cu]tl|curl/.test(html.value) ? checkPage(html.value, usual.value ?? NEWEST) : []
-    if (typeof found === 'string') io.err(`${file} is left out: ${found}\n`)
-    else if (found.length > 0) {
+    if ('error' in found) {
+      if (!found.isOther) return badUsage(io, `${file}: ${found.error}`)
+      io.err(`${file} is left out: ${found.error}\n`)
+    } else if (found.length > 0) {
       pages++
       findings.push(...found.map((one) => ({ file, ...one })))
     }
@@ -62,6 +63,10 @@ export function checkDocsCommand(argv: readonly string[], io: Io): number {
       io.out(
         'What DIFFERS may only suppose keys or members that no block makes: data-before can make them.\n',
       )
+    if (count('unchecked') > 0)
+      io.out(
+        'Not compared is a command without a printed answer, with a pipe, or of a kind that was never held against a real etcd: --json names them.\n',
+      )
     io.out(
       `${pages} pages, ${findings.length} commands: ${count('same')} as printed, ${count('outdated')} outdated, ${count('differs')} differ, ${count('unchecked')} not compared\n`,
     )
@@ -69,14 +74,18 @@ export function checkDocsCommand(argv: readonly string[], io: Io): number {
   return (flags.has('strict') ? wrong.length : count('outdated')) > 0 ? 1 : 0
 }
 
-/** Or why the page's release is none. */
-function checkPage(html: string, usual: Release): readonly Omit<Finding, 'file'>[] | string {
+/** Or why the page's release is none. `isOther`: it is about an etcd that is not here, and not mistyped. */
+function checkPage(
+  html: string,
+  usual: Release,
+): readonly Omit<Finding, 'file'>[] | { readonly error: string; readonly isOther: boolean } {
   const { document } = parseHTML(html)
   const script = document.querySelector('script[src*="etcd-run"]')
   const blocks = blocksOf(document, script)
   if (!blocks.some(({ runs }) => runs)) return []
-  const release = parseRelease(releaseOf(document, script) ?? usual)
-  if (!release.ok) return release.error
+  const named = releaseOf(document, script) ?? usual
+  const release = parseRelease(named)
+  if (!release.ok) return { error: release.error, isOther: /^[234]\.\d(?:\.\d+)?$/.test(named) }
   return runPage(blocks, release.value).flatMap(({ lines }, i) =>
     lines
       .filter(({ command }) => /etcd[cu]tl|curl/.test(command))
@@ -88,7 +97,6 @@ function checkPage(html: string, usual: Release): readonly Omit<Finding, 'file'>
 export function runPage(blocks: readonly PageBlock[], release: Release): readonly BlockAnswer[] {
   const session = new PageSession(blocks, release)
   const page = blocks.map(({ text }) => text).join('\n')
-  session.provide(curl)
   return blocks.flatMap(({ runs }, block) => {
     const own = (answers: readonly BlockAnswer[]): BlockAnswer | undefined =>
       answers.find((one) => one.block === block)

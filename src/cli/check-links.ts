@@ -17,7 +17,7 @@ import { shownAt } from './shown-at.ts'
 const PAPERS = /\.(md|mdx|markdown|html?|rst|txt|adoc|vue|jsx|tsx)$/i
 /** An address of the page by what stands behind its `#`, wherever the page lies. */
 const ADDRESS =
-  /#((?:v=1|(?:scene|lesson|exercise|playlist|seed|members|r)=[^\s"'`<>()[\]&|]+)(?:&(?:amp;)?[a-z][\w.]*=[^\s"'`<>()[\]&|]*)*)/g
+  /#((?:v=1|(?:scene|lesson|exercise|drill|story|playlist|seed|members|r)=[^\s"'`<>()[\]&|]+)(?:&(?:amp;)?[a-z][\w.]*=[^\s"'`<>()[\]&|]*)*)/g
 /** The element, and Hugo's shortcode. */
 const ELEMENT = /(?:<etcd-scope|\{\{[<%]\s*etcdscope)(\s(?:"[^"]*"|'[^']*'|[^>}])*)/g
 /** A minified page has no quotes where none are needed. */
@@ -88,7 +88,7 @@ export function linksIn(text: string): readonly (Found & { readonly line: number
       ]),
     )
     const wishes = { attribute: (name: string) => said.get(name) ?? null, theme: null, lang: null, allow: '' }
-    if (['scene', 'lesson', 'exercise', 'href', 'src'].some((key) => said.has(key)))
+    if (['scene', 'lesson', 'exercise', 'bug', 'href', 'src'].some((key) => said.has(key)))
       found.push({ at, hash: frameAddress('', wishes).slice(1), src: said.get('src') ?? null })
     return ' '.repeat(tag.length)
   })

@@ -20,6 +20,8 @@ const MISUSED =
   /^Error: (?:unknown (?:command|flag|shorthand flag)|flag needs|invalid argument|accepts \d|required flag|.* (?:needs|requires|does not accept|command needs) )/
 /** They print keys and values. */
 const PRINTS_DATA = / (?:get|del|watch|txn|elect|lock|(?:user|role|alarm|lease) list)\b|\/v3\//
+/** A page shows a cluster that is in trouble, and its own is in none. */
+const TROUBLE = /unhealthy|unstarted|^Failed to /
 /** A comment that is an answer, not a remark. */
 const ANSWER_IN_COMMENT = /^(?:[{[]["{]|OK$|Error:|lease [0-9a-f]{8}|Member +[0-9a-f]{8})/
 const LOG = /^(?:\{"level"|\d{4}-\d\d-\d\d[T ])|^(?:\.\.\.|…|\^C)$/
@@ -36,11 +38,16 @@ export function judge({ command, printed: told, remarks, pieces }: AnswerLine): 
     answered.some((line) => line.includes('not there yet'))
   if (isLacking || /--help| -h\b| help\b/.test(command)) return { verdict: 'unchecked', printed, answered }
   const misuse = /etcd[cu]tl/.test(command) ? answered.find((line) => MISUSED.test(line)) : undefined
+  // A variable that the page does not set leaves a word out.
+  if (misuse !== undefined && command.includes('$') && !misuse.includes('unknown'))
+    return { verdict: 'unchecked', printed, answered }
   if (misuse !== undefined)
     return { verdict: printed.includes(misuse) ? 'same' : 'outdated', printed, answered: [misuse] }
   if (printed.length === 0 || !HELD.test(command) || /[|>]/.test(command.replace(/'[^']*'|"[^"]*"/g, '')))
     return { verdict: 'unchecked', printed, answered }
-  return { verdict: compare(command, printed, answered), printed, answered }
+  const verdict = compare(command, printed, answered)
+  const isOtherCluster = verdict === 'outdated' && printed.some((line) => TROUBLE.test(line))
+  return { verdict: isOtherCluster ? 'differs' : verdict, printed, answered }
 }
 
 function compare(command: string, printed: readonly string[], answered: readonly string[]): DocsVerdict {

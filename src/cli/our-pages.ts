@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 
 import type { Lang } from '../base/lang.ts'
-import { guideOf, type Guide } from '../story/guide.ts'
+import type { Guide } from '../story/guide.ts'
+import { guideOf } from '../story/read-guide.ts'
 
 const READ = new Map<Lang, Guide>()
 

@@ -1,3 +1,4 @@
+import { ownScript } from '../element/own-script.ts'
 import { sheetOf, type RunPage } from './handover.ts'
 import { blocksOf, commandOf, releaseOf, type FoundBlock } from './page-blocks.ts'
 
@@ -6,7 +7,7 @@ import { blocksOf, commandOf, releaseOf, type FoundBlock } from './page-blocks.t
 /** By the build. */
 declare const LATE_FILES: { readonly panels: string; readonly cluster: string }
 
-const script = document.currentScript as HTMLScriptElement | null
+const script = ownScript()
 const folder = new URL('./', script?.src ?? location.href).href
 
 /** The button takes no room: it lies in the block's own margin, so no text moves when it comes. `--gap`: how high that is. */

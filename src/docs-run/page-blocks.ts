@@ -1,4 +1,4 @@
-import { ASKS_ETCD, PROMPT, type PageBlock } from '../run/blocks.ts'
+import { ASKS_ETCD, JOINS, PROMPT, type PageBlock } from '../run/blocks.ts'
 
 /** Reads a page as any maker of sites writes it. It asks nothing of a layout, so it works on a parsed file, too. */
 
@@ -35,7 +35,7 @@ export function releaseOf(page: Document, script: Element | null): string | null
   return (said ?? script?.getAttribute('data-release'))?.replace(/^v/, '') || null
 }
 
-/** The first line that asks etcd something, without its prompt. */
+/** The first line that asks etcd something or starts a new member, without its prompt. */
 export function commandOf(text: string): string | undefined {
   return text
     .replace(/\\\s*\n\s*/g, '')
@@ -46,7 +46,7 @@ export function commandOf(text: string): string | undefined {
         .replace(/^\s*[#>] (?=\S*(?:etcd[cu]tl|ETCDCTL_))|^\s*#.*/, '')
         .trim(),
     )
-    .find((line) => ASKS_ETCD.test(line))
+    .find((line) => ASKS_ETCD.test(line) || (JOINS.test(text) && /^[\w./]*\betcd(?: |$)/.test(line)))
 }
 
 function textOf(node: Node): string {

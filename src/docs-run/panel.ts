@@ -23,9 +23,12 @@ button{min-height:26px}
 input{flex:1;min-width:0;min-height:30px;padding:0 8px;border:1px solid var(--line);border-radius:4px;background:none;color:inherit;font:14px var(--mono,monospace)}
 summary{opacity:.78;cursor:pointer}
 details div{max-height:12em;overflow:auto;font:12px/18px var(--mono,monospace)}
-etcd-scope{margin:0;border:0;border-top:1px solid var(--line);border-radius:0}
+etcd-scope{scroll-margin:80px 0 16px;margin:0;border:0;border-top:1px solid var(--line);border-radius:0}
+@media(max-width:520px){footer span{flex-basis:100%}}
 @media(pointer:coarse){button,input{min-height:44px}input{font-size:16px}summary{padding:8px 0}}
 @media print{[role=log]{max-height:none;white-space:pre-wrap}form,.skipped,etcd-scope{display:none}}`)
+
+const GROWS_MS = 1500
 
 export interface PanelActs {
   readonly act: (act: BlockAct) => void
@@ -147,7 +150,13 @@ export class Panel {
   showPicture(picture: HTMLElement | null): void {
     this.picture?.remove()
     this.picture = picture
-    if (picture !== null) this.footer.after(picture)
+    if (picture !== null) {
+      this.footer.after(picture)
+      // It has its height only when its cover is made.
+      const grows = new ResizeObserver(() => picture.scrollIntoView({ block: 'nearest' }))
+      grows.observe(picture)
+      setTimeout(() => grows.disconnect(), GROWS_MS)
+    }
     this.buttons.see.textContent = picture === null ? this.words.seeHow : this.words.closePicture
   }
 
@@ -189,13 +198,7 @@ export class Panel {
   }
 
   private showSkipped(numbers: readonly number[]): void {
-    const runs: [number, number][] = []
-    for (const number of numbers) {
-      const last = runs.at(-1)
-      if (last?.[1] === number - 1) last[1] = number
-      else runs.push([number, number])
-    }
-    const text = this.words.skipped(runs, numbers.length)
+    const text = this.words.skipped(numbers.length)
     this.skipped.hidden = numbers.length === 0
     if (this.skipped.firstChild?.textContent === text) return
     const catchUp = button(this.words.catchUp(numbers.length), () =>

@@ -15,8 +15,7 @@ export interface RunWords {
   readonly endInput: string
   readonly aside: string
   readonly logs: (count: number) => string
-  /** `runs`: of numbers, each its first and its last. */
-  readonly skipped: (runs: readonly (readonly [number, number])[], count: number) => string
+  readonly skipped: (count: number) => string
   readonly catchUp: (count: number) => string
   readonly failed: string
   readonly note: (note: BlockNote) => string
@@ -38,10 +37,8 @@ export const ENGLISH: RunWords = {
   endInput: 'End input',
   aside: 'in another terminal',
   logs: (count) => (count === 1 ? '1 log line' : `${count} log lines`),
-  skipped(runs, count) {
-    const list = new Intl.ListFormat('en').format(runs.map(([a, b]) => (a === b ? `${a}` : `${a} to ${b}`)))
-    return count === 1 ? `Block ${list} was not run.` : `Blocks ${list} were not run.`
-  },
+  skipped: (count) =>
+    count === 1 ? 'An earlier block was not run.' : `${count} earlier blocks were not run.`,
   catchUp: (count) => (count === 1 ? 'Run it first' : 'Run them first'),
   failed: 'The cluster could not run this. Press Run to try again.',
   note(note) {
@@ -59,6 +56,8 @@ export const ENGLISH: RunWords = {
         return `What shall stand for ${note.placeholder}?`
       case 'quota':
         return `The members were restarted with this page’s quota of ${mebibytes(note.bytes)}.`
+      case 'joined':
+        return `The member that was added runs now, as ${note.member}. Its log is not shown.`
       case 'running':
         return 'This page’s three members are running already, so no server was started.'
       case 'endless':
@@ -81,8 +80,7 @@ export const CHINESE: RunWords = {
   endInput: '结束输入',
   aside: '在另一个终端',
   logs: (count) => `${count} 行日志`,
-  skipped: (runs) =>
-    `第 ${runs.map(([a, b]) => (a === b ? `${a}` : `${a}–${b}`)).join('、')} 个代码块还没运行。`,
+  skipped: (count) => `前面还有 ${count} 个代码块没运行。`,
   catchUp: (count) => (count === 1 ? '先运行它' : '先运行它们'),
   failed: '集群没能运行这一段。点“运行”再试一次。',
   note(note) {
@@ -100,6 +98,8 @@ export const CHINESE: RunWords = {
         return `${note.placeholder} 要填什么？`
       case 'quota':
         return `各成员已按本页设定的配额 ${mebibytes(note.bytes)} 重启。`
+      case 'joined':
+        return `新加入的成员已经以 ${note.member} 的名字运行，这里不显示它的日志。`
       case 'running':
         return '本页的三个成员已经在运行，不再另外启动。'
       case 'endless':

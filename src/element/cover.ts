@@ -106,6 +106,8 @@ function imageOf(poster: string, title: string, onMissing: () => void): HTMLImag
 
 async function wordsOf(site: string, lang: string, story: string): Promise<readonly string[]> {
   const name = `${lang}/${story}`
+  // It goes into the address of a script, and whoever wrote the attribute may not be allowed to run one.
+  if (!/^[a-z\d-]+$/.test(story)) return []
   if (globalThis.etcdscopeSaid?.[name] === undefined) {
     const script = make('script')
     script.src = site + wordsPath(lang, story)

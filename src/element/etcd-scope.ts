@@ -2,6 +2,7 @@ import type { Call, EtcdScopeAttributes } from './api.d.ts'
 import { STYLE } from './cover-style.ts'
 import { coverOf, ownPicture, type CoverParts } from './cover.ts'
 import { frameAddress, leastHeight, type FrameWishes } from './frame-address.ts'
+import { ownScript } from './own-script.ts'
 import { looksDark } from './page-colours.ts'
 import { storyAt } from './story-file.ts'
 
@@ -11,7 +12,7 @@ import { storyAt } from './story-file.ts'
  * element before its frame is ready waits.
  */
 
-const HERE = (document.currentScript as HTMLScriptElement | null)?.src ?? location.href
+const HERE = ownScript()?.src ?? location.href
 const SITE = new URL('./', HERE).href
 /** With its name: neither a folder of files nor every server that authors try their pages with finds it by the folder's. */
 const PAGE = `${SITE}index.html`

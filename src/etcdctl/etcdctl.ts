@@ -1,12 +1,9 @@
-import { defined } from '../base/assert.ts'
 import {
   ofRelease,
   minorNameOf,
-  MINORS,
   type ByRelease,
   releaseNamed,
   type ReleaseName,
-  usualPatch,
 } from '../run/releases/releases.ts'
 import { AUTH } from './auth-command.ts'
 import { commandsOf, flagsOf, type CommandSpec } from './command-spec.ts'
@@ -106,94 +103,113 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
   },
 ]
 
-/** In the order in which etcdctl knows them. */
-const COMMANDS: readonly CommandSpec[] = [
-  GET,
-  PUT,
-  DEL,
-  TXN,
-  COMPACTION,
-  ALARM,
-  DEFRAG,
-  ENDPOINT,
-  MOVE_LEADER,
-  WATCH,
-  VERSION,
-  LEASE,
-  MEMBER,
-  SNAPSHOT,
-  {
-    use: 'make-mirror [options] <destination>',
-    short: 'Makes a mirror at the destination etcd cluster',
-    group: 'Utility commands',
-  },
-  { use: 'migrate', short: 'Migrates keys in a v2 store to a mvcc store', until: '3.4' },
-  LOCK,
-  ELECT,
-  AUTH,
-  USER,
-  ROLE,
-  {
-    use: 'check <subcommand>',
-    short: 'commands for checking properties of the etcd cluster',
-    group: 'Utility commands',
-    subs: [
-      {
-        use: 'check datascale [options]',
-        short: 'Check the memory usage of holding data for different workloads on a given server endpoint.',
-      },
-      { use: 'check perf [options]', short: 'Check the performance of the etcd cluster' },
-    ],
-  },
-  {
-    use: 'completion',
-    short: 'Generate the autocompletion script for the specified shell',
-    long: "Generate the autocompletion script for etcdctl for the specified shell.\nSee each sub-command's help for details on how to use the generated script.",
-    until: '3.4',
-    subs: ['bash', 'fish', 'powershell', 'zsh'].map((name) => ({
-      use: `completion ${name}`,
-      short: `Generate the autocompletion script for ${name}`,
-    })),
-  },
-  {
-    use: 'completion [bash|zsh|fish|powershell]',
-    short: 'Generate completion script',
-    group: 'Utility commands',
-    since: '3.6',
-  },
-  DOWNGRADE,
-  {
-    use: 'options',
-    short: 'Show the global command-line flags',
-    group: 'Utility commands',
-    since: '3.7',
-    run({ shell }) {
-      const flags = flagUsages(flagsOf(GLOBAL_FLAGS, shell.release))
-      shell.out(`The following options can be passed to any command:\n\n${flags}`)
-      return 0
+/** In the order in which etcdctl knows them. Their names stand beside them: a page of documentation loads only those that it uses. */
+const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
+  ['get', GET],
+  ['put', PUT],
+  ['del', DEL],
+  ['txn', TXN],
+  ['compaction', COMPACTION],
+  ['alarm', ALARM],
+  ['defrag', DEFRAG],
+  ['endpoint', ENDPOINT],
+  ['move-leader', MOVE_LEADER],
+  ['watch', WATCH],
+  ['version', VERSION],
+  ['lease', LEASE],
+  ['member', MEMBER],
+  ['snapshot', SNAPSHOT],
+  [
+    'make-mirror',
+    {
+      use: 'make-mirror [options] <destination>',
+      short: 'Makes a mirror at the destination etcd cluster',
+      group: 'Utility commands',
     },
-  },
-  { use: 'help [command]', short: 'Help about any command', group: 'Utility commands' },
+  ],
+  ['migrate', { use: 'migrate', short: 'Migrates keys in a v2 store to a mvcc store', until: '3.4' }],
+  ['lock', LOCK],
+  ['elect', ELECT],
+  ['auth', AUTH],
+  ['user', USER],
+  ['role', ROLE],
+  [
+    'check',
+    {
+      use: 'check <subcommand>',
+      short: 'commands for checking properties of the etcd cluster',
+      group: 'Utility commands',
+      subs: [
+        {
+          use: 'check datascale [options]',
+          short: 'Check the memory usage of holding data for different workloads on a given server endpoint.',
+        },
+        { use: 'check perf [options]', short: 'Check the performance of the etcd cluster' },
+      ],
+    },
+  ],
+  [
+    'completion',
+    {
+      use: 'completion',
+      short: 'Generate the autocompletion script for the specified shell',
+      long: "Generate the autocompletion script for etcdctl for the specified shell.\nSee each sub-command's help for details on how to use the generated script.",
+      until: '3.4',
+      subs: ['bash', 'fish', 'powershell', 'zsh'].map((name) => ({
+        use: `completion ${name}`,
+        short: `Generate the autocompletion script for ${name}`,
+      })),
+    },
+  ],
+  [
+    'completion',
+    {
+      use: 'completion [bash|zsh|fish|powershell]',
+      short: 'Generate completion script',
+      group: 'Utility commands',
+      since: '3.6',
+    },
+  ],
+  ['downgrade', DOWNGRADE],
+  [
+    'options',
+    {
+      use: 'options',
+      short: 'Show the global command-line flags',
+      group: 'Utility commands',
+      since: '3.7',
+      run({ shell }) {
+        const flags = flagUsages(flagsOf(GLOBAL_FLAGS, shell.release))
+        shell.out(`The following options can be passed to any command:\n\n${flags}`)
+        return 0
+      },
+    },
+  ],
+  ['help', { use: 'help [command]', short: 'Help about any command', group: 'Utility commands' }],
 ]
 
-const HELP: ByRelease<HelpForm> = {
-  '3.4': helpInSections('\t'),
-  '3.6': helpInSections('  '),
-  '3.7': HELP_IN_GROUPS,
+const HELP: ByRelease<() => HelpForm> = {
+  '3.4': () => helpInSections('\t'),
+  '3.6': () => helpInSections('  '),
+  '3.7': () => HELP_IN_GROUPS,
 }
-
-const TOOLS = MINORS.map((release): Tool => ({
-  name: 'etcdctl',
-  short: 'A simple command line client for etcd3.',
-  release: usualPatch(release),
-  commands: commandsOf(COMMANDS, release),
-  global: flagsOf(GLOBAL_FLAGS, release),
-  help: ofRelease(HELP, release),
-  repeats: ofRelease({ '3.4': true, '3.6': false }, release),
-}))
 
 export function etcdctlOf(name: ReleaseName): Tool {
   const release = releaseNamed(name)
-  const tool = defined(TOOLS[MINORS.indexOf(minorNameOf(release))], 'every release has its etcdctl')
-  return { ...tool, release }
+  const minor = minorNameOf(release)
+  return {
+    name: 'etcdctl',
+    short: 'A simple command line client for etcd3.',
+    release,
+    commands: (begun = '') =>
+      commandsOf(
+        COMMANDS.flatMap(([word, spec]) => (word.startsWith(begun) ? [spec] : [])),
+        minor,
+      ),
+    global: flagsOf(GLOBAL_FLAGS, minor),
+    get help() {
+      return ofRelease(HELP, minor)()
+    },
+    repeats: ofRelease({ '3.4': true, '3.6': false }, minor),
+  }
 }

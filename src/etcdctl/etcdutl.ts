@@ -132,7 +132,7 @@ const TOOLS = MINORS.map((release): Tool | null =>
         name: 'etcdutl',
         short: 'An administrative command line tool for etcd3.',
         release: usualPatch(release),
-        commands: commandsOf(COMMANDS, release),
+        commands: () => commandsOf(COMMANDS, release),
         global: flagsOf(GLOBAL_FLAGS, release),
         help: HELP_OF_USE,
         repeats: true,

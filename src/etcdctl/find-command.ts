@@ -19,7 +19,7 @@ export function findCommand(tool: Tool, argv: readonly string[]): FoundCommand {
   const root: FoundCommand = { spec: null, parent: null, rest: argv, unknown: null, unknownTopic: null }
   const name = argv[first] ?? ''
   if (name === '') return root
-  const spec = commandNamed(tool.commands, name)
+  const spec = commandNamed(tool.commands(name), name)
   const rest = argv.filter((_, i) => i !== first)
   if (spec === null) return { ...root, unknown: name }
   if (nameOf(spec) === 'help') {

@@ -28,7 +28,7 @@ export function innerUsage(spec: Pick<CommandSpec, 'use' | 'flags'>): string {
 /** cobra's usage template. */
 function usage(tool: Tool, spec: CommandSpec | null, parent: CommandSpec | null): string {
   const path = spec === null ? tool.name : `${tool.name} ${pathOf(spec)}`
-  const subs = spec === null ? tool.commands : spec.subs
+  const subs = spec === null ? tool.commands() : spec.subs
   const own = [
     ...(spec?.flags ?? []),
     ...(spec?.persistent ?? []),

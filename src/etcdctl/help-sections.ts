@@ -23,7 +23,7 @@ function sections(
 ): string {
   const { release, name, short } = tool
   const path = spec === null ? name : pathOf(spec)
-  const subs = spec === null ? leavesOf(tool.commands) : spec.subs === undefined ? null : subRows(spec.subs)
+  const subs = spec === null ? leavesOf(tool.commands()) : spec.subs === undefined ? null : subRows(spec.subs)
   const own = [...(spec?.flags ?? []), ...(spec?.persistent ?? []), ...(withHelp ? [helpFlag(path)] : [])]
   const global = [...tool.global, ...(parent?.persistent ?? [])]
   // The older form has one blank line more.

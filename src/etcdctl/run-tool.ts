@@ -68,7 +68,7 @@ function refusesLine(spec: CommandSpec | null, args: readonly string[], flags: F
 
 function unknownCommand({ name: tool, commands, repeats }: Tool, name: string, shell: CommandShell): number {
   const asked = name.toLowerCase()
-  const meant = commands
+  const meant = commands()
     .map(nameOf)
     .filter((known) => known !== 'help' && (known.startsWith(asked) || distance(asked, known) <= 2))
   const hint =

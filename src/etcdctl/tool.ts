@@ -7,8 +7,8 @@ export interface Tool {
   readonly name: 'etcdctl' | 'etcdutl'
   readonly short: string
   readonly release: Release
-  /** In the order in which it knows them. */
-  readonly commands: readonly CommandSpec[]
+  /** In the order in which it knows them. `begun`: those whose names begin so are enough. */
+  readonly commands: (begun?: string) => readonly CommandSpec[]
   /** Flags of every command. */
   readonly global: readonly FlagSpec[]
   readonly help: HelpForm

@@ -16,6 +16,7 @@ export type BlockNote =
   | { readonly kind: 'supposed'; readonly lines: string }
   | { readonly kind: 'fill-in'; readonly placeholder: string }
   | { readonly kind: 'quota'; readonly bytes: number }
+  | { readonly kind: 'joined'; readonly member: string }
   | { readonly kind: 'running' | 'endless' }
 
 /** `in`: the reader, or the page for him, typed it. `log`: a line of the program's own log. */
@@ -72,6 +73,9 @@ export interface FromBlocksWorker {
 /** `$ `, `% `, `me@host:~$ `, `[root@host ~]# `. */
 export const PROMPT = /^\s*(?:[$%❯]|[\w.-]+@[\w.-]+\S*[$#]|\[[^\]]*\][$#])(?: +|$)/
 
+/** A block that sets this and starts `etcd` starts the member that was added. */
+export const JOINS = /CLUSTER_STATE=["']?existing/
+
 /** Somewhere in a line, in the place of a program: etcdctl, etcdutl, curl to a member, or goreman at one of etcd's Procfile. */
 export const ASKS_ETCD =
-  /(?:^|[|;`]|&&|\$\(|\bdo )\s*(?:(?:\w+=\S*|sudo|env|time) +)*(?:[\w.~/-]*\/)?(?:etcd[cu]tl +[-\w$\\]|goreman run (?:re)?st|curl\b.*(?:379|\$\{?\w+\}?)\/(?:v3|version|health|readyz|livez|metrics))/
+  /(?:^|[|;`]|&&|\$\(|\bdo )\s*(?:(?:\w+=\S*|sudo|env|time) +)*(?:[\w.~/$"{}-]*\/)?(?:etcd[cu]tl +[-\w$\\]|goreman run (?:re)?st|curl\b.*(?:379|\$\{?\w+\}?)\/(?:v3|version|health|readyz|livez|metrics))/

@@ -122,7 +122,9 @@ class Parser {
       if (sign === '\\') {
         const next = this.text[this.at++]
         if (next === undefined) throw new Unfinished()
-        if (next !== '\n') add(quoted && !'$`"\\'.includes(next) ? sign + next : next, true)
+        // In a here-document, which has no `end`, a quote is a letter like any other.
+        const special = end === null ? '$`\\' : '$`"\\'
+        if (next !== '\n') add(quoted && !special.includes(next) ? sign + next : next, true)
       } else if (sign === '`') {
         parts.push({ kind: 'output', of: parse(this.need(/([^`]*)`/y)), quoted })
       } else if (sign === '$') {
@@ -154,7 +156,7 @@ class Parser {
       this.need(/\}/y)
       return { kind: 'variable', name: lacking, otherwise, quoted }
     }
-    const other = this.take(quoted ? /\{[^}\n]*\}?/y : /\{[^}\n]*\}?|'/y)
+    const other = this.take(quoted ? /\{[^}\n]*\}?|[$!@#*]/y : /\{[^}\n]*\}?|['$!@#*]/y)
     if (other !== null) throw new NotHere(`$${other[0]}`)
     return { kind: 'text', text: '$', quoted }
   }

@@ -30,6 +30,8 @@ const SCRIPTS = [
   `echo '{"a":12,"revision":34}' | egrep -o '"revision":[0-9]*' | egrep -o '[0-9].*'`,
   `printf 'a+b\\nAB\\nc|d\\n' | grep -i 'a+\\|^ab'; echo x | grep y || echo none; echo a.b | grep -Fv a.`,
   `echo a,b,c,d | cut -d, -f1,3-; echo 'x  y z' | awk '{print $2}'; seq 5 | head -3 | tail -n 2 | wc -l`,
+  `A=$(false) || echo failed; A=$(true) && echo fine; false; B=1 && echo set; [ "" ] || echo empty`,
+  `echo a | grep -c b || echo none; cat <<EOF\n{"a":"x\\"y\\$"}\nEOF`,
   `echo -n föö | base64; echo Zm9v | base64 -d; echo -e 'a\\tb' >/dev/null 2>&1`,
 ]
 
@@ -47,12 +49,51 @@ test('a program or a flag that is not here is named, and what it was to read is 
   })
 })
 
-test.each(['if true; then echo; fi', '(echo a)', 'echo ${A%%x}', 'echo a )', 'echo >'])(
-  '%s is refused, not guessed at',
-  (script) => {
-    expect(() => run(script)).toThrow(NotHere)
-  },
-)
+test('a command that stays open goes through its filters as it prints, each line once', () => {
+  const through = (filters: string): string[] => {
+    const said: string[] = []
+    const shell = new Shell(new ShellState(), {
+      program: ([name], _, { out }) =>
+        name !== 'watch'
+          ? null
+          : (function* () {
+              for (const line of ['a\n', 'b\n', 'a\n']) yield (out(line), 'open' as const)
+              return 0
+            })(),
+      spawn: () => undefined,
+      lacks: () => undefined,
+    })
+    Array.from(
+      shell.run(parse(`watch | ${filters}`), {
+        stdin: null,
+        out: (text) => said.push(text),
+        err: () => undefined,
+      }),
+    )
+    return said.filter(Boolean)
+  }
+  expect(['grep a', 'head -1', 'grep -c a'].map(through)).toEqual([['a\n', 'a\n'], ['a\n'], ['2\n']])
+})
+
+test.each([
+  'if true; then echo; fi',
+  '(echo a)',
+  'echo ${A%%x}',
+  'echo a )',
+  'echo >',
+  'echo {01..03}',
+  'echo k{1..3}',
+  'echo {a,b}',
+  'echo {3..1}',
+  'echo $$',
+  'echo $RANDOM',
+  'V=$(echo a | jq .a)',
+  'echo a | jq .a > f',
+  'V=$(echo a | grep -e a -e b)',
+  "V=$(echo a | awk -F'[:,]' '{print $1}')",
+])('%s is refused, not guessed at', (script) => {
+  expect(() => run(script)).toThrow(NotHere)
+})
 
 test('a loop without an end is ended', () => {
   expect(() => run('while true; do true; done')).toThrow(Endless)

@@ -15,6 +15,8 @@ export interface Streams {
   readonly stdin: string | null
   readonly out: (text: string) => void
   readonly err: (text: string) => void
+  /** `out` goes into a variable or a file, and not to the reader. */
+  readonly isKept?: true
 }
 
 /** What is around the shell. */
@@ -40,6 +42,10 @@ class Break extends Error {}
 
 const MOST_ROUNDS = { for: 1000, while: 100 }
 const EXIT_NOT_FOUND = 127
+/** A real shell sets them by itself. */
+const OWN_VARIABLES = /^(?:RANDOM|SECONDS|EPOCHSECONDS|HOSTNAME|BASHPID|UID)$/
+/** They print nothing before their input has ended. */
+const READS_ALL = /^(?:tail|wc|base64|sort|etcdctl|curl)$/
 
 /** Runs scripts as bash would, as far as pages of documentation ask for it. Throws `NotHere` and `Endless`. */
 export class Shell {
@@ -61,11 +67,11 @@ export class Shell {
     return exit
   }
 
-  /** One after the other. What a command that stays open has printed goes through the others whenever it waits. */
+  /** One after the other. Whenever a command that stays open waits, all that it has printed goes through the others, and what is new is shown. */
   private *pipe([first, ...rest]: readonly Command[], streams: Streams): Running {
     if (first === undefined) return 0
     if (rest.length === 0) return yield* this.command(first, streams)
-    let text = ''
+    let [text, read, shown] = ['', 0, 0]
     const running = this.command(first, { ...streams, out: (more) => (text += more) })
     for (;;) {
       const { done, value } = running.next()
@@ -74,11 +80,16 @@ export class Shell {
         streams.out(text)
         return value
       }
-      if (done === true || (value !== 'busy' && text !== '')) {
-        const stdin = text
-        text = ''
-        const exit = yield* this.pipe(rest, { ...streams, stdin })
+      if (done === true || (value !== 'busy' && text.length > read && rest.every(goesByLine))) {
+        let printed = 0
+        const out = (more: string): void => {
+          streams.out(more.slice(Math.max(0, shown - printed)))
+          printed += more.length
+        }
+        read = text.length
+        const exit = yield* this.pipe(rest, { ...streams, stdin: text, out })
         if (done === true) return exit
+        shown = printed
       }
       yield value
     }
@@ -111,20 +122,22 @@ export class Shell {
     const argv = yield* this.fields(words, outer, head?.kind === 'text' && head.text === 'export')
     const own = argv.length === 0 ? variables : new Map([...variables].filter(([name]) => exported.has(name)))
     for (const [name, value] of sets) own.set(name, yield* this.text(value, outer))
+    const hasAsked = sets.some(([, value]) => value.some(({ kind }) => kind === 'output'))
     while (/^(sudo|env|time)$/.test(argv[0] ?? '') || (argv[0] ?? '').includes('=')) {
       const [name = '', ...value] = (argv.shift() ?? '').split('=')
       if (value.length > 0) own.set(name, value.join('='))
     }
-    if (argv.length === 0) return 0
     let streams = outer
     for (const redirect of redirects) streams = yield* this.redirected(redirect, streams)
+    if (argv.length === 0) return hasAsked ? Number(variables.get('?') ?? 0) : 0
     const [path = '', ...args] = argv
     const name = path.slice(path.lastIndexOf('/') + 1)
     try {
       const running = this.machine.program([name, ...args], own, streams)
       return running === null ? this.builtIn(name, args, streams) : yield* running
     } catch (error) {
-      if (!(error instanceof NotHere)) throw error
+      // Nothing may go on with what it would not have printed.
+      if (!(error instanceof NotHere) || streams.isKept === true) throw error
       // What a missing filter was to be given tells the reader more than nothing.
       streams.out(outer.stdin ?? '')
       this.machine.lacks(error.message, outer.stdin !== null)
@@ -135,7 +148,8 @@ export class Shell {
   private builtIn(name: string, args: readonly string[], streams: Streams): number {
     const { variables, exported } = this.state
     if (name === 'break') throw new Break()
-    if (name === 'true' || name === ':' || (name === '[' && args.length === 2)) return 0
+    if (name === 'true' || name === ':') return 0
+    if (name === '[' && args.length === 2) return args[0] === '' ? 1 : 0
     if (name === 'false') return 1
     if (name === 'export' || name === 'unset') {
       for (const [key = '', ...value] of args.map((word) => word.split('='))) {
@@ -153,7 +167,7 @@ export class Shell {
     if (program === undefined) throw new NotHere(name)
     const text = program(args, streams.stdin ?? '')
     streams.out(text)
-    return name.endsWith('grep') && text === '' ? 1 : 0
+    return name.endsWith('grep') && text === (args.some(isCounting) ? '0\n' : '') ? 1 : 0
   }
 
   private *redirected({ how, word }: Redirect, streams: Streams): Running<Streams> {
@@ -169,7 +183,7 @@ export class Shell {
     }
     return {
       ...streams,
-      ...(!how.startsWith('2') && { out: write }),
+      ...(!how.startsWith('2') && { out: write, isKept: true }),
       ...(/^[2&]/.test(how) && { err: write }),
     }
   }
@@ -191,9 +205,8 @@ export class Shell {
       let field: string | null = null
       for (const part of word) {
         const value = yield* this.valueOf(part, streams)
-        const isRange = part.kind === 'text' && /^\{\d+\.\.\d+\}$/.test(value) && word.length === 1
         const text =
-          isRange && !part.quoted ? (TEXT_PROGRAMS.seq?.(value.match(/\d+/g) ?? [], '') ?? '') : value
+          part.kind === 'text' && !part.quoted && !whole ? unbraced(value, word.length === 1) : value
         for (const [i, piece] of (whole || part.quoted ? [text] : text.split(/\s+/)).entries()) {
           if (i > 0 && field !== null) fields.push(field)
           if (i > 0) field = null
@@ -208,16 +221,37 @@ export class Shell {
   private *valueOf(part: Word[number], streams: Streams): Running<string> {
     const { variables } = this.state
     if (part.kind === 'text') return part.text
-    if (part.kind === 'variable')
+    if (part.kind === 'variable') {
+      if (OWN_VARIABLES.test(part.name) && !variables.has(part.name)) throw new NotHere(`$${part.name}`)
       return variables.get(part.name) || (yield* this.text(part.otherwise, streams))
+    }
     if (part.kind === 'sum') {
       const text = yield* this.text(part.of, streams)
       return String(sumOf(text.replace(/[A-Za-z_]\w*/g, (name) => variables.get(name) ?? '0')))
     }
     let text = ''
-    yield* this.run(part.of, { ...streams, out: (more) => (text += more) })
+    yield* this.run(part.of, { ...streams, out: (more) => (text += more), isKept: true })
     return text.replace(/\n+$/, '')
   }
+}
+
+function goesByLine(command: Command): boolean {
+  if (command.kind !== 'simple' || command.redirects.length > 0) return false
+  const [name = '', ...args] = command.words.map(([part]) => (part?.kind === 'text' ? part.text : ''))
+  return !READS_ALL.test(name) && !(name.endsWith('grep') && args.some(isCounting))
+}
+
+/** Of grep's flags. */
+function isCounting(word: string): boolean {
+  return /^-[A-Za-z]*c/.test(word)
+}
+
+/** `{1..3}` as a whole word is its numbers. What else bash makes of braces is not here. */
+function unbraced(text: string, isWord: boolean): string {
+  if (!/\{[^{}]*(?:,|\.\.)[^{}]*\}/.test(text)) return text
+  const [, from = '', to = ''] = /^\{(0|[1-9]\d*)\.\.([1-9]\d*)\}$/.exec(text) ?? []
+  if (!isWord || from === '' || Number(from) > Number(to)) throw new NotHere(text)
+  return TEXT_PROGRAMS.seq?.([from, to], '') ?? ''
 }
 
 /** Whole numbers with `+`, `-` and `*`. */

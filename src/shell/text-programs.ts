@@ -40,7 +40,8 @@ export const TEXT_PROGRAMS: Readonly<Record<string, TextProgram>> = {
   awk(args, input) {
     const { flags, rest } = flagsOf('awk', args, '', 'F', 1)
     const field = /^\s*\{\s*print\s+\$([1-9]\d*)\s*\}\s*$/.exec(rest[0] ?? '')?.[1]
-    if (field === undefined) throw new NotHere('awk')
+    // More letters than one are a pattern.
+    if (field === undefined || !/^\S$/.test(flags.F ?? ',')) throw new NotHere('awk')
     const fields = (line: string): string[] =>
       flags.F === undefined ? line.trim().split(/\s+/) : line.split(flags.F)
     return joined(linesOf(input).map((line) => fields(line)[Number(field) - 1] ?? ''))
@@ -89,6 +90,7 @@ function flagsOf(name: string, args: readonly string[], plain: string, valued: s
     for (let i = 1; word.startsWith('-') && i < word.length; i++) {
       const letter = word.charAt(i)
       if (valued.includes(letter)) {
+        if (letter in flags) throw new NotHere(`${name} -${letter} … -${letter}`)
         flags[letter] = i + 1 < word.length ? word.slice(i + 1) : left.shift()
         break
       }

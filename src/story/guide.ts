@@ -1,10 +1,9 @@
 import type { Lang } from '../base/lang.ts'
 import { ok, refuse, type Result } from '../base/result.ts'
 import { decodeText } from '../run/recording/text-link.ts'
-import { proseText, type Block, type ListItem, type Prose } from './page.ts'
+import type { Prose } from './page.ts'
 import { likeness } from './pattern.ts'
-import { headOf, readPage } from './read-page.ts'
-import { linkedPage, pageName, sourceOf, type StorySource } from './source.ts'
+import { pageName, sourceOf, type StorySource } from './source.ts'
 
 /** Our own pages in one language: the files of `guide/en` or `guide/zh`, and the order that `index.md` gives them. */
 export interface Guide {
@@ -44,55 +43,12 @@ export interface Link {
   readonly below: Prose | null
 }
 
-const CONTENTS = 'index'
 /** Of a story in a link. */
 const MOST_BYTES = 1_000_000
 
-/** `pages`: their texts by their names. Throws `BrokenStory` for a head that cannot be read. */
-export function guideOf(lang: Lang, pages: ReadonlyMap<string, string>): Guide {
-  const cards = new Map<string, PageCard>()
-  for (const [name, text] of pages) if (name !== CONTENTS) cards.set(name, cardOf(name, text))
-  const groups: { title: string; links: Link[] }[] = []
-  for (const block of blocksOf(pages.get(CONTENTS) ?? '')) {
-    if (block.kind === 'heading') groups.push({ title: proseText(block.prose), links: [] })
-    else groups.at(-1)?.links.push(...linksIn([block]))
-  }
-  const listed = new Set(groups.flatMap(({ links }) => links.map(({ name }) => name)))
-  const rest = [...cards.keys()].filter((name) => !listed.has(name))
-  groups.at(-1)?.links.push(...rest.map((name) => ({ name, beside: '', minutes: 0, below: null })))
-  return { lang, cards, groups: groups.filter(({ links }) => links.length > 0) }
-}
-
-function cardOf(name: string, text: string): PageCard {
-  const { search = [], next = [] } = headOf(text).head
-  const [, title = name] = /^# (.+)$/m.exec(text) ?? []
-  const blocks = /^```lab\b/m.test(text) ? null : blocksOf(text)
-  const links = blocks === null ? null : linksIn(blocks)
-  const before =
-    blocks?.slice(
-      0,
-      blocks.findIndex(({ kind }) => kind === 'list'),
-    ) ?? []
-  const about = before.flatMap((block) => (block.kind === 'say' ? [proseText(block.prose)] : [])).join(' ')
-  return { name, title: title.replaceAll('`', ''), search, next, text, links, about }
-}
-
-function blocksOf(text: string): readonly Block[] {
-  const page = readPage(text)
-  return page.ok ? page.value.blocks : []
-}
-
-function linksIn(blocks: readonly Block[]): readonly Link[] {
-  return blocks.flatMap((block) => (block.kind === 'list' ? block.items.flatMap(linkOf) : []))
-}
-
-function linkOf({ prose, blocks }: ListItem): readonly Link[] {
-  const name = linkedPage(prose[0]?.href ?? '')
-  if (name === null) return []
-  const beside = proseText(prose.filter(({ href }) => href === null)).replace(/^\s*·\s*/, '')
-  const minutes = Number(/^(\d+) ?(min|分钟)/.exec(beside)?.[1] ?? 0)
-  const [below] = blocks
-  return [{ name, beside, minutes, below: below?.kind === 'say' ? below.prose : null }]
+/** Whether a page is a story, and not one of links. */
+export function isPlayed(text: string): boolean {
+  return /^```lab\b/m.test(text)
 }
 
 /** The stories of a lecture, in their order; none where there is no such lecture. */
@@ -133,7 +89,7 @@ export function findPage(guide: Guide, source: StorySource): Result<FoundPage> {
   const card = guide.cards.get(pageName(source))
   return card === undefined
     ? refuse(unknown(guide, source))
-    : ok({ source: sourceIn(card, source), text: card.text })
+    : ok({ source: sourceIn(card.name, source), text: card.text })
 }
 
 /** Anybody's page, out of its link. */
@@ -145,7 +101,7 @@ export function linkedText(source: StorySource): Result<FoundPage> {
 }
 
 /** `#scene=lesson-forgetting` is a lesson all the same. */
-function sourceIn({ name }: PageCard, { list }: StorySource): StorySource {
+export function sourceIn(name: string, { list }: StorySource): StorySource {
   return { ...sourceOf(name), ...(list !== undefined && { list }) }
 }
 

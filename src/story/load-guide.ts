@@ -1,7 +1,7 @@
 import type { Lang } from '../base/lang.ts'
-import type { Result } from '../base/result.ts'
-import { findPage, guideOf, linkedText, type FoundPage, type Guide } from './guide.ts'
-import type { StorySource } from './source.ts'
+import { ok, type Result } from '../base/result.ts'
+import { findPage, isPlayed, linkedText, sourceIn, type FoundPage, type Guide } from './guide.ts'
+import { pageName, type StorySource } from './source.ts'
 
 const LOADED = new Map<Lang, Guide>()
 
@@ -9,7 +9,8 @@ const LOADED = new Map<Lang, Guide>()
 export async function loadGuide(lang: Lang): Promise<Guide> {
   const known = LOADED.get(lang)
   if (known !== undefined) return known
-  const pages = await pagesOf(lang)
+  // It brings the reader of Markdown, which one story does not need here: the worker reads that.
+  const [pages, { guideOf }] = await Promise.all([pagesOf(lang), import('./read-guide.ts')])
   let guide = guideOf(lang, pages)
   // A story in one language alone is shown in that one.
   if (guide.groups.some(({ links }) => links.some(({ name }) => !pages.has(name))))
@@ -21,8 +22,24 @@ export async function loadGuide(lang: Lang): Promise<Guide> {
 /** The text of what an address names. */
 export async function loadPage(source: StorySource, lang: Lang): Promise<Result<FoundPage>> {
   if (source.kind === 'story') return linkedText(source)
+  const alone = LOADED.has(lang) ? null : await loadAlone(source, lang)
+  if (alone !== null) return ok(alone)
   const found = findPage(await loadGuide(lang), source)
   return found.ok ? found : findPage(await loadGuide(otherThan(lang)), source)
+}
+
+/** A story needs no other page. A lecture does, and so does the refusal of a name; without a network there is only the whole guide. */
+async function loadAlone(source: StorySource, lang: Lang): Promise<FoundPage | null> {
+  const name = pageName(source)
+  try {
+    const { EACH_PAGE } = await (lang === 'zh'
+      ? import('./our-pages/zh-one.ts')
+      : import('./our-pages/en-one.ts'))
+    const text = await EACH_PAGE[`../../../guide/${lang}/${name}.md`]?.()
+    return text !== undefined && isPlayed(text) ? { source: sourceIn(name, source), text } : null
+  } catch {
+    return null
+  }
 }
 
 async function pagesOf(lang: Lang): Promise<ReadonlyMap<string, string>> {

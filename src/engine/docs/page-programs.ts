@@ -1,22 +1,15 @@
 import { hexOf } from '../../base/id64.ts'
 import { inEnvironment } from '../../etcdctl/environment.ts'
-import type { CommandShell, Program } from '../../etcdctl/program.ts'
 import type { BlockNote } from '../../run/blocks.ts'
 import { READER } from '../../run/input/client-name.ts'
 import type { Name } from '../../run/name.ts'
 import type { SimMicros } from '../../run/position.ts'
 import { Endless, type Running, type Streams } from '../../shell/shell.ts'
 import { NotHere } from '../../shell/syntax.ts'
+import { curl } from '../gateway/curl.ts'
 import type { SimMember } from '../sim/member.ts'
-import type { Simulation } from '../sim/simulation.ts'
 import { CLIENT_PORTS, type PageCluster } from './page-cluster.ts'
 import type { StandIns } from './stand-ins.ts'
-
-/** `lacks`: tells of a flag or a path that only the real one has. */
-export type Curl = (
-  sim: Simulation,
-  lacks: (what: string) => void,
-) => (argv: readonly string[], shell: CommandShell) => Program
 
 /** The line of a block that a program runs for. */
 export interface Caller {
@@ -46,8 +39,6 @@ const OTHER_CLIENTS = ['c2', 'c3', 'c4', 'c5', 'c6', 'c7', 'c8', 'c9']
 
 /** The programs of a page's shell that have to do with the cluster, or with its time. */
 export class PagePrograms {
-  /** Comes late: most pages do not need it. */
-  curl: Curl | null = null
   private places = 0
   /** By `dd`, so far. */
   madeBytes = 0
@@ -67,7 +58,13 @@ export class PagePrograms {
     const [name, ...args] = argv
     if (name === 'etcdctl' || name === 'etcdutl' || name === 'curl')
       return this.job(argv, variables, streams, caller)
-    if (name === 'etcd') return this.etcd(args, caller)
+    if (name === 'etcd') {
+      if (/^(grpc-proxy|gateway)$/.test(args[0] ?? '')) throw new NotHere(`etcd ${args[0]}`)
+      const state = /--initial-cluster-state[= ](\w+)/.exec(args.join(' '))?.[1]
+      const joins = (state ?? variables.get('ETCD_INITIAL_CLUSTER_STATE')) === 'existing'
+      const added = this.cluster.sim.members.findLast((one) => one.unstarted && one.standing !== 'removed')
+      return joins && added !== undefined ? this.join(added, caller) : this.etcd(args, caller)
+    }
     if (name === 'goreman') return this.goreman(args, caller)
     if (name === 'sleep') return this.sleep(args)
     return name === 'dd' ? this.dd(args, streams) : null
@@ -88,9 +85,8 @@ export class PagePrograms {
     environment.set('ETCDCTL_ENDPOINTS', standIns.inEndpoints(variables.get('ETCDCTL_ENDPOINTS') ?? '', tell))
     const program =
       argv[0] === 'curl'
-        ? this.curl?.(sim, (what) => caller.note({ kind: 'lacks', what, passed: false }))
+        ? curl(sim, (what) => caller.note({ kind: 'lacks', what, passed: false }))
         : inEnvironment(environment, () => sim.config.epochMs * 1000 + cluster.now)
-    if (program === undefined) throw new NotHere('curl')
     const line = argv.join(' ')
     if (/member[ /](add|remove|promote)/.test(line)) yield* this.wait(SETTLES_IN, () => cluster.isSettled)
     yield* this.wait(STARTS_IN)
@@ -98,7 +94,10 @@ export class PagePrograms {
     const place = ++this.places
     const since = cluster.now
     const { stdin } = streams
-    const endpoints = [`127.0.0.1:${CLIENT_PORTS[0]}`]
+    const usual = `127.0.0.1:${CLIENT_PORTS[0]}`
+    const namesNone =
+      argv[0] === 'etcdctl' && !line.includes('--endpoints') && !variables.get('ETCDCTL_ENDPOINTS')
+    const endpoints = [namesNone ? standIns.inEndpoints(usual, tell) : usual]
     caller.places.add(place)
     jobs.start(place, argv, {
       client: this.clientOf(line),
@@ -155,11 +154,24 @@ export class PagePrograms {
     if (member === undefined || !/^(stop|start|restart)$/.test(verb))
       throw new NotHere(`goreman ${args.join(' ')}`)
     if (verb !== 'start') yield* this.stop(member)
+    caller.asked()
+    return yield* verb === 'stop' ? this.wait(SETTLES_IN / 2) : this.begin(member)
+  }
+
+  /** DIFF(etcd): its flags are not looked at: they name the addresses of the author's cluster. */
+  private *join(member: SimMember, caller: Caller): Running {
+    caller.asked()
+    yield* this.begin(member)
+    const isUp = member.status === 'running'
+    caller.note(isUp ? { kind: 'joined', member: member.identity.etcdName } : { kind: 'running' })
+    return 0
+  }
+
+  private *begin(member: SimMember): Running {
     // A new member may have the machine of one that was removed.
     if (member.unstarted && member.incarnation > 0)
       this.cluster.attempt({ kind: 'wipe', member: member.name })
-    if (verb !== 'stop') this.cluster.attempt({ kind: 'start', member: member.name })
-    caller.asked()
+    this.cluster.attempt({ kind: 'start', member: member.name })
     return yield* this.wait(SETTLES_IN / 2)
   }
 

@@ -20,6 +20,11 @@ function shown(answers: readonly BlockAnswer[], block: number): string {
 test.each([
   ['me@host:~$ etcdctl put a \\\n> 1\nOK\n$', ['etcdctl put a \\\n1'], 'OK'],
   ['[root@m1 ~]# etcdctl get a\na\n1', ['etcdctl get a'], 'a\n1'],
+  [
+    'time etcdctl put t 1\n"$BIN"/etcdctl put u 1\nOK',
+    ['time etcdctl put t 1', '"$BIN"/etcdctl put u 1'],
+    'OK',
+  ],
   ['# etcdctl get a\na', ['etcdctl get a'], 'a'],
   ['# read it\n  A=1\n  etcdctl get a\n<<COMMENT\na=1\nCOMMENT', ['A=1', 'etcdctl get a'], 'a=1'],
   [
@@ -94,4 +99,17 @@ test('an unknown flag before the command takes the next word with it', () => {
   const session = sessionOf('etcdctl --cluster endpoint hashkv', 'etcdctl --limit 1 get a')
   expect(shown(session.act({ does: 'run', block: 0 }), 0)).toContain('unknown command "hashkv"')
   expect(shown(session.act({ does: 'run', block: 1 }), 1)).toBe('')
+})
+
+test('a page that replaces the member that it asks goes on at another, and its own line starts the new one', () => {
+  const session = sessionOf(
+    'etcdctl member remove 8211f1d0f64f3269',
+    'etcdctl member add m4 --peer-urls=http://10.0.0.4:2380',
+    'export ETCD_INITIAL_CLUSTER_STATE=existing\netcd [flags] # then etcdctl',
+    'etcdctl member list',
+  )
+  const answers = session.act({ does: 'catch-up', block: 3 })
+  expect(shown(answers, 1)).toMatch(/^\(stands-for\)Member +\w+ added/)
+  expect(shown(answers, 2)).toBe('(joined)')
+  expect(shown(answers, 3)).toContain('started, m4, http://10.0.0.4:2380')
 })

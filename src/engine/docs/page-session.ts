@@ -5,7 +5,7 @@ import type { Release } from '../../run/releases/releases.ts'
 import { ShellState } from '../../shell/shell.ts'
 import { BlockRun, type PageMachine, type RunStep } from './block-run.ts'
 import { CLIENT_PORTS, PageCluster } from './page-cluster.ts'
-import { PagePrograms, type Curl } from './page-programs.ts'
+import { PagePrograms } from './page-programs.ts'
 import { readBlock } from './read-block.ts'
 import { StandIns } from './stand-ins.ts'
 
@@ -47,11 +47,6 @@ export class PageSession {
     const all = CLIENT_PORTS.map((port) => `localhost:${port}`)
     shell.variables.set('ENDPOINTS', all.join()).set('ENDPOINT', all[0] ?? '')
     this.page = { cluster, standIns, shell, programs: new PagePrograms(cluster, standIns) }
-  }
-
-  /** Until it is given, `curl` is a program that is not there. */
-  provide(curl: Curl): void {
-    this.page.programs.curl = curl
   }
 
   /** The answers of all blocks that have run. */

@@ -37,7 +37,7 @@ export function readBlock(text: string): readonly BlockStep[] {
   for (let line = lines.shift(); line !== undefined; line = lines.shift()) {
     const last = steps.findLast(({ kind }) => kind === 'command')?.text ?? ''
     const bare = prompt === null ? line.trimStart() : line.replace(prompt, '')
-    const isTyped = prompt === null ? PROGRAM.test(line) : bare !== line
+    const isTyped = prompt === null ? isCommand(line) : bare !== line
     const aside = ASIDE.exec(line)?.[1]
     const hidden = /^\s*(?:: *)?<<-? *['"]?(\w+)/.exec(line)?.[1]
     if (aside !== undefined) add('aside', aside)
@@ -60,10 +60,15 @@ export function readBlock(text: string): readonly BlockStep[] {
   return steps
 }
 
+/** Whatever gives a block its button is typed, too. */
+function isCommand(line: string): boolean {
+  return PROGRAM.test(line) || (!/^\s*[#>]/.test(line) && ASKS_ETCD.test(line))
+}
+
 /** null: the block has none. A `#` is root's prompt only where nothing else is a command. */
 function promptOf(lines: readonly string[]): RegExp | null {
   const has = (prompt: RegExp): boolean =>
-    lines.some((line) => prompt.test(line) && PROGRAM.test(line.replace(prompt, '')))
+    lines.some((line) => prompt.test(line) && isCommand(line.replace(prompt, '')))
   if (has(PROMPT)) return PROMPT
   if (lines.some((line) => !/^\s*[#>]/.test(line) && ASKS_ETCD.test(line))) return null
   return [/^\s*> /, /^\s*# (?=(?:\w+=\S* )*(?:\S*etcd[cu]tl|curl|export) )/].find(has) ?? null

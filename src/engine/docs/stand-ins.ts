@@ -49,7 +49,8 @@ export class StandIns {
   /** Addresses with commas between them. */
   inEndpoints(list: string, tell: Told): string {
     return list.replace(/[^,]+/g, (written) => {
-      const own = this.memberAt(written)
+      const meant = this.memberAt(written)
+      const own = (written === list ? this.heirOf(meant ?? hostPort(written)) : null) ?? meant
       return own === null ? written : this.once(hostPort(written), own, tell)
     })
   }
@@ -76,6 +77,17 @@ export class StandIns {
     const free = OWN[this.addresses.size]
     if (!this.addresses.has(address) && free !== undefined) this.addresses.set(address, free)
     return this.addresses.get(address) ?? null
+  }
+
+  /** A page that has removed the only member that it asks goes on at another. null: that member is still there. */
+  private heirOf(address: string): string | null {
+    const there = this.sim.members
+      .filter(({ standing }) => standing !== 'removed')
+      .flatMap(({ identity }) => identity.clientURLs.map(hostPort))
+    const isGone = this.sim.members.some(({ identity }) =>
+      identity.clientURLs.map(hostPort).includes(address),
+    )
+    return isGone && !there.includes(address) ? (there[0] ?? null) : null
   }
 
   /** An id that the page uses and does not show the making of: the newest lease, or the last member that no other id stands for. */

@@ -8,6 +8,11 @@ export function useOtherStories(): Guide | null {
   const { lang } = useT()
   const isFramed = useApp(({ view }) => view.embed !== null)
   const isOurs = useStory(({ context: { source } }) => source !== null && source.kind !== 'story')
-  const guide = useGuide(isOurs && !isFramed ? lang : null)
+  // A single scene leads on only at its end: who just looks at its first picture loads no other.
+  const mayLeadOn = useStory(
+    ({ context: { source, story, step } }) =>
+      source?.kind !== 'scene' || source.list !== undefined || step > 0 || story?.stops.length === 1,
+  )
+  const guide = useGuide(isOurs && !isFramed && mayLeadOn ? lang : null)
   return isOurs ? guide : null
 }

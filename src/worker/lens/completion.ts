@@ -83,7 +83,8 @@ function toolWords(
 ): readonly string[] {
   const plain = words.filter((one) => !one.startsWith('-'))
   if (tool === null) return []
-  const { commands, global } = tool
+  const { global } = tool
+  const commands = tool.commands()
   const spec = plain[0] === undefined ? null : commandNamed(commands, plain[0])
   const sub = plain[1] === undefined ? null : commandNamed(spec?.subs ?? [], plain[1])
   const flags = [...(sub?.flags ?? spec?.flags ?? []), ...(spec?.persistent ?? []), ...global]

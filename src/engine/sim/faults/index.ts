@@ -8,14 +8,10 @@ import { networkFaults } from './network.ts'
 import { processFaults } from './process.ts'
 import { raftFaults } from './raft.ts'
 
-/** The effect of every kind of Input. */
-const FAULTS: Faults = {
-  ...processFaults,
-  ...raftFaults,
-  ...networkFaults,
-  ...diskFaults,
-  ...clientFaults,
-}
+/** The effect of every kind of Input is in one of these. The rarer ones come last: a page of documentation loads them only when it must. */
+const TOPICS = [clientFaults, processFaults, diskFaults, networkFaults, raftFaults] as const
+
+type KindsIn<Topic> = Topic extends unknown ? keyof Topic : never
 
 export function refusesInput(cluster: Cluster, input: Input): ActionRefusal | null {
   return faultOf(input).refuses(cluster, input)
@@ -28,5 +24,6 @@ export function applyInput(cluster: Cluster, input: Input): void {
 }
 
 function faultOf({ kind }: Input): Fault<Input> {
-  return FAULTS[kind]
+  const known: KindsIn<(typeof TOPICS)[number]> = kind
+  return (TOPICS.find((topic) => known in topic) as Faults)[known]
 }
