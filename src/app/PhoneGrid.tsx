@@ -17,6 +17,7 @@ import { OpeningHeader } from './OpeningHeader.tsx'
 import { Separator } from './Separator.tsx'
 import styles from './Shell.module.css'
 import { StageBody } from './StageBody.tsx'
+import { useIsCalm } from './story-signs.ts'
 import { useAboveKeyboard } from './use-above-keyboard.ts'
 import { useOwn } from './use-own.ts'
 import { usePartSize, type Bounds } from './use-part-size.ts'
@@ -37,6 +38,7 @@ export function PhoneGrid({ onHelp }: { readonly onHelp: () => void }) {
   const acts = useHasStageFoot() && hand
   const lens = useApp(({ view }) => view.lens)
   const isLed = useApp(({ view }) => view.opening?.over === null)
+  const isCalm = useIsCalm()
   const subject = useSubject()
   useTimeUnseen(subject !== null || free !== null)
   const isOwn = useOwn() !== null && lens === 'guide'
@@ -70,7 +72,7 @@ export function PhoneGrid({ onHelp }: { readonly onHelp: () => void }) {
       <section className={styles.narration} aria-label={t('shell.narration')}>
         <Words armed={!hand} />
       </section>
-      {!isLed && told !== 'story' && (
+      {!isLed && !isCalm && told !== 'story' && (
         <aside className={styles.side} aria-label={t('shell.lens')}>
           <div className={styles.grab}>
             <Separator label={t('shell.sheet')} orientation="horizontal" {...sheet} />
@@ -78,7 +80,7 @@ export function PhoneGrid({ onHelp }: { readonly onHelp: () => void }) {
           <LensBody coverable events={sheet.value >= 320 && !isOwn} form={writes} foot={hand} />
         </aside>
       )}
-      {!isLed && (
+      {!isLed && !isCalm && (
         <footer className={styles.time} aria-label={t('shell.tape')}>
           <div className={styles.tape}>
             <Tape />

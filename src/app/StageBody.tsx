@@ -8,7 +8,9 @@ import { Stage } from '../ui/stage/Stage.tsx'
 import { drawOnPaper } from '../ui/stage/save-picture.ts'
 import { useTimeUnseen } from '../ui/stage/use-time-unseen.ts'
 import { StatusPanel } from './StatusPanel.tsx'
+import { useIsCalm } from './story-signs.ts'
 
+const UnderCalm = later(async () => (await import('../ui/story/UnderCalm.tsx')).UnderCalm)
 const TwoPictures = later(async () => (await import('./TwoPictures.tsx')).TwoPictures)
 
 /** The stage as soon as there is a moment to show, and what is wrong or not yet there. */
@@ -27,11 +29,13 @@ export function StageBody() {
   const covered = useStory(coverOf) === 'picture'
   useTimeUnseen(covered)
   const beside = useStory(besideOf)
+  const isCalm = useIsCalm()
   return (
     <>
       {shown &&
         !isStrange &&
         (covered ? <ClientsOnly /> : beside === null ? <Stage /> : <TwoPictures beside={beside} />)}
+      {shown && isCalm && <UnderCalm />}
       <StatusPanel />
     </>
   )

@@ -7,6 +7,7 @@ import { later } from '../ui/kit/later.tsx'
 import { Narration } from '../ui/narration/Narration.tsx'
 import { ArmedSentence } from '../ui/stage/ArmedSentence.tsx'
 import { Notices } from './Notices.tsx'
+import { useIsCalm } from './story-signs.ts'
 import { OwnStrip, useOwn } from './use-own.ts'
 
 const StoryStrip = later(async () => (await import('../ui/story/StoryStrip.tsx')).StoryStrip)
@@ -39,6 +40,8 @@ export function Words({ armed = true }: { readonly armed?: boolean }) {
 function UsualWords({ armed }: { readonly armed: boolean }) {
   const told = useStory(kindOfStory)
   const isLed = useApp(({ view }) => view.opening !== null)
+  // The commentary has words that the first lessons have not brought.
+  const isCalm = useIsCalm()
   const free = (
     <>
       <Narration />
@@ -49,7 +52,7 @@ function UsualWords({ armed }: { readonly armed: boolean }) {
   if (told === 'exercise')
     return (
       <StoryStrip>
-        <Notices>{free}</Notices>
+        <Notices>{!isCalm && free}</Notices>
       </StoryStrip>
     )
   return (

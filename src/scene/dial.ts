@@ -55,6 +55,7 @@ export function dialMarks({ signs = SIGNS, ...dial }: DialInput): readonly Mark[
         ? [nameMark(input, id)]
         : []),
     ...(crossed ? [whole ? crossMark(id, coreRadius(input.detail)) : cutsMark(id)] : []),
+    ...(crossed && !whole && signs.includes('name') ? [downMark(input, id)] : []),
   ]
 }
 
@@ -78,6 +79,12 @@ function nameMark({ member, signs }: Required<DialInput>, id: string): Mark {
   const fill = member.status === 'down' ? 'i3' : 'i1'
   const place = signs.includes('list') ? { y: -30, size: 18.5 } : { y: 9, size: 26 }
   return text(`${id}:name`, member.name, { ...place, weight: 700, fill, z: 27 })
+}
+
+/** The cuts at a disc's edge have their word on it. */
+function downMark({ k, texts }: DialInput, id: string): Mark {
+  const size = Math.max(13, 12 / k)
+  return text(`${id}:down`, texts.down, { y: 58 + size * 0.3, size, weight: 680, halo: 'bg0', z: 28 })
 }
 
 /** Radius of a server's disc at k = 1. */

@@ -52,13 +52,11 @@ export function firstFlights(flights: readonly Flight[], input: FirstFlights): r
     ]
   })
   // Of two that lie on one another neither could be read.
-  const drawn = all.filter(
-    ({ way, point }, i) =>
-      !all
-        .slice(i + 1)
-        .some(
-          (next) => next.way === way && Math.hypot(next.point.x - point.x, next.point.y - point.y) < APART,
-        ),
+  const drawn = all.filter(({ way, point }, i) =>
+    all.slice(i + 1).every((next) => {
+      const far = Math.hypot(next.point.x - point.x, next.point.y - point.y)
+      return far >= (next.way === way ? APART : APART / 2)
+    }),
   )
   const isNamed = input.shown.named === 'heartbeat' && input.size.width >= ROOMY
   // On the longest way the word is far from everything else that it could mean.
@@ -134,7 +132,8 @@ function flightOf(
   input: FirstFlights,
 ): { readonly point: Point; readonly marks: readonly Mark[] } {
   const id = `message:${flight.id}`
-  const hue = hueIn(input.shown.signs, said.kind === 'word' ? flight.entriesTerm : flight.term)
+  // A word may be the name of a colour, so it has none.
+  const hue = said.kind === 'word' ? 'i1' : hueIn(input.shown.signs, flight.term)
   const { marks, extent } = signOf(said, id, hue, input)
   const point = glyphPoint(flight, track, input, extent)
   const line = (part: string, way: Line, paint: { stroke: 'l2' | typeof hue; z: number }): Mark =>
@@ -177,7 +176,6 @@ function signOf(
   if (said.kind === 'word') {
     const word = cut(said.word, textWidth('m'.repeat(LETTERS), size, 440, true), size)
     const width = textWidth(word, size, 640, true) + size * 0.9
-    const ink = hue === 'i1' ? 'bg0' : 'on-term'
     return {
       marks: [
         shape(id, boxPath(boxAround({ x: 0, y: 0 }, width, height), 3), { ...moving, fill: hue }),
@@ -188,7 +186,7 @@ function signOf(
           size,
           weight: 640,
           mono: true,
-          fill: ink,
+          fill: 'bg0',
         }),
       ],
       extent: { x: width / 2, y: height / 2 },

@@ -1,3 +1,4 @@
+import type { Stand } from '../protocol/view/signs.ts'
 import type { Name } from '../run/input/input.ts'
 import { discDepth, distanceToLine, type Box, type Line, type Point } from './geometry.ts'
 
@@ -8,6 +9,7 @@ export interface StageSize {
   readonly hall?: boolean
   /** Nothing is written beside the discs: they take the room, and stand nearer to each other. */
   readonly bare?: boolean
+  readonly stand?: Stand
   /** No client's card needs room. */
   readonly portless?: boolean
 }
@@ -49,14 +51,14 @@ export function fits(spots: readonly Point[], { size, reserved }: LayoutInput, k
 }
 
 /** Least distance of two dials' centres. */
-export function apart(k: number, { bare }: Pick<StageSize, 'bare'> = {}): number {
-  if (bare === true) return 148 * k + 12
+export function apart(k: number, { bare, stand }: Pick<StageSize, 'bare' | 'stand'> = {}): number {
+  if (bare === true) return 148 * k + (stand === 'apart' ? 44 : 12)
   return 2 * TRACK_END * k + Math.max(LINK.least * Math.min(1, k + 0.3), LINK.usual * k)
 }
 
 /** Room over a centre (crown, brackets) and under it (notch, and a plate where there are plates). */
-export function topOf(k: number, { bare }: Pick<StageSize, 'bare'> = {}): number {
-  return (bare === true ? 90 : 96) * k
+export function topOf(k: number, { bare, stand }: Pick<StageSize, 'bare' | 'stand'> = {}): number {
+  return (bare === true ? 90 : 96) * k + (stand === 'apart' ? 8 : 0)
 }
 
 export function bottomOf(k: number, { width, hall, bare }: StageSize): number {

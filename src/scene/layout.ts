@@ -1,4 +1,5 @@
 import type { Name } from '../run/input/input.ts'
+import { abreast } from './abreast.ts'
 import type { Box, Line, Point } from './geometry.ts'
 import { arrangeTwo, partInPlace } from './partition-layout.ts'
 import { ring } from './ring-layout.ts'
@@ -37,8 +38,9 @@ const TIDY = 0.82
 const STAY = 0.78
 
 /** Instruments grow with the stage, but slower: 1 at 872 × 520. Bare discs grow further. */
-function kMax({ width, height, bare }: StageSize): number {
-  return Math.min(bare === true ? 2 : 1.4, Math.max(1, Math.sqrt((width * height) / (872 * 520))))
+function kMax({ width, height, bare, stand }: StageSize): number {
+  const usual = Math.sqrt((width * height) / (872 * 520))
+  return Math.min(bare === true ? 2 : 1.4, Math.max(1, stand === 'apart' ? 0.84 * usual : usual))
 }
 
 export function detailOf(k: number): Detail {
@@ -47,6 +49,8 @@ export function detailOf(k: number): Detail {
 
 export function layoutStage(input: LayoutInput): StageLayout {
   const groups = groupsOf(input)
+  const line = input.size.stand === 'abreast' ? abreast(input.members.length, groups, input.size) : null
+  if (line !== null) return placed(input, line, line.k)
   let k = groups.length === 1 ? kMax(input.size) : layoutStage({ ...input, groups: null }).k
   const still = groups.length === 2 ? inPlace(input, groups, k) : null
   if (still !== null) return still

@@ -59,7 +59,6 @@ export function dialSigns(texts: SceneTexts): readonly DialSign[] {
       layout: { k: 0.6, detail: 'plain' as const, letters: 11.5 },
       texts,
       rush: false,
-      pale: false,
       signs: SIGNS,
       own: [],
       entryAt: NO_ENTRIES,

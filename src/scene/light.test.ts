@@ -20,23 +20,12 @@ const SPEAKS: Light = {
 
 const marksOf = (light: Light | null): readonly Mark[] => stageScene(aStage(calmWorld(5), { light }))
 
-test('whoever a sentence names is drawn in full, the others step back and can still be read', () => {
-  const plain = new Map(marksOf(null).map((mark) => [mark.id, mark]))
-  for (const mark of marksOf(SPEAKS)) {
-    const [, member = ''] = /^member:(n\d)/.exec(mark.id) ?? []
-    const before = plain.get(mark.id)
-    if (member === '' || before === undefined) continue
-    if (SPEAKS.named.includes(member)) expect(mark).toEqual(before)
-    else if (mark.kind === 'shape') expect(mark.opacity).toBeLessThan(before.opacity)
-    else expect({ fill: mark.fill, opacity: mark.opacity }).toEqual({ fill: 'i2', opacity: 1 })
-  }
+test('a sentence makes nobody pale: that would look like a member that is down', () => {
+  const dials = (light: Light | null) => marksOf(light).filter(({ id }) => id.startsWith('member:'))
+  expect(dials(SPEAKS)).toEqual(dials(null))
 })
 
 test('corners stand round the entries that are meant and that are there, and round a client', () => {
   const lit = marksOf(SPEAKS).flatMap(({ id }) => (id.startsWith('lit:') ? [id] : []))
   expect(lit.sort()).toEqual(['lit:0:selection:selected', 'lit:n1:18', 'lit:n2:19'])
-})
-
-test('where nobody is named nobody steps back', () => {
-  expect(marksOf({ named: [], ends: [], entries: [], writes: [], targets: [] })).toEqual(marksOf(null))
 })

@@ -1,13 +1,14 @@
 import type { LogPoint } from '../pb/raft-state.ts'
-import type { MemberView, World } from '../protocol/view/world.ts'
+import type { Flight, MemberView, World } from '../protocol/view/world.ts'
 import type { Name } from '../run/input/input.ts'
+import type { SimMicros } from '../run/position.ts'
 import { termAt } from './dial.ts'
-import type { Mark } from './mark.ts'
+import type { EntryAt } from './entry-at.ts'
 import type { StageTarget } from './selection.ts'
 
 /** What a sentence speaks of: it stands out, on the stage as in the log. */
 export interface Light {
-  /** Members that it names; the others step back. Empty: nobody does. */
+  /** Members that it names; in a table of logs the others step back. On the stage only who is down is pale. Empty: nobody does. */
   readonly named: readonly Name[]
   /** Whose newest entry is meant. */
   readonly ends: readonly Name[]
@@ -52,15 +53,27 @@ export function litEntries(light: Light | null, { members }: Pick<World, 'member
   })
 }
 
-/** A mark that steps back: its shapes are faint, its words can be read. */
-export function paled(mark: Mark): Mark {
-  return mark.kind === 'text'
-    ? { ...mark, fill: 'i2', halo: null }
-    : { ...mark, opacity: mark.opacity * FAINT }
+/**
+ * Whether a sentence could be about a message. It is about none that has arrived or died, nor about what members write about themselves,
+ * an append without entries, or an answer that changes nothing. `commit`: of whoever gets it.
+ */
+export function isWorthTelling(flight: Flight, at: SimMicros, commit: number, entryAt: EntryAt): boolean {
+  const isOwn = (index: number, term: number): boolean =>
+    ['attributes', 'version'].includes(entryAt(index, term)?.kind ?? '')
+  if (at >= (flight.died?.at ?? flight.arrivesAt)) return false
+  switch (flight.type) {
+    case 'MsgApp':
+      return Array.from({ length: flight.entries }).some(
+        (_, i) => !isOwn(flight.index + 1 + i, flight.entriesTerm),
+      )
+    case 'MsgAppResp':
+      return flight.reject || (flight.index > commit && !isOwn(flight.index, flight.term))
+    case 'MsgHeartbeatResp':
+      return flight.reads
+    default:
+      return true
+  }
 }
-
-/** Not so faint as a member that is gone. */
-const FAINT = 0.6
 
 function isSame(a: LogPoint, b: LogPoint): boolean {
   return a.index === b.index && a.term === b.term

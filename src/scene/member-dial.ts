@@ -1,7 +1,6 @@
 import type { MemberView, World } from '../protocol/view/world.ts'
 import { dialMarks } from './dial.ts'
 import type { StageLayout } from './layout.ts'
-import { paled } from './light.ts'
 import type { Mark } from './mark.ts'
 import { badgeMarks, type ReleaseBadge } from './release-badge.ts'
 import { ghostRing, ringMarks } from './ring.ts'
@@ -18,8 +17,6 @@ export interface MemberDial {
   readonly layout: Pick<StageLayout, 'k' | 'detail' | 'letters'>
   readonly texts: SceneTexts
   readonly rush: boolean
-  /** A sentence speaks of others. */
-  readonly pale: boolean
   readonly badge: ReleaseBadge | null
   /** What is drawn of it. */
   readonly signs: readonly Sign[]
@@ -30,7 +27,7 @@ export interface MemberDial {
 
 /** One member round 0,0 at k = 1: unchanged while its view, the window and the size are. */
 export function memberMarks(dial: MemberDial): readonly Mark[] {
-  const { member, hi, layout, texts, rush, pale, badge, signs } = dial
+  const { member, hi, layout, texts, rush, badge, signs } = dial
   const { k, detail, letters } = layout
   const removed = isRemoved(member)
   const marks = [
@@ -39,7 +36,7 @@ export function memberMarks(dial: MemberDial): readonly Mark[] {
     ...listMarks(dial),
     ...(badge === null ? [] : badgeMarks(member.name, badge, letters / k)),
   ]
-  const drawn = removed ? marks.map(faded) : pale ? marks.map(paled) : marks
+  const drawn = removed ? marks.map(faded) : marks
   return drawn.sort((a, b) => a.z - b.z)
 }
 

@@ -40,12 +40,12 @@ export interface Label {
 
 /** Where a line may end: in degrees round its dial, and how far from its middle at k = 1. */
 const ANGLES = Array.from({ length: 36 }, (_, i) => i * 10)
-const REACHES = [92, 108, 130, 160]
+const REACHES = [92, 108, 130, 160, 200]
 /** A line leaves its dial at most so many degrees from its root: it does not run across the dial. */
 const TURN = 60
 /** What it costs, as px of line: to stand at a later root, and in the way of messages. */
 const LATER = 14
-const IN_THE_WAY = 90
+const IN_THE_WAY = 160
 
 /** A word, and a smaller line under it if there is room, with a line to one of the roots: the earlier the better. null: there is no room. */
 export function placeLabel(
@@ -109,7 +109,7 @@ function bestPlace(
         const long = Math.abs(end.x - root.x) + 1.3 * Math.abs(end.y - root.y) + place * LATER
         if (long >= least || !isFree(box, line, member, room)) continue
         const hit = room.lines.some(
-          (way) => lineInBox(way, grown(box, 12)) > 0 || crossing(way, line) !== null,
+          (way) => lineInBox(way, grown(box, 20)) > 0 || crossing(way, line) !== null,
         )
         const cost = long + (hit ? IN_THE_WAY : 0)
         if (cost < least) [best, least] = [{ box, line }, cost]

@@ -243,7 +243,7 @@ function pauseBadge(id: string): readonly Mark[] {
 /** What a member's moving part is drawn from. */
 export type TimedMember = Pick<
   MemberView,
-  'name' | 'status' | 'isVoter' | 'isLearner' | 'role' | 'term' | 'timer' | 'quorumCheck'
+  'name' | 'status' | 'isVoter' | 'isLearner' | 'role' | 'term' | 'timer' | 'quorumCheck' | 'commit'
 >
 
 /**

@@ -22,6 +22,10 @@ export interface SceneTexts {
   yes: string
   no: string
   wall: string
+  /** On a disc whose server has no process. */
+  down: string
+  /** Of one side of a wall: `2 of 3`, `go on`. */
+  brace(here: number, of: number, isEnough: boolean): readonly [count: string, does: string]
   /** What the run goes without, the longest words first; none when it keeps every rule. */
   rulesOff: readonly string[]
   client: string

@@ -88,7 +88,8 @@ export function sheetMarks({ member, k, signs, own }: SheetInput): readonly Mark
     ...shown.flatMap(({ key, value, pale }, i) => {
       const at = i + (hidden > 0 ? 1 : 0)
       const bold = { weight: 700, ...(down ? {} : { fill: 'i1' as const }) }
-      const faint = pale ? { fill: 'i4' as const } : {}
+      // A lesson has no word for that.
+      const faint = pale && !signs.includes('value') ? { fill: 'i4' as const } : {}
       const word = { ...(own.includes(key) ? bold : {}), ...faint }
       if (!signs.includes('value') || value === '')
         return [row(`word:${key}`, cut(key, room, size), at, word)]

@@ -3,7 +3,8 @@ import { reachedBy } from '../protocol/view/reach.ts'
 import type { Flight, MemberView, World } from '../protocol/view/world.ts'
 import type { Name } from '../run/input/input.ts'
 import type { SimMicros } from '../run/position.ts'
-import { BACKGROUND_CLIENT, READER } from '../run/input/client-name.ts'
+import { READER } from '../run/input/client-name.ts'
+import { braceMarks } from './abreast.ts'
 import { calloutMarks } from './callouts.ts'
 import { cutsMark, needleAngle } from './dial.ts'
 import { firstFlights } from './first-flights.ts'
@@ -12,7 +13,7 @@ import { boxAround, boxPath, distanceToLine, grown, type Box, type Point } from 
 import { meaningMarks } from './meanings.ts'
 import { Memo } from './memo.ts'
 import { layoutBetween, layoutStage, type StageLayout } from './layout.ts'
-import { isPale, paled, type Light } from './light.ts'
+import { isWorthTelling, type Light } from './light.ts'
 import { litMarks } from './lit-marks.ts'
 import { linkMarks, linksOf, type Link } from './links.ts'
 import { placed, shape, type Mark } from './mark.ts'
@@ -29,7 +30,7 @@ import { messageBrackets, targetMarks, type Emphasis, type StageTarget } from '.
 import { NO_ENTRIES, type EntryAt } from './entry-at.ts'
 import { isWhole, type Shown } from '../protocol/view/signs.ts'
 import { flightPoint, glyphScale } from './tracks.ts'
-import { askedLine, askedMark, givesWay } from './word-card.ts'
+import { askedLine, askedMark, spokenClients } from './word-card.ts'
 import { wallLabel, wallLabelSpot, wallMarks, weakGround } from './walls.ts'
 
 /** What the still half of the stage is drawn from. */
@@ -106,11 +107,12 @@ export function planStage(input: StillInput): StagePlan {
   const size = {
     ...input.size,
     ...(!whole && { bare: true }),
+    ...(shown.stand !== undefined && { stand: shown.stand }),
     ...(whole && world.clients.length === 0 && { portless: true }),
   }
   const clients = whole
     ? world.clients
-    : world.clients.filter((one) => isWriter(one) && !givesWay(size, shown))
+    : spokenClients(world, size, shown)
   const note = placeRuleNote(texts.rulesOff, size, input.reserved)
   const reserved = note === null ? input.reserved : [...input.reserved, note.box]
   const members = world.members.map((member) => member.name)
@@ -160,11 +162,6 @@ export function planStage(input: StillInput): StagePlan {
     ...plan,
     plates: plan.plates.map((plate) => worded(plate, words)),
   }))
-}
-
-/** Whoever writes by itself is nobody whom a newcomer has met. */
-function isWriter({ name, requests }: World['clients'][number]): boolean {
-  return name !== BACKGROUND_CLIENT && requests.length > 0
 }
 
 function wearsCrown(member: MemberView): boolean {
@@ -218,7 +215,6 @@ export function stillMarks(input: StillInput, plan: StagePlan): readonly Mark[] 
       signs: plan.shown.signs,
       entryAt: input.entryAt,
       rush: input.rush,
-      pale: isPale(input.light, member.name),
       badge: badgeOf(world, member.name),
     }
     const dial = { member, hi, layout, texts, ...how }
@@ -236,9 +232,14 @@ export function ownWords({ clients }: Pick<World, 'clients'>): readonly string[]
 /** What lies under the dials: the weak sides' ground, links, walls, ports. */
 export function groundScene(input: StillInput, plan: StagePlan): readonly Mark[] {
   const { world, texts, planned } = input
-  const marks: Mark[] = [...weakGround(plan.layout, weakSides(world, plan, planned))]
-  const gone = new Set(world.members.filter(isRemoved).map(({ name }) => name))
   const whole = isWhole(plan.shown)
+  // Among few signs the grey ground comes with the words that say what it means.
+  const isBraced = !whole && plan.shown.signs.includes('brace')
+  const marks: Mark[] = [
+    ...(whole || isBraced ? weakGround(plan.layout, weakSides(world, plan, planned)) : []),
+    ...(isBraced ? braceMarks(world, plan.layout, texts) : []),
+  ]
+  const gone = new Set(world.members.filter(isRemoved).map(({ name }) => name))
   for (const link of whole ? plan.links : [])
     if (!gone.has(link.a) && !gone.has(link.b)) marks.push(...linkMarks(link, world.links))
   plan.layout.walls.forEach((wall, i) => marks.push(...wallMarks(wall, i, planned !== null)))
@@ -273,10 +274,7 @@ function asks(
 /** What lies over everything: plates, the wall's name, the selection's brackets. */
 export function overScene(input: StillInput, plan: StagePlan): readonly Mark[] {
   const { texts, planned, selection, hover, light } = input
-  const marks: Mark[] = plan.plates.flatMap((plate) => {
-    const words = plateMarks(plate)
-    return isPale(light, plate.words.member) ? words.map(receding) : words
-  })
+  const marks: Mark[] = plan.plates.flatMap(plateMarks)
   if (plan.label !== null && planned === null)
     marks.push(...wallLabel(texts.wall, plan.label.at, plan.label.rotate))
   if (plan.note !== null) marks.push(...ruleNoteMarks(plan.note))
@@ -285,8 +283,8 @@ export function overScene(input: StillInput, plan: StagePlan): readonly Mark[] {
   else {
     marks.push(...emphasised(selection, 'selected', plan))
     if (!sameTarget(selection, hover)) marks.push(...emphasised(hover, 'linked', plan))
+    marks.push(...litMarks(light, input.world, plan, labelBox(plan)))
   }
-  marks.push(...litMarks(light, input.world, plan, labelBox(plan), input.entryAt))
   if (!isWhole(plan.shown)) {
     const boxes = plan.ports.map(({ box }) => box)
     marks.push(...calloutMarks(input.world, plan.layout, plan.shown, boxes, texts, input.entryAt))
@@ -324,11 +322,10 @@ export function movingScene(input: MovingInput, plan: StagePlan): readonly Mark[
     const spot = layout.spots.get(member.name)
     if (spot === undefined || isRemoved(member)) continue
     const timer = timerMarks(member, at, electionMicros, plan.shown.signs)
-    const drawn = isPale(input.light, member.name) ? timer.map(paled) : timer
-    marks.push(...placed(drawn, spot.x, spot.y, layout.k))
+    marks.push(...placed(timer, spot.x, spot.y, layout.k))
   }
   const flying = flightInput(input, plan)
-  if (isWhole(plan.shown)) marks.push(...flightMarks(input.flights, flying))
+  if (isWhole(plan.shown)) marks.push(...flightMarks(toldFlights(input, flying.named), flying))
   else {
     const down = world.members.filter(({ status }) => status === 'down').map(({ name }) => name)
     const first = {
@@ -360,6 +357,13 @@ export function movingScene(input: MovingInput, plan: StagePlan): readonly Mark[
     if (point !== null) marks.push(messageBrackets(target.id, point, glyphScale(layout.k), emphasis))
   }
   return marks.sort((a, b) => a.z - b.z)
+}
+
+/** While a sentence stands, what it cannot be about is left out, unless it is lit or selected. */
+function toldFlights({ flights, light, entryAt, at, world }: MovingInput, named: ReadonlySet<number>): readonly Flight[] {
+  if (light === null || entryAt === undefined) return flights
+  const commitOf = (to: Name): number => world.members.find(({ name }) => name === to)?.commit ?? 0
+  return flights.filter((one) => named.has(one.id) || isWorthTelling(one, at, commitOf(one.to), entryAt))
 }
 
 /** What flights are placed and drawn with, for painters and for whoever asks what lies under a finger. */
@@ -466,11 +470,6 @@ function emphasised(target: StageTarget | null, emphasis: Emphasis, plan: StageP
 
 function labelBox({ label }: StagePlan): Box | null {
   return label === null ? null : grown(label.box, 3)
-}
-
-/** Of a plate beside a dial that steps back. */
-function receding(mark: Mark): Mark {
-  return mark.kind === 'text' ? { ...mark, fill: 'i3' } : mark
 }
 
 export function sameTarget(a: StageTarget | null, b: StageTarget | null): boolean {

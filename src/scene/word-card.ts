@@ -1,5 +1,7 @@
-import type { ClientView, RequestView } from '../protocol/view/world.ts'
+import type { ClientView, RequestView, World } from '../protocol/view/world.ts'
+import { BACKGROUND_CLIENT } from '../run/input/client-name.ts'
 import type { Name } from '../run/input/input.ts'
+import { isColumn } from './abreast.ts'
 import {
   boxPath,
   crossing,
@@ -9,6 +11,7 @@ import {
   lineInBox,
   linePath,
   overlap,
+  polar,
   type Box,
   type Line,
   type Point,
@@ -28,9 +31,22 @@ const GRAZE = 8
 /** Signs that stand or fly between the servers, or have nothing to do with who wrote. */
 const NEED_THE_MIDDLE: readonly (Sign | null)[] = ['timer', 'votes', 'crown', 'heartbeat', 'log']
 
-/** Whether the card leaves the middle to the sign that is new. */
-export function givesWay({ width }: StageLayout['size'], { named }: Shown): boolean {
-  return width < SLIM && NEED_THE_MIDDLE.includes(named)
+/**
+ * Who has a card among few signs. Whoever writes by itself is nobody whom a newcomer has met, and on a narrow stage the cards leave the
+ * middle to the sign that is new. In a lesson a card goes once it has its answer and another client asks.
+ */
+export function spokenClients(
+  { clients }: World,
+  { width }: StageLayout['size'],
+  { named, stand }: Shown,
+): readonly ClientView[] {
+  if (width < SLIM && NEED_THE_MIDDLE.includes(named)) return []
+  const asking = clients.filter(({ name, requests }) => name !== BACKGROUND_CLIENT && requests.length > 0)
+  const newest = Math.max(...asking.map(({ requests }) => requests.at(-1)?.sentAt ?? 0))
+  return asking.filter(({ requests }) => {
+    const { doneAt = null, sentAt = 0 } = requests.at(-1) ?? {}
+    return stand === undefined || doneAt === null || doneAt > newest || sentAt === newest
+  })
 }
 
 /** Where a client's word stands: at the side of the servers, else among them, else at the one that it asks. Where it would lie under a server it is left out. */
@@ -40,14 +56,16 @@ export function dockWords(
 ): readonly { readonly client: Name; readonly box: Box }[] {
   const { size, spots, k } = layout
   const scale = Math.min(1, Math.max(0.8, k / 1.45))
-  const [width, height] = size.width < SLIM ? [88, 58] : [184 * scale, 76 * scale]
+  const [width, height] = size.width < SLIM ? [90, 60] : [184 * scale, 76 * scale]
   const all = [...spots.values()]
   const lowest = Math.max(...all.map(({ y }) => y))
   const middle = { x: mean(all.map(({ x }) => x)), y: mean(all.map(({ y }) => y)) }
   const docked: { readonly client: Name; readonly box: Box }[] = []
   for (const client of clients) {
     const asked = spots.get(client.requests.at(-1)?.to ?? '') ?? middle
+    const boxAt = ({ x, y }: Point): Box => ({ x: x - width / 2, y: y - height / 2, width, height })
     const centres: readonly Point[] = [
+      ...(size.stand === undefined ? [] : outside(asked, middle, boxAt, layout)),
       ...(clients.length > 1 ? [] : [{ x: size.width - width / 2 - size.width / 18, y: lowest }, middle]),
       { x: asked.x, y: asked.y - 80 * k - height },
       { x: asked.x, y: asked.y + 80 * k + height },
@@ -55,7 +73,6 @@ export function dockWords(
       { x: width / 2 + 10, y: asked.y },
       { x: size.width - width / 2 - 10, y: size.height - height / 2 - 10 },
     ]
-    const boxAt = ({ x, y }: Point): Box => ({ x: x - width / 2, y: y - height / 2, width, height })
     const taken = docked.map((other) => other.box)
     const cost = (box: Box): number => costOf(box, spots.get(client.requests.at(-1)?.to ?? ''), layout, taken)
     const boxes = centres.map(boxAt)
@@ -67,6 +84,23 @@ export function dockWords(
       docked.push({ client: client.name, box: best })
   }
   return docked
+}
+
+/** Places beside the server that is asked, on its side away from the others, where nothing flies: the best first. */
+function outside(asked: Point, middle: Point, boxAt: (at: Point) => Box, layout: StageLayout): readonly Point[] {
+  const { k, spots, size } = layout
+  const isLine = size.stand === 'abreast' && spots.size <= 3
+  const away = (Math.atan2(asked.x - middle.x, middle.y - asked.y) * 180) / Math.PI
+  const best = !isLine ? away : isColumn(layout) ? 270 : 0
+  return [64, 40, 18, 6].flatMap((gap) =>
+    (isLine ? [0] : [0, -30, 30, -60, 60, -80, 80, -90, 90]).map((turn) => {
+      for (let far = 74 * k; ; far += 3) {
+        const { x, y } = polar(far, best + turn)
+        const at = { x: asked.x + x, y: asked.y + y }
+        if (discDepth(boxAt(at), asked, 74 * k + gap) <= 0) return at
+      }
+    }),
+  )
 }
 
 /** How much a card would cover; 0 where it stands free, on the side of the server that it asks. */
@@ -124,9 +158,10 @@ function wordOf(
 }
 
 /** `c1` says nothing to a newcomer, and a sentence may call it so. */
-function cardName(name: Name, room: number, texts: SceneTexts): string {
+function cardName(name: Name, room: number, size: number, texts: SceneTexts): string {
+  if (!/^c\d+$/.test(name)) return texts.clientName(name)
   const long = `${texts.client} ${name}`
-  return /^c\d+$/.test(name) && textWidth(long, 15) + 10 <= room ? long : texts.clientName(name)
+  return textWidth(long, size) <= room ? long : texts.client
 }
 
 /** Who wrote, the word, and what was answered. */
@@ -139,52 +174,33 @@ export function wordMarks(
   const id = `client:${client.name}`
   const request = client.requests.at(-1)
   const slim = box.width < 100
-  const scale = slim ? 0.8 : box.width / 184
-  const [left, right] = [box.x + (slim ? 9 : 14 * scale), box.x + box.width - (slim ? 9 : 14 * scale)]
-  const [high, low] = [box.y + (slim ? 21 : 24 * scale), box.y + (slim ? 44 : 58 * scale)]
-  const frame = shape(id, boxPath(box, 6), { z: 15, fill: 'bg2', stroke: 'l2' })
-  const name = text(
-    `${id}:name`,
-    cardName(
-      client.name,
-      right - left - (request === undefined ? 0 : textWidth(texts.answer(request), 14, 700)),
-      texts,
-    ),
-    {
-      x: left,
-      y: high,
-      anchor: 'start',
-      size: Math.max(14, 15 * scale),
-      fill: 'i3',
-      z: 16,
-    },
-  )
-  if (request === undefined) return [frame, name]
-  const size = Math.max(14.5, 19 * scale)
-  const answer = texts.answer(request)
-  const word = wordOf(request, signs, texts, (words) => textWidth(words, size, 600, true) <= right - left)
+  const scale = box.width / 184
+  const edge = slim ? 7 : 14 * scale
+  const [left, right] = [box.x + edge, box.x + box.width - edge]
+  const [high, low] = slim ? [box.y + 16, box.y + 35] : [box.y + 24 * scale, box.y + 58 * scale]
+  const size = slim ? 14 : Math.max(14.5, 19 * scale)
+  const small = slim ? 12.5 : Math.max(14, 15 * scale)
+  const answer = request === undefined ? '' : texts.answer(request)
+  const fits = (words: string): boolean => textWidth(words, size, 600, true) <= right - left
+  const word = request === undefined ? '' : wordOf(request, signs, texts, fits)
   const beside = right - left - textWidth(answer, size, 700) - size * 0.6
-  // A long one has the whole row: the answer stands over it.
-  const over = slim || textWidth(word, size, 600, true) > beside
+  // A long word has the whole row: the answer stands over it, or in a small card under it.
+  const over = !slim && textWidth(word, size, 600, true) > beside
+  const forName = right - left - (over ? textWidth(answer, 14, 560) + 6 : 0)
+  const start = { x: left, anchor: 'start', z: 16 } as const
   return [
-    frame,
-    name,
-    text(`${id}:word`, cut(word, over ? right - left : beside, size), {
-      x: left,
-      y: low,
-      anchor: 'start',
-      mono: true,
-      size,
-      weight: 600,
-      z: 16,
+    shape(id, boxPath(box, 6), { z: 15, fill: 'bg2', stroke: 'l2' }),
+    text(`${id}:name`, cardName(client.name, forName, small, texts), {
+      ...start,
+      y: high,
+      size: small,
+      fill: 'i3',
     }),
+    text(`${id}:word`, cut(word, right - left, size), { ...start, y: low, mono: true, size, weight: 600 }),
     text(`${id}:answer`, answer, {
-      x: right,
-      y: over ? high : low,
-      anchor: 'end',
-      size: over ? 14 : size,
-      weight: request.state === 'ok' ? 700 : 440,
-      z: 16,
+      ...(slim ? { ...start, y: box.y + 53 } : { x: right, y: over ? high : low, anchor: 'end', z: 16 }),
+      size: slim || over ? 14 : size,
+      weight: request?.state === 'ok' ? 700 : 440,
     }),
   ]
 }

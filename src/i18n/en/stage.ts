@@ -52,6 +52,9 @@ export const stage = {
   cableBroken: 'cable broken',
   partitionLabel: 'partition',
   // for whoever meets the signs one by one
+  soMany: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
+  mayGoOn: 'go on',
+  mustWait: 'must wait',
   signTimer: 'waits',
   signVotes: 'votes',
   meansList: 'its list',
@@ -63,7 +66,7 @@ export const stage = {
   meansVotes: 'its votes\none part for each',
   meansTerm: 'its term\neach has a colour',
   signLog: 'its log',
-  votesOf: (p: { n: number; voters: number; quorum: number }) => `${p.n} of ${p.voters}, needs ${p.quorum}`,
+  votesOf: (p: { n: number; quorum: number }) => `${p.n} arrived, needs ${p.quorum}`,
   yes: 'yes',
   no: 'no',
   ok: 'ok',

@@ -8,6 +8,7 @@
  * - `name`, `timer`, `votes`, `crown`, `heartbeat`
  * - `log`: the list as a ring of entries round its server
  * - `disk`: an entry is hatched until it is on disk; `commit`: and filled once it is committed
+ * - `brace`: how many are on each side of a broken cable, and who of them goes on; `time`: a line of who led when
  * - `term`: colours, and the number that they stand for
  * - `instrument`: all the rest: links, disks, ticks, plates, every message
  */
@@ -23,6 +24,8 @@ export const SIGNS = [
   'log',
   'disk',
   'commit',
+  'brace',
+  'time',
   'term',
   'instrument',
 ] as const
@@ -34,7 +37,12 @@ export interface Shown {
   readonly named: Sign | null
   /** In a story: the sign that has a line to it, and words that say what it means. */
   readonly explains?: Sign
+  /** How a lesson sets its discs. Without it they are as large as they go. */
+  readonly stand?: Stand
 }
+
+/** `abreast`: up to three stand in one line, so that braces can count them. `apart`: there is room between them for what they send. */
+export type Stand = 'abreast' | 'apart'
 
 /** The whole dial, as whoever knows it wants it. */
 export const EVERYTHING: Shown = { signs: SIGNS, named: null }

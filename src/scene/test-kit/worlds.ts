@@ -120,6 +120,8 @@ export const TEXTS: SceneTexts = {
   answer: (request) => request.state,
   sign: (sign) => [sign, ''],
   wall: 'partition',
+  down: 'down',
+  brace: (here, of, isEnough) => [`${here} of ${of}`, isEnough ? 'go on' : 'must wait'],
   client: 'client',
   stalled: 'stalled',
   clientName: (name) => name,

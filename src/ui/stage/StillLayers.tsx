@@ -3,7 +3,6 @@ import { memo, useMemo, type ReactNode } from 'react'
 import { isWhole } from '../../protocol/view/signs.ts'
 import type { World } from '../../protocol/view/world.ts'
 import type { SceneTexts } from '../../scene/scene-texts.ts'
-import { isPale, type Light } from '../../scene/light.ts'
 import { highestIndex, memberMarks, type MemberDial } from '../../scene/member-dial.ts'
 import { badgeOf } from '../../scene/release-badge.ts'
 import { NO_ENTRIES, type EntryAt } from '../../scene/entry-at.ts'
@@ -34,7 +33,6 @@ export function StillLayers({
           plan={plan}
           texts={input.texts}
           rush={input.rush}
-          light={input.light}
           entryAt={input.entryAt}
         />
       </svg>
@@ -52,14 +50,12 @@ function Dials({
   plan,
   texts,
   rush,
-  light,
   entryAt,
 }: {
   readonly world: World
   readonly plan: StagePlan
   readonly texts: SceneTexts
   readonly rush: boolean
-  readonly light: Light | null
   readonly entryAt: EntryAt
 }) {
   const whole = isWhole(plan.shown)
@@ -80,7 +76,6 @@ function Dials({
           letters={letters}
           texts={texts}
           rush={rush}
-          pale={isPale(light, member.name)}
           release={badge?.release ?? null}
           isNewest={badge?.newest === true}
           signs={plan.shown.signs}

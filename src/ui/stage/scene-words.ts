@@ -20,6 +20,8 @@ export function sceneTexts(t: T, rules: readonly RuleName[] = [], shown: Shown =
     commit: (index) => t('stage.commitAt', { index }),
     ...movingTexts(t),
     wall: t(isWhole(shown) ? 'stage.partitionLabel' : 'stage.cableBroken'),
+    down: t('stage.down'),
+    brace: (n, of, isEnough) => [t('stage.soMany', { n, of }), t(isEnough ? 'stage.mayGoOn' : 'stage.mustWait')],
     client: t('stage.client'),
     stalled: t('stage.stalled'),
     clientName: (name) => clientName(name, t.lang),
@@ -72,8 +74,7 @@ function signWords(t: T, sign: Sign, { ballots }: MemberView): readonly [string,
       return [t('stage.signLog'), '']
     case 'votes': {
       const n = ballots?.votes.filter(({ granted }) => granted).length ?? 0
-      const { voters = [], quorum = 0 } = ballots ?? {}
-      return [t('stage.signVotes'), t('stage.votesOf', { n, voters: voters.length, quorum })]
+      return [t('stage.signVotes'), t('stage.votesOf', { n, quorum: ballots?.quorum ?? 0 })]
     }
     default:
       return ['', '']

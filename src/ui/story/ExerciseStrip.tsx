@@ -35,13 +35,16 @@ export function ExerciseStrip({ now, guide, children }: Tried & { readonly child
     <Parts parts={proseParts(prose ?? [], { ...stop?.facts, ...facts }, story?.lang ?? t.lang)} />
   )
   const isNoticed = useApp(({ notice }) => notice !== null)
-  const [isFolded, fold] = useFolded(failed || isSolved)
+  // There the run says nothing.
+  const isCalm = useApp(({ view }) => view.shown.stand !== undefined)
+  const [isFolded, fold] = useFolded(failed || isSolved || isCalm)
   return (
     <section
       className={styles.exercise}
       aria-label={t('exercise')}
       data-exercise={now.value}
       data-folded={isFolded || undefined}
+      data-calm={(isCalm && !isNoticed) || undefined}
       data-noticed={isNoticed || undefined}
     >
       <div className={styles.task}>
