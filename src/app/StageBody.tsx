@@ -7,10 +7,11 @@ import { ClientsOnly } from '../ui/stage/ClientsOnly.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { drawOnPaper } from '../ui/stage/save-picture.ts'
 import { useTimeUnseen } from '../ui/stage/use-time-unseen.ts'
+import { Poster } from './Poster.tsx'
 import { StatusPanel } from './StatusPanel.tsx'
 import { useIsCalm } from './story-signs.ts'
 
-const UnderCalm = later(async () => (await import('../ui/story/UnderCalm.tsx')).UnderCalm)
+const UnderCalm = later(async () => (await import('./UnderCalm.tsx')).UnderCalm)
 const TwoPictures = later(async () => (await import('./TwoPictures.tsx')).TwoPictures)
 
 /** The stage as soon as there is a moment to show, and what is wrong or not yet there. */
@@ -29,12 +30,14 @@ export function StageBody() {
   const covered = useStory(coverOf) === 'picture'
   useTimeUnseen(covered)
   const beside = useStory(besideOf)
+  const isFramed = useApp(({ view }) => view.embed !== null)
   const isCalm = useIsCalm()
   return (
     <>
       {shown &&
         !isStrange &&
         (covered ? <ClientsOnly /> : beside === null ? <Stage /> : <TwoPictures beside={beside} />)}
+      {isStrange && !isFramed && <Poster />}
       {shown && isCalm && <UnderCalm />}
       <StatusPanel />
     </>

@@ -24,7 +24,9 @@ export function followSigns(session: Session): void {
       whole = {
         of: story,
         stops:
-          story?.task === null ? wholeAt(story.stops, knownSigns(view.present), matchMedia(PHONE).matches) : [],
+          story?.task === null
+            ? wholeAt(story.stops, knownSigns(view.present), matchMedia(PHONE).matches)
+            : [],
       }
     // A sign comes with its sentence, and what it means is said while that sentence stands.
     const at = said?.step ?? step

@@ -4,7 +4,7 @@ import { PHONE } from '../ui/kit/use-media.ts'
 import { beginsWithOpening } from '../ui/opening/first-visit.ts'
 import { drawLists, type ListedServer } from './draw-lists.ts'
 import { readyWorker } from './ready-worker.ts'
-import { showPoster, storyAtItsStart } from './story-poster.ts'
+import { showPoster, storyOfAddress } from './story-poster.ts'
 
 declare global {
   /** The page's script begins after it. */
@@ -27,7 +27,7 @@ export interface FirstPicture {
 export function begin(worker: string, picture: FirstPicture): void {
   globalThis.etcdscopeWorker = readyWorker(() => new Worker(worker))
   const address = new URLSearchParams(location.hash.slice(1))
-  const story = storyAtItsStart(address)
+  const story = storyOfAddress(address)
   if (story === null && !beginsWithOpening()) return
   const view = browserView()
   const lang = (['en', 'zh'] as const).find((one) => one === address.get('lang')) ?? view.lang
@@ -36,7 +36,8 @@ export function begin(worker: string, picture: FirstPicture): void {
   const { dataset } = document.documentElement
   dataset.theme = theme === 'auto' ? (dark ? 'night' : 'paper') : theme
   document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'
-  if (story !== null) return showPoster(lang, story, matchMedia(PHONE).matches)
+  if (story !== null)
+    return showPoster(lang, story, Number(address.get('step') ?? 1), matchMedia(PHONE).matches)
   for (const href of picture.parts[lang])
     document.head.append(
       Object.assign(document.createElement('link'), { rel: 'preload', as: 'script', href }),

@@ -1,46 +1,58 @@
 import type { Lang } from '../base/lang.ts'
 
-/** A story's first stop as the build draws it: all of it is the build's own HTML. */
+/** A stop of a story as the build draws it: all of it is the build's own HTML. */
 export interface StoryPoster {
+  readonly title: string
+  readonly sentence: string
   /** A calm lesson has nothing beside its picture. */
   readonly isAlone: boolean
+  /** SVG; '' where the page will show something else than the picture. */
   readonly desk: string
   readonly phone: string
 }
 
 declare global {
-  /** The build's script of a story calls it. */
-  var etcdscopePoster: ((poster: StoryPoster) => void) | undefined
+  /** The build's script of a stop sets it. */
+  var etcdscopePoster: StoryPoster | undefined
 }
 
-/** Under the site: the script that brings the poster of a scene or a lesson. */
-export function posterScript(lang: Lang, story: string): string {
-  return `guide/${lang}/${story}-first.js`
+/** Under the site: the script that brings the poster of a stop, counted from 1, of a scene or a lesson. */
+export function posterScript(lang: Lang, story: string, stop: number): string {
+  return `guide/${lang}/${story}-at-${stop}.js`
 }
 
-/** The scene or the lesson at whose first stop an address opens the whole page; null for any other address. */
-export function storyAtItsStart(address: URLSearchParams): string | null {
+/** null where the site has no such script. */
+export function loadPoster(lang: Lang, story: string, stop: number): Promise<StoryPoster | null> {
+  return new Promise((resolve) => {
+    const script = Object.assign(document.createElement('script'), {
+      src: posterScript(lang, story, stop),
+      fetchPriority: 'high',
+    })
+    script.addEventListener('load', () => resolve(globalThis.etcdscopePoster ?? null))
+    script.addEventListener('error', () => resolve(null))
+    document.head.append(script)
+  })
+}
+
+/** The scene or the lesson that an address opens on the whole page; null for any other address. */
+export function storyOfAddress(address: URLSearchParams): string | null {
   const id = address.get('scene') ?? address.get('lesson') ?? ''
   const isPlain = [...address.keys()].every((key) => PLAIN.includes(key))
-  return isPlain && /^[a-z\d-]+$/.test(id) && (address.get('step') ?? '1') === '1' ? id : null
+  return isPlain && /^[a-z\d-]+$/.test(id) ? id : null
 }
 
 const PLAIN = ['v', 'scene', 'lesson', 'playlist', 'step', 'lang', 'theme', 'motion']
 
-/** Covers the page with the story's first picture and sentence, until `dropPoster`. Without the build's script nothing is covered. */
-export function showPoster(lang: Lang, story: string, isPhone: boolean): void {
+/** Covers the page with the picture and the sentence of a stop, until `dropPoster`. Without the build's script nothing is covered. */
+export function showPoster(lang: Lang, story: string, stop: number, isPhone: boolean): void {
   const cover = Object.assign(document.createElement('div'), { id: 'poster', ariaHidden: 'true' })
   document.body.prepend(cover)
-  globalThis.etcdscopePoster = ({ isAlone, desk, phone }) => {
+  void loadPoster(lang, story, stop).then((poster) => {
+    if (poster === null) return dropPoster()
+    const { isAlone, title, sentence, desk, phone } = poster
     cover.toggleAttribute('data-alone', isAlone)
-    cover.innerHTML = isPhone ? phone : desk
-  }
-  const script = Object.assign(document.createElement('script'), {
-    src: posterScript(lang, story),
-    fetchPriority: 'high',
+    cover.innerHTML = `<b>${title}</b>${(isPhone ? phone : desk) || '<i></i>'}<p>${sentence}</p>`
   })
-  script.addEventListener('error', dropPoster)
-  document.head.append(script)
 }
 
 export function dropPoster(): void {

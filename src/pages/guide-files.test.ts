@@ -33,7 +33,7 @@ test('a scene has a page and a picture of each step in both languages, filled by
       [
         '.html',
         '.js',
-        '-first.js',
+        ...ourStory('two-copies').stops.map((_, i) => `-at-${i + 1}.js`),
         ...ourStory('two-copies').stops.flatMap((_, i) => [`-${i + 1}.svg`, `-${i + 1}-all.svg`]),
       ].map((end) => `guide/${lang}/two-copies${end}`),
     ),

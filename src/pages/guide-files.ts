@@ -69,9 +69,10 @@ export function filesOf(name: string, { languages, palettes, site }: HowWritten)
     return [
       { path: `guide/${lang}/${id}.html`, text: fileOf(storyPage(card, page, story, guide, textOf), site) },
       wordsFile(lang, id, said),
-      ...stills
-        .slice(0, 1)
-        .map((still) => ({ path: posterScript(lang, id), text: posterScriptOf(name, story, still) })),
+      ...stills.map((still, step) => ({
+        path: posterScript(lang, id, step + 1),
+        text: posterScriptOf(name, story, step, still),
+      })),
       ...posters,
       ...cardFiles(name, story, guide, posters),
     ]

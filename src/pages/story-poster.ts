@@ -20,34 +20,35 @@ const STAGES = {
   phone: { width: 390, height: 400 },
 }
 
-/** The script that `first/story-poster.ts` asks for: title, picture and sentence of a story's first stop. `still`: that stop's moment. */
-export function posterScriptOf(name: string, story: PlayedStory, still: Still): string {
-  const {
-    title,
-    lang,
-    stops: [stop],
-    runs,
-  } = story
+/** The script that `first/story-poster.ts` asks for: title, picture and sentence of a stop, counted from 0. `still`: that stop's moment. */
+export function posterScriptOf(name: string, story: PlayedStory, step: number, still: Still): string {
+  const { title, lang, stops, runs } = story
+  const stop = stops[step]
   const config = runs[stop?.run ?? 0]?.recording.config
-  if (stop === undefined || config === undefined) throw new Error(`${name} has no stop`)
-  const calm = calmAt(name, 0)
+  if (stop === undefined || config === undefined) throw new Error(`${name} has no stop ${step + 1}`)
+  const calm = calmAt(name, step)
   const shown = calm ?? EVERYTHING
   const say = proseParts(stop.say, stop.facts, lang)
   const words = sceneTexts(texts(lang), missingRules(config), shown)
   const drawn = (size: StageSize): string => {
+    // A question may keep its picture to itself, and two runs are two pictures.
+    if (stop.shown.what === 'only clients' || stop.beside !== null) return ''
     const marks = stillScene(still, lightOf(stop.lit, say), size, words, shown)
     // A strict policy refuses styles that stand in the text.
-    const svg = toSvgString(marks, size, (token) => `var(--${token})`, { bare: true }).replaceAll(
+    return toSvgString(marks, size, (token) => `var(--${token})`, { bare: true }).replaceAll(
       / style="[^"]*"/g,
       '',
     )
-    // A question may keep its picture to itself.
-    return `<b>${escaped(title)}</b>${stop.shown.what === 'only clients' ? '<i></i>' : svg}<p>${escaped(plain(say))}</p>`
   }
+  const hasFigure = stop.shown.unasked !== true && stop.shown.what !== 'nothing'
+  const isAlone = !hasFigure && (calm !== null || stop.shown.what === 'nothing')
   const poster: StoryPoster = {
-    isAlone: calm !== null,
-    desk: drawn(calm === null ? STAGES.desk : STAGES.alone),
-    phone: drawn(STAGES.phone),
+    title: escaped(title),
+    sentence: escaped(plain(say)),
+    isAlone,
+    desk: drawn(isAlone ? STAGES.alone : STAGES.desk),
+    // There the figure takes the place of the picture.
+    phone: hasFigure ? '' : drawn(STAGES.phone),
   }
-  return `self.etcdscopePoster?.(${JSON.stringify(poster)})\n`
+  return `self.etcdscopePoster=${JSON.stringify(poster)}\n`
 }

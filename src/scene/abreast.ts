@@ -43,7 +43,11 @@ export function isColumn({ spots }: StageLayout): boolean {
 }
 
 /** Under each side of the wall, or right of it: how many of all stand there, and whether that is enough to go on. */
-export function braceMarks({ links, cluster }: World, layout: StageLayout, texts: SceneTexts): readonly Mark[] {
+export function braceMarks(
+  { links, cluster }: World,
+  layout: StageLayout,
+  texts: SceneTexts,
+): readonly Mark[] {
   const { k, spots } = layout
   const column = isColumn(layout)
   const size = Math.min(24, Math.max(16, 15 * k))

@@ -193,9 +193,11 @@ function coreMarks(input: Required<DialInput>, id: string): readonly Mark[] {
         })
   const ink = down ? 'i3' : member.isLearner || !hasTerm ? 'i1' : leads ? 'on-term' : 'on-fill'
   const size = detail === 'full' ? 23 : Math.max(27, 14 / k)
-  const small = Math.max(detail === 'full' ? 14 : 19, letters / k)
+  // Whoever sees few signs has not met `t2`.
+  const isRoomy = detail === 'full' || (!isWhole(input) && k >= 0.66)
+  const small = Math.max(isRoomy ? 14 : 19, letters / k)
   // Where the letters are large a long number has room for one of them before it.
-  const isLong = detail === 'full' && (small < 15 || member.term < 10)
+  const isLong = isRoomy && (small < 15 || member.term < 10)
   const term = member.unstarted ? '' : isLong ? texts.termLong(member.term) : texts.termShort(member.term)
   const name = { size, weight: 680, fill: ink, z: 27 } as const
   if (k < K_TERM || !hasTerm) return [core, text(`${id}:name`, member.name, { ...name, y: size * 0.36 })]

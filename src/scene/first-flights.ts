@@ -111,10 +111,10 @@ function saidBy(flight: Flight, { shown, clients, down, candidates, entryAt }: F
       return { kind: 'word', word: words.length > 1 ? `${last} + ${words.length - 1}` : last }
     }
     case 'MsgVote':
-      return signs.includes('votes') ? { kind: 'vote', answer: null } : null
+      return signs.includes('votes') && candidates.includes(flight.from) ? { kind: 'vote', answer: null } : null
     case 'MsgVoteResp':
       // One that comes after the election would be taken for the next sign.
-      if (named !== null && !candidates.includes(flight.to)) return null
+      if (!candidates.includes(flight.to)) return null
       return signs.includes('votes') ? { kind: 'vote', answer: flight.reject ? 'no' : 'yes' } : null
     case 'MsgHeartbeat':
       // They would fly through the names of the entries.
@@ -195,7 +195,7 @@ function signOf(
   // A narrow stage has room for the sign alone.
   const answer = said.kind === 'stored' ? 'yes' : said.answer
   const words =
-    said.kind === 'stored' ? cut(said.word, size * 6, size) : answer === null ? '?' : texts[answer]
+    said.kind === 'stored' ? cut(said.word, size * 6, size) : answer === null ? texts.vote : texts[answer]
   const word = stage.width < ROOMY ? '' : words
   const sign = answer === null ? 0 : size * 0.9
   const wide = word === '' ? 0 : textWidth(word, size, 680)

@@ -44,7 +44,7 @@ const REACHES = [92, 108, 130, 160, 200]
 /** A line leaves its dial at most so many degrees from its root: it does not run across the dial. */
 const TURN = 60
 /** What it costs, as px of line: to stand at a later root, and in the way of messages. */
-const LATER = 14
+const LATER = { meaning: 70, name: 14 }
 const IN_THE_WAY = 160
 
 /** A word, and a smaller line under it if there is room, with a line to one of the roots: the earlier the better. null: there is no room. */
@@ -59,7 +59,7 @@ export function placeLabel(
   const small = Math.max(14, size * 0.78)
   const rows = more === '' ? [] : more.split('\n')
   const width = Math.max(textWidth(word, size, 680, mono), ...rows.map((row) => textWidth(row, small))) + 4
-  const found = word === '' ? null : bestPlace(width, size * 1.3, rows.length * small * 1.3, roots, room)
+  const found = word === '' ? null : bestPlace(width, size * 1.3, rows.length * small * 1.3, roots, room, mono ? LATER.name : LATER.meaning)
   if (found === null) return more === '' ? null : placeLabel(id, [word, ''], roots, room, mono)
   const { box, line } = found
   const isRight = box.x >= line.x2
@@ -87,6 +87,7 @@ function bestPlace(
   rest: number,
   roots: readonly Root[],
   room: LabelRoom,
+  later: number,
 ): Pick<Label, 'box' | 'line'> | null {
   const { spots, k } = room.layout
   let [best, least]: [Pick<Label, 'box' | 'line'> | null, number] = [null, Infinity]
@@ -106,7 +107,7 @@ function bestPlace(
         const x = end.x >= root.x ? end.x + 6 : end.x - 6 - width
         const box = { x, y: end.y - head / 2, width, height: head + rest }
         // Level lines read best.
-        const long = Math.abs(end.x - root.x) + 1.3 * Math.abs(end.y - root.y) + place * LATER
+        const long = Math.abs(end.x - root.x) + 1.3 * Math.abs(end.y - root.y) + place * later
         if (long >= least || !isFree(box, line, member, room)) continue
         const hit = room.lines.some(
           (way) => lineInBox(way, grown(box, 20)) > 0 || crossing(way, line) !== null,

@@ -1,4 +1,5 @@
 import type { ClientView, RequestView } from '../protocol/view/world.ts'
+import { BACKGROUND_CLIENT, READER } from '../run/input/client-name.ts'
 import type { Name } from '../run/input/input.ts'
 import type { SimMicros } from '../run/position.ts'
 import {
@@ -18,7 +19,7 @@ import { shape, text, type Mark } from './mark.ts'
 import type { MovingTexts, SceneTexts } from './scene-texts.ts'
 import { SIGNS, type Sign } from '../protocol/view/signs.ts'
 import { textWidth } from './text-width.ts'
-import { dockWords, wordMarks } from './word-card.ts'
+import { dockWords, SLIM_CARD, wordMarks } from './word-card.ts'
 
 /** A request takes a row, and a line more once it is known what became of it after all. */
 const CARD = { width: 150, head: 28, row: 40, line: 17 }
@@ -58,6 +59,14 @@ export function dockPorts(layout: StageLayout, clients: readonly ClientView[]): 
     if (free !== undefined) {
       const { room } = free
       ports.push({ client: client.name, box: fitted(free.box, rowsHeight(client, room)), card: true, room })
+      continue
+    }
+    // What a script's client asked and heard stands nowhere else on a phone.
+    const isScripted = asked !== null && client.name !== READER && client.name !== BACKGROUND_CLIENT
+    const slim =
+      isScripted && hall !== true ? best(layout, ports, SLIM_CARD.width, SLIM_CARD.height, asked) : null
+    if (slim !== null && slim.hard < 1) {
+      ports.push({ client: client.name, box: slim.box, card: false, room: 0, word: true })
     } else {
       const { box, hard } = best(layout, ports, CHIP.width, CHIP.height, asked)
       ports.push({

@@ -18,7 +18,8 @@ export interface SceneTexts {
   flight(flight: Flight): string
   dropped: string
   heartbeat: string
-  /** What a vote says. */
+  /** What asks for a vote, and what a vote says. */
+  vote: string
   yes: string
   no: string
   wall: string
@@ -51,7 +52,7 @@ export interface SceneTexts {
 }
 
 /** Those of what moves. */
-export type MovingTexts = Pick<SceneTexts, 'flight' | 'dropped' | 'state' | 'heartbeat' | 'yes' | 'no'>
+export type MovingTexts = Pick<SceneTexts, 'flight' | 'dropped' | 'state' | 'heartbeat' | 'vote' | 'yes' | 'no'>
 
 /** How a member is called aloud: `n2, leader, term 3, log to 22, commit 21`. */
 export type MemberLabel = (member: MemberView) => string

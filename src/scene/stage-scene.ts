@@ -110,9 +110,7 @@ export function planStage(input: StillInput): StagePlan {
     ...(shown.stand !== undefined && { stand: shown.stand }),
     ...(whole && world.clients.length === 0 && { portless: true }),
   }
-  const clients = whole
-    ? world.clients
-    : spokenClients(world, size, shown)
+  const clients = whole ? world.clients : spokenClients(world, size, shown)
   const note = placeRuleNote(texts.rulesOff, size, input.reserved)
   const reserved = note === null ? input.reserved : [...input.reserved, note.box]
   const members = world.members.map((member) => member.name)
@@ -155,7 +153,8 @@ export function planStage(input: StillInput): StagePlan {
       crowned,
       note,
       shown,
-      label: wallLabelSpot(texts.wall, layout, taken),
+      // On a narrow stage the braces have its place.
+      label: !whole && shown.signs.includes('brace') && size.width < 560 ? null : wallLabelSpot(texts.wall, layout, taken),
     }
   })
   return plans.of(JSON.stringify([room, words]), () => ({
@@ -360,7 +359,10 @@ export function movingScene(input: MovingInput, plan: StagePlan): readonly Mark[
 }
 
 /** While a sentence stands, what it cannot be about is left out, unless it is lit or selected. */
-function toldFlights({ flights, light, entryAt, at, world }: MovingInput, named: ReadonlySet<number>): readonly Flight[] {
+export function toldFlights(
+  { flights, light, entryAt, at, world }: MovingInput,
+  named: ReadonlySet<number>,
+): readonly Flight[] {
   if (light === null || entryAt === undefined) return flights
   const commitOf = (to: Name): number => world.members.find(({ name }) => name === to)?.commit ?? 0
   return flights.filter((one) => named.has(one.id) || isWorthTelling(one, at, commitOf(one.to), entryAt))

@@ -25,6 +25,7 @@ import type { Shown, Sign } from '../protocol/view/signs.ts'
 
 /** On a narrower stage the card is a small one, in the middle of the servers. */
 const SLIM = 560
+export const SLIM_CARD = { width: 90, height: 60 }
 /** So many px of a card's corner may lie under a disc. */
 const GRAZE = 8
 
@@ -56,7 +57,7 @@ export function dockWords(
 ): readonly { readonly client: Name; readonly box: Box }[] {
   const { size, spots, k } = layout
   const scale = Math.min(1, Math.max(0.8, k / 1.45))
-  const [width, height] = size.width < SLIM ? [90, 60] : [184 * scale, 76 * scale]
+  const [width, height] = size.width < SLIM ? [SLIM_CARD.width, SLIM_CARD.height] : [184 * scale, 76 * scale]
   const all = [...spots.values()]
   const lowest = Math.max(...all.map(({ y }) => y))
   const middle = { x: mean(all.map(({ x }) => x)), y: mean(all.map(({ y }) => y)) }
@@ -66,6 +67,8 @@ export function dockWords(
     const boxAt = ({ x, y }: Point): Box => ({ x: x - width / 2, y: y - height / 2, width, height })
     const centres: readonly Point[] = [
       ...(size.stand === undefined ? [] : outside(asked, middle, boxAt, layout)),
+      // Between the discs fly their words.
+      ...(size.stand === 'apart' ? [{ x: width / 2 + 6, y: height / 2 + 8 }] : []),
       ...(clients.length > 1 ? [] : [{ x: size.width - width / 2 - size.width / 18, y: lowest }, middle]),
       { x: asked.x, y: asked.y - 80 * k - height },
       { x: asked.x, y: asked.y + 80 * k + height },
@@ -87,7 +90,12 @@ export function dockWords(
 }
 
 /** Places beside the server that is asked, on its side away from the others, where nothing flies: the best first. */
-function outside(asked: Point, middle: Point, boxAt: (at: Point) => Box, layout: StageLayout): readonly Point[] {
+function outside(
+  asked: Point,
+  middle: Point,
+  boxAt: (at: Point) => Box,
+  layout: StageLayout,
+): readonly Point[] {
   const { k, spots, size } = layout
   const isLine = size.stand === 'abreast' && spots.size <= 3
   const away = (Math.atan2(asked.x - middle.x, middle.y - asked.y) * 180) / Math.PI
@@ -151,7 +159,11 @@ function wordOf(
   fits: (words: string) => boolean,
 ): string {
   const { what } = request
-  if (what.verb !== 'put') return texts.request(request)
+  if (what.verb !== 'put') {
+    const whole = texts.request(request)
+    // Its first words say more than half of the next one.
+    return [whole, ...[2, 1].map((words) => whole.split(' ', words).join(' '))].find(fits) ?? whole
+  }
   if (!signs.includes('value') || what.value === '') return what.key
   const both = `${what.key} ${what.value}`
   return fits(both) ? both : what.value

@@ -29,6 +29,8 @@ export interface GuideMoment {
   newest(command: string): AskedRequest | null
   /** Messages that were sent and have neither arrived nor been lost, oldest first; no heartbeats. */
   readonly underway: readonly TraceOf<'sent'>[]
+  /** Whether a heartbeat is on its way. */
+  readonly beats: boolean
   /** The newest entry that a leader made of this write: `color=red`, `del color`. */
   entry(write: string): LogPoint | null
   /** Claims of promises that were broken so far, by the names of their checkers; only runs in which one can break are watched. */

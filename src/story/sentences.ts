@@ -1,7 +1,7 @@
 import { BACKGROUND_CLIENT } from '../run/input/client-name.ts'
 import type { SimMicros } from '../run/position.ts'
 import type { TraceOf } from '../run/events/trace.ts'
-import type { Lit } from './lit.ts'
+import { votes, type Lit } from './lit.ts'
 import type { AskedRequest, GuideMoment } from './moment.ts'
 import { happened, type StoryNow, type TypedCommand } from './now.ts'
 import type { Slots } from './pattern.ts'
@@ -193,11 +193,19 @@ const REST: readonly Sentence[] = [
     test: ({ m }) => m.underway.length === 0,
   },
   {
+    words: 'heartbeats go out',
+    means: 'one is on its way',
+    zh: '心跳在路上',
+    example: 'heartbeats go out',
+    test: ({ m }) => m.beats,
+  },
+  {
     words: 'the vote is tied',
     means: 'all who run have answered, and nobody has won',
     zh: '票数相同，无人当选',
     example: 'the vote is tied',
     test: ({ m }) => isTied(m),
+    lit: ({ m }) => votes(...m.members.filter(({ status }) => status === 'running').map(({ name }) => name)),
   },
   {
     words: 'writes are answered',

@@ -11,6 +11,7 @@ const SHOWN = [
   'disks',
   'disk MEMBER',
   'pages MEMBER',
+  'tree',
   'ends MEMBER MEMBER',
   'leases',
   'members',

@@ -16,7 +16,8 @@ export function runWorkload(cluster: Cluster): void {
   const name = members[to]?.name
   scheduleWorkload(cluster)
   if (name === undefined) return
-  const what = { verb: 'put', key: `k${sent % WORKLOAD_KEYS}`, value: String(sent) } as const
+  const value = String(sent).padEnd(cluster.config.workloadBytes, '.')
+  const what = { verb: 'put', key: `k${sent % WORKLOAD_KEYS}`, value } as const
   beginRequest(cluster, cluster.config.workloadClient, what, [name], false)
 }
 

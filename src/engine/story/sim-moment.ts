@@ -68,6 +68,10 @@ export class SimMoment implements GuideMoment {
     return this.toldSoFar.underway
   }
 
+  get beats(): boolean {
+    return [...this.sim.flights.values()].some(({ type }) => type === 'MsgHeartbeat')
+  }
+
   entry(write: string): LogPoint | null {
     return this.toldSoFar.entry(write)
   }

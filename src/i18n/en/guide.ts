@@ -30,6 +30,8 @@ export const guide = {
   guide: 'Guide',
   fewTools: 'Tools',
   pressServer: 'Press a server to crash it, and again to start it.',
+  stopTime: 'Stop time',
+  letTimeRun: 'Let time run',
   writeIt: (p: { key: string; value: string }) => `Write ${p.key} ${p.value}`,
   readIt: (p: { key: string; value: string }) => `Read ${p.key}`,
   led: (p: { name: string }) => `${p.name} led`,

@@ -53,6 +53,7 @@ export const stage = {
   partitionLabel: 'partition',
   // for whoever meets the signs one by one
   soMany: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
+  yourVote: 'vote?',
   mayGoOn: 'go on',
   mustWait: 'must wait',
   signTimer: 'waits',

@@ -30,6 +30,8 @@ export const guide: Catalogue<typeof en> = {
   guide: '导览',
   fewTools: '工具',
   pressServer: '点一下服务器让它宕机，再点一下重启。',
+  stopTime: '让时间暂停',
+  letTimeRun: '让时间继续',
   writeIt: (p) => `写入 ${p.key} ${p.value}`,
   readIt: (p) => `读取 ${p.key}`,
   led: (p) => `${p.name} 领导`,

@@ -47,6 +47,7 @@ export const stage: Catalogue<typeof en> = {
   cableBroken: '网线断了',
   partitionLabel: '网络分区',
   soMany: (p) => `${p.of} 台中的 ${p.n} 台`,
+  yourVote: '投我？',
   mayGoOn: '照常工作',
   mustWait: '只能等待',
   signTimer: '等着',

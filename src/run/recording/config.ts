@@ -27,6 +27,8 @@ export interface ClusterConfig {
   readonly maxInflightMsgs: number
   /** Puts a virtual second that `workloadClient` sends by itself once a first leader stood; 0 for none. */
   readonly workload: number
+  /** Its values are filled up to so many bytes. */
+  readonly workloadBytes: number
   /** `app`; in recordings that do not name it, c1. */
   readonly workloadClient: Name
   /** Whom an etcdctl line without `--endpoints` asks: the members that run, or all addresses that the cluster began with. */
@@ -92,6 +94,7 @@ export function defaultConfig(members: number, name: ReleaseName = '3.4'): Clust
     maxSizePerMsg: 1024 * 1024,
     maxInflightMsgs: 512,
     workload: 0,
+    workloadBytes: 0,
     workloadClient: BACKGROUND_CLIENT,
     endpoints: 'running',
     epochMs: 1_767_225_600_000,

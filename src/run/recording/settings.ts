@@ -54,6 +54,7 @@ const SETTINGS = {
   maxSizePerMsg: whole(1, 1_000_000_000),
   maxInflightMsgs: whole(1, 100_000),
   workload: whole(0, 1000),
+  workloadBytes: { ...whole(0, 2000), before: 0 },
   workloadClient: { read: readClient, before: SCRIPT_CLIENT },
   endpoints: {
     read: (reader, value, path) => reader.oneOf(value, path, ENDPOINTS),

@@ -121,6 +121,7 @@ export const TEXTS: SceneTexts = {
   sign: (sign) => [sign, ''],
   wall: 'partition',
   down: 'down',
+  vote: 'vote?',
   brace: (here, of, isEnough) => [`${here} of ${of}`, isEnough ? 'go on' : 'must wait'],
   client: 'client',
   stalled: 'stalled',

@@ -11,6 +11,7 @@ const LENSES: Readonly<Record<string, ViewState['lens']>> = {
   life: 'keys',
   leases: 'keys',
   pages: 'keys',
+  tree: 'keys',
   disks: 'disk',
   disk: 'disk',
   members: 'members',
@@ -24,7 +25,7 @@ const LENSES: Readonly<Record<string, ViewState['lens']>> = {
 export function viewBeside({ what, of }: ShownBeside): Beside {
   return {
     lens: LENSES[what] ?? 'log',
-    pages: what === 'pages',
+    pages: what === 'pages' || what === 'tree',
     serverLog: what === 'logs' ? { member: of[0] ?? null } : null,
     selection: what === 'life' && of[0] !== undefined ? { kind: 'key', key: of[0] } : null,
     subject: true,

@@ -63,7 +63,9 @@ export const SIGN_TABLE: Readonly<Record<string, readonly Row[]>> = {
 }
 
 function rowAt(page: string, step: number): Row | undefined {
-  return Object.hasOwn(SIGN_TABLE, page) ? SIGN_TABLE[page]?.findLast(({ stop }) => stop <= step + 1) : undefined
+  return Object.hasOwn(SIGN_TABLE, page)
+    ? SIGN_TABLE[page]?.findLast(({ stop }) => stop <= step + 1)
+    : undefined
 }
 
 /** What the reader of a calm exercise may ask of the cluster. */
@@ -99,7 +101,11 @@ const MATTERS: readonly (readonly [Sign, RegExp])[] = [
  * What any other story draws at each stop: the whole dial, and for a reader who does not know a sign its meaning, where it first matters.
  * On a phone that is never where `show` has taken the picture's place.
  */
-export function wholeAt(stops: readonly PlayedSaid[], known: readonly string[], isPhone = false): readonly Shown[] {
+export function wholeAt(
+  stops: readonly PlayedSaid[],
+  known: readonly string[],
+  isPhone = false,
+): readonly Shown[] {
   const met = new Set(known)
   return stops.map(({ lit, checks, facts, shown }) => {
     if (isPhone && shown.unasked !== true && shown.what !== 'nothing') return EVERYTHING

@@ -3,6 +3,8 @@ import { useMemo } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useStillWorld } from '../../session/session-context.tsx'
 import { asks, type StoryState } from '../../session/machines/story-machine.ts'
+import type { ShownBeside } from '../../story/shown.ts'
+import { Subject } from '../lens/LateSubject.tsx'
 import { sceneTexts } from '../stage/scene-words.ts'
 import { SaidFigure } from '../story/Figure.tsx'
 import styles from './Board.module.css'
@@ -15,6 +17,15 @@ export function Board({ now }: { readonly now: StoryState }) {
       <HallLog />
       {!asks(now) && <SaidFigure context={now.context} />}
       <Requests />
+    </aside>
+  )
+}
+
+/** In its place where a story shows something else than logs. */
+export function FigureBoard({ shown }: { readonly shown: ShownBeside }) {
+  return (
+    <aside className={styles.figure}>
+      <Subject shown={shown} />
     </aside>
   )
 }

@@ -5,12 +5,14 @@ import { proseParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { armedTool } from '../../session/machines/modes.ts'
 import { useApp, useMode, useSession, useStillWorld, useStory } from '../../session/session-context.tsx'
-import { asks, speaking, type StoryState } from '../../session/machines/story-machine.ts'
+import { asks, besideOf, speaking, type StoryState } from '../../session/machines/story-machine.ts'
 import { mannerOf, nextOf } from '../../session/machines/story-state.ts'
+import { viewBeside } from '../../session/store/shown-beside.ts'
 import { linksOf, type Guide } from '../../story/guide.ts'
 import { pageName } from '../../story/source.ts'
 import { GUIDE } from '../kit/guide-texts.ts'
 import { later } from '../kit/later.tsx'
+import { useSubjectTab } from '../kit/story-subject.ts'
 import { ArmedSentence } from '../stage/ArmedSentence.tsx'
 import { ToolButtons } from '../stage/StageTools.tsx'
 import { SaidFigure } from '../story/Figure.tsx'
@@ -18,7 +20,7 @@ import { goBack, goOn, isOver } from '../story/go-on.ts'
 import { placesOf } from '../story/places.ts'
 import { Said } from '../story/Said.tsx'
 import { useOtherStories } from '../story/use-other-stories.ts'
-import { Board } from './Board.tsx'
+import { Board, FigureBoard } from './Board.tsx'
 import { Caption } from './Caption.tsx'
 import { showsLog } from './log-rows.ts'
 import { Places } from './Places.tsx'
@@ -71,6 +73,8 @@ export function LectureHall({
   const places = placesOf(now.context, guide).filter(({ name }) => name !== null)
   const speaks = speaking(now)
   const isLogged = mannerOf(now.context) === 'story' && showsLog(now.context)
+  const [subject] = useSubjectTab()
+  const isFigured = subject !== null && viewBeside(subject).lens !== 'log' && besideOf(now) === null
   const next = (): void => {
     if (breaks) putAway()
     if (now.matches('away')) session.story.send({ type: 'NEXT' })
@@ -128,9 +132,10 @@ export function LectureHall({
           )}
         </main>
         {isLogged && <Board now={now} />}
+        {isFigured && <FigureBoard shown={subject} />}
       </div>
       {breaks && <Tools onDone={putAway} />}
-      {!isHidden && !breaks && speaks && !isLogged && !asks(now) && (
+      {!isHidden && !breaks && speaks && !isLogged && !isFigured && !asks(now) && (
         <div className={styles.row}>
           <SaidFigure context={now.context} />
         </div>

@@ -1,10 +1,11 @@
-import { stopOf, type StoryContext } from '../../session/machines/story-state.ts'
+import type { StoryContext } from '../../session/machines/story-state.ts'
 import type { World } from '../../protocol/view/world.ts'
 import type { EntryFacts, TraceEvent } from '../../run/events/trace.ts'
 import { entryKey } from '../../session/store/entry-texts.ts'
 import { viewBeside } from '../../session/store/shown-beside.ts'
 import { termAt } from '../../why/term-at.ts'
 import { logShape, type Entries } from '../lens/log/log-shape.ts'
+import { struckAt } from '../lens/log/struck.ts'
 
 /** An index of the log as a lecture hall sees it. */
 export interface LogRow {
@@ -45,11 +46,6 @@ export function logRows(
   return rows
 }
 
-/** When the sentence before this one was said: what was struck since then is news. */
-export function newsFrom(context: StoryContext): number {
-  return (context.story === null ? null : stopOf(context).from)?.at ?? Infinity
-}
-
 /** What members write about themselves, and the first entry of a term that everybody has: no lecture speaks of it. */
 function isHousekeeping({ members }: World, entries: Entries, index: number): boolean {
   const terms = members.map((member) => termAt(member, index))
@@ -63,19 +59,5 @@ function isHousekeeping({ members }: World, entries: Entries, index: number): bo
 function firstStruck(events: readonly TraceEvent[], since: number): number {
   return Math.min(
     ...events.flatMap((event) => (event.kind === 'truncated' && event.at >= since ? [event.from] : [])),
-  )
-}
-
-function struckAt(
-  events: readonly TraceEvent[],
-  since: number,
-  index: number,
-): ReadonlyMap<string, EntryFacts> {
-  return new Map(
-    events.flatMap((event) => {
-      if (event.kind !== 'truncated' || event.at < since) return []
-      const entry = event.entries.find((one) => one.index === index)
-      return entry === undefined ? [] : [[event.member, entry] as const]
-    }),
   )
 }

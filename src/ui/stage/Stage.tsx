@@ -190,7 +190,7 @@ function Picture({
         <MovingCanvas plan={plan} selection={selection} hover={hover} light={light} texts={texts} />
       </StillLayers>
       {whole ? <StageTargets {...targets} /> : !locked && <DiscButtons world={world} layout={plan.layout} />}
-      {whole && mode === 'paused' && <MessageButtons {...targets} texts={texts} />}
+      {whole && mode === 'paused' && <MessageButtons {...targets} input={input} />}
       {tools && <StageTools world={world} selection={selected} armed={armed} size={size} />}
       {armed !== null && !docked && embed !== null && <ArmedBar world={world} armed={armed} place="armed" />}
       {selection !== null && armed === null && !locked && !docked && (

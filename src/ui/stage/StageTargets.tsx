@@ -11,11 +11,11 @@ import { waitingOf } from '../../scene/ports.ts'
 import { boxAround, within, type Box } from '../../scene/geometry.ts'
 import type { StageLayout } from '../../scene/layout.ts'
 import { isOpen } from '../../protocol/view/reach.ts'
-import type { SceneTexts } from '../../scene/scene-texts.ts'
 import { middleOf } from '../../scene/selection.ts'
-import { flightInput, type StagePlan } from '../../scene/stage-scene.ts'
+import { flightInput, toldFlights, type StillInput, type StagePlan } from '../../scene/stage-scene.ts'
 import { flightPoint } from '../../scene/tracks.ts'
 import type { Selection } from '../../session/store/app-state.ts'
+import { useMedia } from '../kit/use-media.ts'
 import { usePlayhead } from '../kit/use-playhead.ts'
 import { memberName, messageName } from './scene-words.ts'
 import styles from './Stage.module.css'
@@ -150,29 +150,29 @@ export function MessageButtons({
   world,
   plan,
   selection,
-  texts,
-}: TargetsProps & { readonly texts: SceneTexts }) {
+  input: { texts, light, entryAt },
+}: TargetsProps & { readonly input: StillInput }) {
   const t = useT()
   const session = useSession()
   const flights = useApp(({ run }) => run.flights)
   const isInText = useApp(({ view }) => view.embed !== null && view.embed.controls !== 'full')
   const [at, setAt] = useState(() => session.playhead())
   usePlayhead(setAt)
-  const input = flightInput(
-    {
-      world,
-      flights: [],
-      at,
-      electionMicros: 0,
-      viewMs: (time) => session.viewMs(time),
-      selection: null,
-      hover: null,
-      light: null,
-      texts,
-    },
-    plan,
-  )
-  const flying = [...flights.values()].filter((flight) => isFlying(flight, input))
+  const side = useMedia('(pointer: coarse)') ? 44 : 28
+  const moving = {
+    world,
+    flights: [...flights.values()],
+    at,
+    electionMicros: 0,
+    viewMs: (time: number) => session.viewMs(time),
+    selection: selection?.kind === 'message' ? selection : null,
+    hover: null,
+    light,
+    entryAt,
+    texts,
+  }
+  const input = flightInput(moving, plan)
+  const flying = toldFlights(moving, input.named).filter((flight) => isFlying(flight, input))
   return (
     <div role="group" aria-label={t('stage.messages')}>
       {flying.map((flight: Flight) => {
@@ -183,7 +183,7 @@ export function MessageButtons({
             key={flight.id}
             type="button"
             className={`${styles.target} ${styles.message}`}
-            style={place(boxAround(point, 28, 28))}
+            style={place(boxAround(point, side, side))}
             tabIndex={isInText ? -1 : 0}
             aria-label={messageName(t, flight)}
             aria-pressed={selection?.kind === 'message' && selection.id === flight.id}

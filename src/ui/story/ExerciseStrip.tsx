@@ -103,7 +103,8 @@ function Goals({
   const t = useT(GUIDE)
   return (
     <ul className={styles.goals}>
-      {words.map((one, i) => (
+      {/* A part that two goals have stands there once. */}
+      {words.map((one, i) => words.lastIndexOf(one) === i && (
         <li key={i} data-reached={reached[i] ?? false}>
           {reached[i] === true ? (
             <Check size={18} role="img" aria-label={t('goalReached')} />

@@ -1,3 +1,5 @@
+import type { LogPoint } from '../../pb/raft-state.ts'
+import { entryLabel } from '../../i18n/part.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useStillWorld } from '../../session/session-context.tsx'
 import type { StoryContext } from '../../session/machines/story-state.ts'
@@ -20,7 +22,13 @@ export function SaidFigure({ context }: { readonly context: StoryContext }) {
 /** Who is counted in a sentence, and how many are needed; or the two ends of logs that it compares. */
 function Figure({ spoken }: { readonly spoken: Spoken }) {
   const world = useStillWorld()
-  const figure = world === null ? null : figureOf(spoken, world)
+  const { lang } = useT()
+  const entries = useApp(({ run }) => run.entries)
+  const nameOf = ({ index, term }: LogPoint): string | null => {
+    const entry = entries.get(entryKey(index, term))
+    return entry === undefined ? null : entryLabel(entry, lang)
+  }
+  const figure = world === null ? null : figureOf(spoken, world, nameOf)
   // Copies are counted by index and term.
   const hasTwins = useApp(({ run }) =>
     [...spoken.say, ...spoken.lit].some(

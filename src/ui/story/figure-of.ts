@@ -28,11 +28,16 @@ export interface Spoken {
 const LEFT = ['how many are up', 'how many are down']
 
 /** null where the sentence speaks of no count. It is taken from the moment that is shown, so it grows while time plays on. */
-export function figureOf({ say, places, lit }: Spoken, world: World): StoryFigure | null {
+export function figureOf(
+  { say, places, lit }: Spoken,
+  world: World,
+  nameOf: (entry: LogPoint) => string | null = () => null,
+): StoryFigure | null {
   const written = say.find((part) => part.kind === 'write')
   const entry = written ?? lit.find((one) => one.kind === 'entry')
   const stands = entry === undefined ? null : entryStands(world, entry.index, entry.term)
-  if (stands !== null) return countsOf(holders(stands, world), written?.text)
+  if (entry !== undefined && stands !== null)
+    return countsOf(holders(stands, world), written?.text ?? nameOf(entry))
   const asking = lit.flatMap((one) => (one.kind === 'votes' ? [one.member] : []))
   if (asking.length > 0)
     return countsOf(

@@ -1,14 +1,16 @@
-import { Check } from 'lucide-react'
+import { Check, ChevronDown, ChevronUp } from 'lucide-react'
+import { useId, useState } from 'react'
 
 import { titleOf } from '../../../i18n/story-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession, useStory } from '../../../session/session-context.tsx'
 import { readProgress } from '../../../session/store/progress.ts'
 import type { Guide } from '../../../story/guide.ts'
-import { storyName, type StorySource } from '../../../story/source.ts'
+import { isShelf, storyName, type StorySource } from '../../../story/source.ts'
 import controls from '../../kit/controls.module.css'
 import { GUIDE } from '../../kit/guide-texts.ts'
 import styles from './GuideLens.module.css'
+import { Stops } from './Stops.tsx'
 
 /** `beside`: its minutes, or among others what it is. */
 export function StoryRow({
@@ -27,15 +29,19 @@ export function StoryRow({
   const now = useStory(({ context }) => (context.source === null ? '' : storyName(context.source)))
   const name = storyName(source)
   const isSeen = seen.includes(name)
+  const [isUnfolded, unfold] = useState(false)
+  const id = useId()
+  const Fold = isUnfolded ? ChevronUp : ChevronDown
+  const isTold = (source.kind === 'scene' || source.kind === 'lesson') && !isShelf(source)
   return (
-    <li>
+    <li className={styles.story}>
       <button
         type="button"
         className={styles.row}
         aria-current={now === name ? 'step' : undefined}
         onClick={() => open(source, 0)}
       >
-        <span>{titleOf(source, guide)}</span>
+        <span id={id}>{titleOf(source, guide)}</span>
         {beside !== '' && !(source.kind === 'exercise' && isSeen) && <small>{beside}</small>}
         <small className={styles.seen}>
           {isSeen && (
@@ -48,6 +54,20 @@ export function StoryRow({
           )}
         </small>
       </button>
+      {isTold && (
+        <button
+          type="button"
+          className={styles.unfold}
+          aria-label={t('steps')}
+          aria-describedby={id}
+          title={t('steps')}
+          aria-expanded={isUnfolded}
+          onClick={() => unfold(!isUnfolded)}
+        >
+          <Fold size={16} aria-hidden="true" />
+        </button>
+      )}
+      {isUnfolded && <Stops source={source} open={(step) => open(source, step)} />}
     </li>
   )
 }

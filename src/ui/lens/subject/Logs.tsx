@@ -2,25 +2,36 @@ import type { Lang } from '../../../base/lang.ts'
 import { entryLabel } from '../../../i18n/part.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type { EntryView, MemberView } from '../../../protocol/view/world.ts'
-import { useApp } from '../../../session/session-context.tsx'
+import { isLitEntry } from '../../../scene/light.ts'
+import { useApp, useStory } from '../../../session/session-context.tsx'
 import { entryKey } from '../../../session/store/entry-texts.ts'
 import { termAt } from '../../../why/term-at.ts'
 import { termStyle } from '../../kit/term-paint.ts'
+import { useLight } from '../../kit/use-light.ts'
+import { newsFrom, struckAt } from '../log/struck.ts'
 import { belongs, Heading, type FigureProps } from './parts.tsx'
 import styles from './Subject.module.css'
 import { subjectTexts } from './subject-texts.ts'
 
 const LINES = 6
 
-/** The end of everybody's log, side by side. */
+/** The end of everybody's log, side by side, and what was struck out there since the last sentence. */
 export function Logs({ world }: FigureProps) {
   const t = useT(subjectTexts)
-  const entries = useApp(({ run }) => run.entries)
+  const [entries, events = []] = useApp(({ run, moment }) => [run.entries, moment?.events])
+  const since = useStory(({ context }) => newsFrom(context))
+  const light = useLight()
   const members = world.members.filter(belongs)
   const lastIndex = Math.max(0, ...members.map(({ last }) => last.index))
-  const rows = Array.from({ length: 3 * LINES }, (_, i) => lastIndex - 3 * LINES + 1 + i).map((index) => ({
+  // What was struck may have stood behind the end of every log.
+  const rows = Array.from({ length: 4 * LINES }, (_, i) => lastIndex - 3 * LINES + 1 + i).map((index) => ({
     index,
-    held: members.flatMap((one) => entries.get(entryKey(index, termAt(one, index)), one.name) ?? []),
+    held: [
+      ...members.flatMap((one) =>
+        index > one.last.index ? [] : (entries.get(entryKey(index, termAt(one, index)), one.name) ?? []),
+      ),
+      ...struckAt(events, since, index).values(),
+    ],
   }))
   // No story speaks of how a cluster began, or of what members write about themselves.
   const first = rows.findIndex(({ held }) => held.some(({ asked }) => asked !== undefined))
@@ -38,38 +49,37 @@ export function Logs({ world }: FigureProps) {
   const indexes = [...new Set(behind)]
     .sort((a, b) => a - b)
     .concat(newest.slice(behind.length > 0 ? 2 - LINES : 0))
+  const slip = (entry: EntryView | undefined, term: number, state: string, isLit = false) => (
+    <code className={styles.slip} style={termStyle(term)} data-state={state} data-lit={isLit || undefined}>
+      <small>{term}</small>
+      {entry === undefined ? (
+        '…'
+      ) : entry.kind === 'no-op' ? (
+        <i>{t('empty')}</i>
+      ) : (
+        // A number alone would be taken for a term or an index.
+        shortly(entry, members.length <= 3 && /^\d+$/.test(entry.value) ? null : entries.onlyKey, t.lang)
+      )}
+    </code>
+  )
   const cell = (member: MemberView, index: number) => {
     if (index < member.firstIndex) return <i>{t('dropped')}</i>
-    const term = termAt(member, index)
-    const entry = entries.get(entryKey(index, term), member.name)
     if (index > member.last.index) return null
-    return (
-      <code
-        className={styles.slip}
-        style={termStyle(term)}
-        data-state={index <= member.commit ? 'committed' : index <= member.durable ? 'durable' : 'buffered'}
-      >
-        <small>{term}</small>
-        {entry === undefined ? (
-          '…'
-        ) : entry.kind === 'no-op' ? (
-          <i>{t('empty')}</i>
-        ) : (
-          shortly(entry, entries.onlyKey, t.lang)
-        )}
-      </code>
-    )
+    const term = termAt(member, index)
+    const state = index <= member.commit ? 'committed' : index <= member.durable ? 'durable' : 'buffered'
+    const entry = entries.get(entryKey(index, term), member.name)
+    return slip(entry, term, state, isLitEntry(light, member, { index, term }))
   }
   return (
     <>
-      <Heading aside={t('logsKey')}>{t('logs')}</Heading>
+      <Heading>{t('logs')}</Heading>
       <table className={styles.logs}>
         <thead>
           <tr>
             <td />
-            {members.map(({ name }) => (
+            {members.map(({ name, status }) => (
               <th key={name} scope="col">
-                {name}
+                {name} {status === 'down' && <i>{t('down')}</i>}
               </th>
             ))}
           </tr>
@@ -78,13 +88,20 @@ export function Logs({ world }: FigureProps) {
           {indexes.map((index) => (
             <tr key={index}>
               <th scope="row">{index}</th>
-              {members.map((member) => (
-                <td key={member.name}>{cell(member, index)}</td>
-              ))}
+              {members.map((member) => {
+                const gone = struckAt(events, since, index).get(member.name)
+                return (
+                  <td key={member.name}>
+                    {cell(member, index)}
+                    {gone !== undefined && <del>{slip(gone, gone.term, 'struck')}</del>}
+                  </td>
+                )
+              })}
             </tr>
           ))}
         </tbody>
       </table>
+      <p className={styles.note}>{t(indexes.length === 0 ? 'noWrites' : 'logsKey')}</p>
     </>
   )
 }

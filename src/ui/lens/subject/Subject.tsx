@@ -19,6 +19,7 @@ import type { FigureProps } from './parts.tsx'
 import { Index, Numbers, Rows } from './Rows.tsx'
 import styles from './Subject.module.css'
 import { subjectTexts } from './subject-texts.ts'
+import { Tree } from './Tree.tsx'
 
 interface Figure {
   readonly Draws: ComponentType<FigureProps>
@@ -36,6 +37,7 @@ export const FIGURES: Readonly<Record<string, Figure>> = {
   numbers: { Draws: Numbers, isInside: true },
   life: { Draws: Life, isInside: true },
   pages: { Draws: Pages, isInside: true },
+  tree: { Draws: Tree, isInside: true },
   leases: { Draws: Leases },
   disk: { Draws: Files, isInside: true },
   disks: { Draws: Disks },
@@ -59,7 +61,7 @@ export function Subject({ shown, lenses, children }: SubjectProps) {
   const said = useStory(({ context }) => saidAt(context.story, context))
   const isReady = useStory(({ context }) => context.said !== null)
   const isCovered = useStory(coverOf) === 'picture'
-  const isWell = useApp(({ status }) => status.kind === 'ready')
+  const [isWell, isHall] = useApp(({ status, view }) => [status.kind === 'ready', view.present])
   // What the reader chose holds until the story goes on.
   const [own, setOwn] = useState<{ at: typeof said; member?: string; unfolded?: boolean }>({ at: null })
   const chosen = own.at === said ? own : { at: said }
@@ -73,7 +75,7 @@ export function Subject({ shown, lenses, children }: SubjectProps) {
   const Lens = lenses[viewBeside(shown).lens]
   // Two runs side by side are in the picture.
   const isUnfolded = children !== undefined && (chosen.unfolded ?? said?.beside != null)
-  const isInside = figure?.isInside === true && !isUnfolded
+  const isInside = figure?.isInside === true && !isUnfolded && !isHall
   const Fold = isUnfolded ? ChevronUp : ChevronDown
   return (
     <div className={styles.subject} data-subject={shown.what}>
@@ -105,7 +107,7 @@ export function Subject({ shown, lenses, children }: SubjectProps) {
       ) : (
         <div className={styles.figure} tabIndex={0} role="group" aria-label={t('figure')}>
           {member !== undefined && <figure.Draws world={world} member={member} of={shown.of} />}
-          {figure.Draws !== Clients && (children !== undefined || shown.what !== 'log') && (
+          {figure.Draws !== Clients && (children !== undefined || shown.what !== 'log') && !isHall && (
             <LastAnswers world={world} />
           )}
         </div>

@@ -28,6 +28,11 @@ export const subject = {
   compacted: 'compacted',
   versionN: (p: { n: number }) => `version ${p.n}`,
 
+  treeOf: (p: { name: string }) => `B+ tree of ${p.name}`,
+  page: (p: { n: number }) => `page ${p.n}`,
+  beginAt: 'its leaves begin at',
+  rowKey: 'A row’s key is revision_place in the change; t marks a deletion.',
+
   fileOf: (p: { name: string }) => `Data file of ${p.name}`,
   kB: (p: { n: number }) => `${p.n} kB`,
   quota: (p: { n: number }) => `quota ${p.n} kB`,
@@ -54,7 +59,8 @@ export const subject = {
   halfEntry: 'half an entry',
 
   logs: 'Logs',
-  logsKey: 'small figure: the term',
+  logsKey: 'Small figure: the term. Filled: known to be committed.',
+  noWrites: 'Nothing has been written yet.',
   newLeader: 'new leader',
   empty: 'empty',
   dropped: 'dropped',

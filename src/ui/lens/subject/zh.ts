@@ -29,6 +29,11 @@ export const subject: Catalogue<typeof english> = {
   compacted: '压缩历史时删了',
   versionN: (p) => `版本 ${p.n}`,
 
+  treeOf: (p) => `${p.name} 的 B+ 树`,
+  page: (p) => `第 ${p.n} 页`,
+  beginAt: '各叶子起于',
+  rowKey: '行的键是“修订号_在这次修改中的序号”，t 表示删除。',
+
   fileOf: (p) => `${p.name} 的数据文件`,
   kB: (p) => `${p.n} kB`,
   quota: (p) => `配额 ${p.n} kB`,
@@ -55,7 +60,8 @@ export const subject: Catalogue<typeof english> = {
   halfEntry: '半个条目',
 
   logs: '日志',
-  logsKey: '小数字是任期',
+  logsKey: '小数字是任期；填了色，表示已知提交。',
+  noWrites: '还没有写入。',
   newLeader: '新领导者',
   empty: '空',
   dropped: '已丢弃',

@@ -153,8 +153,9 @@ function timed({
   term,
   timer,
   quorumCheck,
+  commit,
 }: MemberView): TimedMember {
-  return { name, status, isVoter, isLearner, role, term, timer, quorumCheck }
+  return { name, status, isVoter, isLearner, role, term, timer, quorumCheck, commit }
 }
 
 /** The page's own fonts, without those for a few signs that no picture has: a worker shares none of them. */

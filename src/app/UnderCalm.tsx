@@ -1,11 +1,11 @@
-import { useT } from '../../i18n/use-t.ts'
-import { laneSpans } from '../../scene/tape/lanes.ts'
-import { useApp, useSession, useStory } from '../../session/session-context.tsx'
-import { pageName } from '../../story/source.ts'
-import controls from '../kit/controls.module.css'
-import { GUIDE } from '../kit/guide-texts.ts'
-import { requestsOf } from '../kit/sign-table.ts'
-import { Transport } from '../tape/Transport.tsx'
+import { useT } from '../i18n/use-t.ts'
+import { laneSpans } from '../scene/tape/lanes.ts'
+import { playbackOf } from '../session/machines/modes.ts'
+import { useApp, useMode, useSession, useStory } from '../session/session-context.tsx'
+import { pageName } from '../story/source.ts'
+import controls from '../ui/kit/controls.module.css'
+import { GUIDE } from '../ui/kit/guide-texts.ts'
+import { requestsOf } from '../ui/kit/sign-table.ts'
 import styles from './UnderCalm.module.css'
 
 /** What a calm page has under its picture: in an exercise the tools that it needs, in a lesson the line of time once it was brought. */
@@ -18,6 +18,7 @@ export function UnderCalm() {
 function FewTools({ page }: { readonly page: string }) {
   const t = useT(GUIDE)
   const session = useSession()
+  const plays = useMode(playbackOf) === 'playing'
   return (
     <div className={styles.tools} role="toolbar" aria-label={t('fewTools')}>
       <p>{t('pressServer')}</p>
@@ -35,7 +36,9 @@ function FewTools({ page }: { readonly page: string }) {
           {t(request.verb === 'put' ? 'writeIt' : 'readIt', request)}
         </button>
       ))}
-      <Transport />
+      <button type="button" className={controls.button} onClick={() => session.toggle()}>
+        {t(plays ? 'stopTime' : 'letTimeRun')}
+      </button>
     </div>
   )
 }

@@ -1,0 +1,69 @@
+import { useT } from '../../../i18n/use-t.ts'
+import { keyName, readable, shortened } from '../key-text.ts'
+import { Heading, useAnswer, type FigureProps } from './parts.tsx'
+import styles from './Subject.module.css'
+import { subjectTexts } from './subject-texts.ts'
+
+/** Of a leaf its last so many rows are drawn. */
+const ROWS = 4
+
+/** The newest end of the B+ tree in a member's data file: its last leaves with their rows, and the branch page that leads to them. */
+export function Tree({ member: { name } }: FigureProps) {
+  const t = useT(subjectTexts)
+  const asked = { about: 'pages', member: name, prefix: '', first: 0, rows: 0, focus: 0, key: null } as const
+  const file = useAnswer(asked)?.pages.file
+  const tree = file == null || typeof file === 'string' ? null : file.tree
+  const leaves = tree?.shown ?? []
+  const branch = tree?.branches.at(-1)
+  const across = { gridColumn: `1 / ${leaves.length + 1}` }
+  return (
+    <>
+      <Heading aside={<code>member/snap/db</code>}>{t('treeOf', { name })}</Heading>
+      <div className={styles.tree}>
+        {branch !== undefined && (
+          <>
+            <p style={{ ...across, justifySelf: 'center' }}>
+              <i>
+                {t('page', { n: branch.page })}: {t('beginAt')}
+              </i>{' '}
+              <b>
+                {branch.children > leaves.length && '… '}
+                {branch.shown
+                  .slice(-leaves.length)
+                  .map(({ first }) => first)
+                  .join(' · ')}
+              </b>
+            </p>
+            <svg
+              style={across}
+              width="100%"
+              height="26"
+              viewBox="0 0 1 1"
+              preserveAspectRatio="none"
+              aria-hidden
+            >
+              {leaves.map(({ page }, i) => (
+                <path key={page} d={`M0.5 0L${(i + 0.5) / leaves.length} 1`} />
+              ))}
+            </svg>
+          </>
+        )}
+        {leaves.map(({ page, count, rows }) => (
+          <ol key={page}>
+            <li>
+              <i>{t('page', { n: page })}</i>
+            </li>
+            {count > ROWS && <li>⋮</li>}
+            {rows.slice(-ROWS).map(({ main, sub, tombstone, key, value }) => (
+              <li key={`${main} ${sub}`}>
+                <b>{`${main}_${sub}${tombstone ? ' t' : ''}`}</b>{' '}
+                <code>{tombstone ? keyName(key) : `${keyName(key)}=${shortened(readable(value), 4)}`}</code>
+              </li>
+            ))}
+          </ol>
+        ))}
+      </div>
+      <p className={styles.note}>{t(tree === null ? 'noKeys' : 'rowKey')}</p>
+    </>
+  )
+}
