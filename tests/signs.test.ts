@@ -20,7 +20,8 @@ const STAGES = [
 test('where the table brings a sign, the picture has its word, on a desk and on a phone', async () => {
   await loadTexts('zh')
   for (const [page, all] of Object.entries(SIGN_TABLE)) {
-    const rows = all.filter(({ brings }) => brings !== undefined)
+    // The line of time is no mark of the picture.
+    const rows = all.filter(({ brings }) => brings !== undefined && brings !== 'time')
     if (rows.length === 0) continue
     const stills = stillsOf(ourStory(page))
     for (const { stop } of rows) {
@@ -28,7 +29,7 @@ test('where the table brings a sign, the picture has its word, on a desk and on 
       for (const size of STAGES)
         for (const lang of ['en', 'zh'] as const) {
           const marks = stillScene(still, null, size, sceneTexts(texts(lang), [], shown), shown)
-          const isExplained = marks.some(({ id }) => id === 'meaning:word')
+          const isExplained = marks.some(({ id }) => id === 'meaning:word' || id === 'brace:0:does')
           expect(isExplained, `${page} ${stop}, ${size.width}, ${lang}`).toBe(true)
         }
     }

@@ -111,7 +111,9 @@ function saidBy(flight: Flight, { shown, clients, down, candidates, entryAt }: F
       return { kind: 'word', word: words.length > 1 ? `${last} + ${words.length - 1}` : last }
     }
     case 'MsgVote':
-      return signs.includes('votes') && candidates.includes(flight.from) ? { kind: 'vote', answer: null } : null
+      return signs.includes('votes') && candidates.includes(flight.from)
+        ? { kind: 'vote', answer: null }
+        : null
     case 'MsgVoteResp':
       // One that comes after the election would be taken for the next sign.
       if (!candidates.includes(flight.to)) return null

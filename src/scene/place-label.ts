@@ -59,7 +59,17 @@ export function placeLabel(
   const small = Math.max(14, size * 0.78)
   const rows = more === '' ? [] : more.split('\n')
   const width = Math.max(textWidth(word, size, 680, mono), ...rows.map((row) => textWidth(row, small))) + 4
-  const found = word === '' ? null : bestPlace(width, size * 1.3, rows.length * small * 1.3, roots, room, mono ? LATER.name : LATER.meaning)
+  const found =
+    word === ''
+      ? null
+      : bestPlace(
+          width,
+          size * 1.3,
+          rows.length * small * 1.3,
+          roots,
+          room,
+          mono ? LATER.name : LATER.meaning,
+        )
   if (found === null) return more === '' ? null : placeLabel(id, [word, ''], roots, room, mono)
   const { box, line } = found
   const isRight = box.x >= line.x2

@@ -54,7 +54,10 @@ function firstMarks(member: MemberView, signs: readonly Sign[], id: string): rea
   const { ballots } = member
   if (member.role === 'candidate' && ballots !== null && signs.includes('votes')) {
     const { inner, outer } = ONE_RING
-    return ballotsOf(ballots).map(({ voter, state, from, to }) =>
+    // Raft counts its own vote once that is on disk, a moment after it was given.
+    const others = ballots.votes.filter(({ voter }) => voter !== member.name)
+    const votes = [{ voter: member.name, granted: true }, ...others]
+    return ballotsOf({ ...ballots, votes }).map(({ voter, state, from, to }) =>
       shape(`${id}:ballot:${voter}`, sectorPath(inner + 1.5, outer, from + 2, to - 2), {
         z: 23,
         fill: state === 'granted' ? hue : 'bg3',

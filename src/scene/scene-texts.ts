@@ -52,7 +52,10 @@ export interface SceneTexts {
 }
 
 /** Those of what moves. */
-export type MovingTexts = Pick<SceneTexts, 'flight' | 'dropped' | 'state' | 'heartbeat' | 'vote' | 'yes' | 'no'>
+export type MovingTexts = Pick<
+  SceneTexts,
+  'flight' | 'dropped' | 'state' | 'heartbeat' | 'vote' | 'yes' | 'no'
+>
 
 /** How a member is called aloud: `n2, leader, term 3, log to 22, commit 21`. */
 export type MemberLabel = (member: MemberView) => string

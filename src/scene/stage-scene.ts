@@ -4,7 +4,7 @@ import type { Flight, MemberView, World } from '../protocol/view/world.ts'
 import type { Name } from '../run/input/input.ts'
 import type { SimMicros } from '../run/position.ts'
 import { READER } from '../run/input/client-name.ts'
-import { braceMarks } from './abreast.ts'
+import { braceMarks } from './braces.ts'
 import { calloutMarks } from './callouts.ts'
 import { cutsMark, needleAngle } from './dial.ts'
 import { firstFlights } from './first-flights.ts'
@@ -154,7 +154,10 @@ export function planStage(input: StillInput): StagePlan {
       note,
       shown,
       // On a narrow stage the braces have its place.
-      label: !whole && shown.signs.includes('brace') && size.width < 560 ? null : wallLabelSpot(texts.wall, layout, taken),
+      label:
+        !whole && shown.signs.includes('brace') && size.width < 560
+          ? null
+          : wallLabelSpot(texts.wall, layout, taken),
     }
   })
   return plans.of(JSON.stringify([room, words]), () => ({

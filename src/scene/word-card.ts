@@ -1,7 +1,7 @@
 import type { ClientView, RequestView, World } from '../protocol/view/world.ts'
 import { BACKGROUND_CLIENT } from '../run/input/client-name.ts'
 import type { Name } from '../run/input/input.ts'
-import { isColumn } from './abreast.ts'
+import { isColumn } from './braces.ts'
 import {
   boxPath,
   crossing,

@@ -5,7 +5,7 @@ import { entryKey } from '../../session/store/entry-texts.ts'
 import { viewBeside } from '../../session/store/shown-beside.ts'
 import { termAt } from '../../why/term-at.ts'
 import { logShape, type Entries } from '../lens/log/log-shape.ts'
-import { struckAt } from '../lens/log/struck.ts'
+import { struckAt } from '../kit/struck.ts'
 
 /** An index of the log as a lecture hall sees it. */
 export interface LogRow {

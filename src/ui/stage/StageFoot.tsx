@@ -6,7 +6,7 @@ import type { Selection } from '../../session/store/app-state.ts'
 import { HAND, useMedia } from '../kit/use-media.ts'
 import { DockedRow } from './ActionRow.tsx'
 import { ArmedBar } from './ArmedBar.tsx'
-import { ClientForm } from './ClientForm.tsx'
+import { ClientForm } from './late-client-form.ts'
 import styles from './Stage.module.css'
 import { ToolButtons } from './StageTools.tsx'
 

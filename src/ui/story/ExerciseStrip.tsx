@@ -104,16 +104,19 @@ function Goals({
   return (
     <ul className={styles.goals}>
       {/* A part that two goals have stands there once. */}
-      {words.map((one, i) => words.lastIndexOf(one) === i && (
-        <li key={i} data-reached={reached[i] ?? false}>
-          {reached[i] === true ? (
-            <Check size={18} role="img" aria-label={t('goalReached')} />
-          ) : (
-            <Circle size={18} role="img" aria-label={t('goalOpen')} />
-          )}
-          <span>{one}</span>
-        </li>
-      ))}
+      {words.map(
+        (one, i) =>
+          words.lastIndexOf(one) === i && (
+            <li key={i} data-reached={reached[i] ?? false}>
+              {reached[i] === true ? (
+                <Check size={18} role="img" aria-label={t('goalReached')} />
+              ) : (
+                <Circle size={18} role="img" aria-label={t('goalOpen')} />
+              )}
+              <span>{one}</span>
+            </li>
+          ),
+      )}
     </ul>
   )
 }

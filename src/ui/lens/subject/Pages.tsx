@@ -1,5 +1,6 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
+import own from './DataFile.module.css'
 import { Heading, useAnswer, type FigureProps } from './parts.tsx'
 import styles from './Subject.module.css'
 import { subjectTexts } from './subject-texts.ts'
@@ -31,7 +32,7 @@ export function Pages({ member: { name } }: FigureProps) {
       <Heading aside={<b>{t('kB', kB((file.used + file.free) * file.pageSize))}</b>}>
         {t('fileOf', { name })}
       </Heading>
-      <div className={styles.pages} aria-hidden>
+      <div className={own.pages} aria-hidden>
         {pages.slice(0, MOST).map((isFree, page) => (
           <i key={page} data-free={isFree || undefined} />
         ))}

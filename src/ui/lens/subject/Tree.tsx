@@ -1,5 +1,6 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { keyName, readable, shortened } from '../key-text.ts'
+import own from './DataFile.module.css'
 import { Heading, useAnswer, type FigureProps } from './parts.tsx'
 import styles from './Subject.module.css'
 import { subjectTexts } from './subject-texts.ts'
@@ -19,7 +20,7 @@ export function Tree({ member: { name } }: FigureProps) {
   return (
     <>
       <Heading aside={<code>member/snap/db</code>}>{t('treeOf', { name })}</Heading>
-      <div className={styles.tree}>
+      <div className={own.tree}>
         {branch !== undefined && (
           <>
             <p style={{ ...across, justifySelf: 'center' }}>

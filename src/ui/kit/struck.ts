@@ -1,5 +1,5 @@
-import type { EntryFacts, TraceEvent } from '../../../run/events/trace.ts'
-import { stopOf, type StoryContext } from '../../../session/machines/story-state.ts'
+import type { EntryFacts, TraceEvent } from '../../run/events/trace.ts'
+import { stopOf, type StoryContext } from '../../session/machines/story-state.ts'
 
 /** When the sentence before this one was said: what was struck since then is news. */
 export function newsFrom(context: StoryContext): number {
