@@ -53,8 +53,8 @@ test(
     await page
       .getByRole('tabpanel', { name: 'Guide' })
       .getByRole('listitem')
-      .first()
       .getByRole('button')
+      .first()
       .click()
     await told(page)
     await expect(page).toHaveURL(/#scene=no-space$/)
@@ -237,6 +237,7 @@ test.describe('on a phone, in Chinese', () => {
   test('what two taps need in time waits for the second one', LONG, async ({ page, site }) => {
     await page.goto(`${site}#exercise=three-disks`)
     await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+    await page.locator('[aria-keyshortcuts=e]').tap()
     await page.getByRole('button', { name: /^你，客户端/ }).tap()
     await page.getByRole('textbox', { name: '键' }).fill('color')
     await page.getByRole('textbox', { name: '值' }).fill('red')

@@ -27,6 +27,32 @@ test('a story’s first picture and sentence are there before the page is', asyn
   await expect(page.getByTestId('stage').locator('[data-member]')).toHaveCount(1)
 })
 
+test(
+  'the exercise after a first lesson has the tools that it needs, and no others',
+  LONG,
+  async ({ page, site }) => {
+    await page.goto(`${site}#exercise=as-many-as-you-can`)
+    await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+    await expect(page.getByRole('tab')).toHaveCount(0)
+    await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Stop time'])
+    for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
+    await page.getByRole('button', { name: 'Write color red' }).click()
+    await expect(page.locator('[data-exercise=solved]')).toBeVisible()
+  },
+)
+
+test(
+  'a story that is opened from the guide has its picture while it is played',
+  LONG,
+  async ({ page, site }) => {
+    await servePlainPages(page, site, 'two-copies')
+    await page.route(/assets\/part-story-stager/, () => undefined)
+    await page.goto(`${site}#lens=guide`)
+    await page.getByRole('button', { name: 'Why not two copies?', exact: true }).click()
+    await expect(page.locator('.poster svg')).toContainText('n2')
+  },
+)
+
 test.describe('on a phone', () => {
   test.use(PHONE)
 
@@ -53,6 +79,19 @@ test.describe('on a phone', () => {
       await expect(page.getByTestId('stage')).toBeVisible()
     },
   )
+
+  test('any stop of a story is three taps from the guide', LONG, async ({ page, site }) => {
+    await page.goto(`${site}#lens=guide`)
+    const group = page.getByRole('region', { name: 'Keys' })
+    await group.getByRole('button', { name: /more/ }).tap()
+    await group
+      .getByRole('listitem')
+      .filter({ hasText: 'yesterday' })
+      .getByRole('button', { name: 'Steps' })
+      .tap()
+    await group.getByRole('button', { name: /^3/ }).tap()
+    await expect(page).toHaveURL(/scene=time-travel&step=3/)
+  })
 
   test('over a keyboard the console’s answer stays in sight', LONG, async ({ page, site }) => {
     await page.goto(`${site}#lens=console&speed=1`)

@@ -189,7 +189,11 @@ function Picture({
       <StillLayers input={input} plan={plan}>
         <MovingCanvas plan={plan} selection={selection} hover={hover} light={light} texts={texts} />
       </StillLayers>
-      {whole ? <StageTargets {...targets} /> : !locked && <DiscButtons world={world} layout={plan.layout} />}
+      {whole || armed !== null ? (
+        <StageTargets {...targets} />
+      ) : (
+        !locked && <DiscButtons world={world} layout={plan.layout} />
+      )}
       {whole && mode === 'paused' && <MessageButtons {...targets} input={input} />}
       {tools && <StageTools world={world} selection={selected} armed={armed} size={size} />}
       {armed !== null && !docked && embed !== null && <ArmedBar world={world} armed={armed} place="armed" />}
