@@ -32,6 +32,7 @@ export class RealCluster {
   #dir = mkdtempSync(join(tmpdir(), 'etcdscope-real-'))
   #members = new Map()
   #open = []
+  #died = new Set()
   /** @type {string[]} */
   #flags = []
   #lease = '0'
@@ -53,16 +54,13 @@ export class RealCluster {
     return spawnSync(join(this.#build.dir, 'etcd'), [flag, '--version']).status === 0
   }
 
-  /** From the start to the end. One row a client line, and who had died by itself. */
+  /** From the start to the end. One row a client line, and who has ever died by itself. */
   async play(script) {
     try {
       await this.start()
       const rows = await this.run(script)
       await Promise.all(this.#open.map((one) => endOf(one, 8000)))
-      const died = [...this.#members.values()].filter(
-        ({ child }) => child !== null && child.exitCode !== null,
-      )
-      return { rows, died: died.map(({ name }) => ({ name, words: this.#lastWords(name) })) }
+      return { rows, died: [...this.#died].map((name) => ({ name, words: this.#lastWords(name) })) }
     } finally {
       await this.close()
     }
@@ -156,7 +154,8 @@ export class RealCluster {
       disk: null,
       paused: false,
       isRemoved: false,
-      isOpen: false,
+      // A name that is given again keeps its door.
+      isOpen: this.#members.get(name)?.isOpen ?? false,
     })
   }
 
@@ -189,6 +188,9 @@ export class RealCluster {
       env: this.#env(),
       stdio: ['ignore', 'pipe', 'pipe'],
     })
+    const { child } = member
+    // Who is ended by us is no longer its member's child.
+    child.once('exit', () => member.child === child && this.#died.add(name))
     const log = createWriteStream(join(this.#dir, `${name}.log`), { flags: 'a' })
     for (const stream of [member.child.stdout, member.child.stderr]) stream.pipe(log, { end: false })
   }
