@@ -16,4 +16,5 @@ export const PLAYED_FOR_REAL: Readonly<Record<string, readonly string[]>> = {
   'too-fast': ['3.7.4'],
   'too-many': ['3.7.4'],
   'two-sites': ['3.7.4'],
+  'yesterdays-disk': ['3.7.4'],
 }
