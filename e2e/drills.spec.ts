@@ -72,6 +72,8 @@ test('a night, covered and afterwards, fits every screen', LONG, async ({ browse
     if (lift) await page.getByRole('button', { name: /Lift the cover|看答案/ }).click()
     for (const look of LOOKS) {
       await turnTo(page, look)
+      // The night's words come when it has been played once more, in the other language.
+      await expect.poll(() => languageProblems(page, ['put colour red'])).toEqual([])
       // In one hand there is one tool at a time.
       for (let tool = 0; tool < Math.max(1, await tools.count()); tool++) {
         if ((await tools.count()) > 0) await tools.nth(tool).click()

@@ -136,7 +136,7 @@ test(
     const card = page.getByRole('article', { name: /refuse to add n4/ })
     await expect(card).toContainText('2 of 3 voters have been connected for 5 s')
     await expect(card).toContainText('etcdserver: unhealthy cluster')
-    await expect(card).toContainText('Before it adds anybody, etcd 3.4 waits for every voter')
+    await expect(card).toContainText('Older releases wait for every voter before they add anybody')
     await page.keyboard.press('Escape')
     await expect(card).toHaveCount(0)
 
@@ -187,7 +187,7 @@ test(
     await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
     const gone = await aFollower(page)
     await lens(page).getByText('Several at once (joint consensus)').click()
-    await expect(lens(page)).toContainText('etcd 3.4’s API offers one at a time')
+    await expect(lens(page)).toContainText('etcd’s API offers one at a time')
     const voters = lens(page).getByRole('group', { name: 'Voters to be' })
     for (const name of [gone, 'n4', 'n5']) await voters.getByRole('checkbox', { name }).click()
     await expect(lens(page).getByText('incoming: 3 of 4 needed, 2 up and in touch')).toBeVisible()
