@@ -201,7 +201,7 @@ test(
     const link = await page.evaluate(() => navigator.clipboard.readText())
     let judged = ''
     await main(['grade', `Ada ${link}`], { out: (text) => (judged += text), err: () => undefined })
-    expect(judged).toMatch(/^Ada +n3-leads +solved at \S+ in 1 action\n$/)
+    expect(judged).toMatch(/^Ada +n3-leads +solved after \S+ s in 1 action\n$/)
 
     await test.step('a reload goes on with it, and the guide remembers', async () => {
       await page.reload()

@@ -1,8 +1,9 @@
-import type { BrowserContext, Page } from '@playwright/test'
+import type { BrowserContext, Locator, Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
 import { encodeRecording } from '../src/run/recording/encode-recording.ts'
-import { encodeText } from '../src/run/recording/text-link.ts'
+import { pageConfig } from '../src/run/recording/config.ts'
+import { decodeText, encodeText } from '../src/run/recording/text-link.ts'
 import { brokenAndMended, classLinks, classTask, randomTask } from '../tests/random-tasks.ts'
 import { expect, LONG, test, traceHashOf } from './site.ts'
 
@@ -59,6 +60,7 @@ test(
     await button(student, 'Begin').click(PLAYED)
     await type(student, 'restart n2')
     await expect(said(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
+    await expect(student.getByRole('row', { name: /^lines typed/ })).toHaveText('lines typed10')
     await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
     const back = await copied(student, 'Send mine back')
     await button(student, 'Show me your way').click()
@@ -71,7 +73,9 @@ test(
     await button(page, 'Grade').click()
     await expect(said(page)).toHaveText(/^\d+ of 14 solved it/, { timeout: 60_000 })
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save CSV').click()])
-    expect(await readFile(await download.path(), 'utf8')).toMatch(/\nAda,own-\w+,true,/)
+    expect(await readFile(await download.path(), 'utf8')).toMatch(
+      /\nAda,Three are <b>gone<\/b> \{leader\},true,\d+(\.\d)?,1,/,
+    )
     const before = await traceHashOf(page)
     await button(page, 'Ada').click()
     await expect(page.locator('.own-note')).toHaveText('Ada, in the picture: restart n2')
@@ -90,6 +94,18 @@ test(
     const reader = await opened(context, await copied(page, 'Copy link'))
     await expect(reader.locator('[data-story=here]')).toContainText('All *three* are back.', PLAYED)
     expect(await traceHashOf(reader)).toBe(await traceHashOf(page))
+
+    const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as .md').click()])
+    expect(await readFile(await saved.path(), 'utf8')).toBe(
+      decodeText(reader.url().split('story=')[1] ?? '', 1e6),
+    )
+    await button(reader, 'A run with captions').click()
+    await button(reader, 'Handout').click()
+    await expect(reader.getByRole('dialog')).toContainText('All *three* are back.', PLAYED)
+    await reader.keyboard.press('Escape')
+    await reader.getByRole('button', { name: /^Embed/ }).click()
+    const code = reader.getByRole('dialog').locator('textarea, pre').first()
+    await expect(code).toContainText(/story=[^]*<img [^]*All \*three\* are back/, PLAYED)
   },
 )
 
@@ -147,6 +163,105 @@ test(
       await expect(page.getByText(shown).first()).toBeVisible({ timeout: 90_000 })
       await expect(page.locator('img[src*=evil], a[href*=evil], a[href^=javascript]')).toHaveCount(0)
     }
+    const heavy = { ...brokenAndMended(), inputs: [], config: { ...pageConfig(7, '3.6'), workload: 1000 } }
+    await page.goto('about:blank')
+    await page.goto(`${site}#t=3600s&r=${encodeRecording(heavy)}`)
+    await expect(page.getByText('more work to reach than a link may ask for')).toBeVisible({
+      timeout: 90_000,
+    })
+    await page.getByRole('link', { name: 'Start again' }).click()
+    await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
     expect(asked.filter((url) => !url.startsWith(site))).toEqual([])
+  },
+)
+
+/** Presses Tab until that has the focus, and says how often. */
+async function tabTo(page: Page, target: Locator): Promise<number> {
+  await target.waitFor()
+  for (let tabs = 0; tabs < 80; tabs++) {
+    if (await target.evaluate((element) => element === document.activeElement)) return tabs
+    await page.keyboard.press('Tab')
+  }
+  throw new Error('Tab does not lead there.')
+}
+
+async function press(page: Page, target: Locator): Promise<void> {
+  await tabTo(page, target)
+  await page.keyboard.press('Enter')
+}
+
+test(
+  'with the keyboard alone a task is made, outlives a reload, is solved in few keys, and graded',
+  LONG,
+  async ({ page, context, site }) => {
+    test.slow()
+    const clipboard = async (from: Page): Promise<string> => {
+      await expect(button(from, 'Copied')).toBeVisible()
+      return from.evaluate(() => navigator.clipboard.readText())
+    }
+    // As in the cluster of a first visit, nobody writes.
+    const run = brokenAndMended()
+    await page.goto(
+      `${site}#t=12s&play=0&r=${encodeRecording({ ...run, config: { ...run.config, workload: 0 } })}`,
+    )
+    await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+    await press(page, button(page, 'Create'))
+    await press(page, button(page, 'Make a task'))
+    await tabTo(page, page.getByLabel('Title'))
+    await page.keyboard.type('By keys')
+    await page.reload()
+    await expect(page.getByLabel('Title')).toHaveValue('By keys', PLAYED)
+    await press(page, button(page, 'Let an app write all the time'))
+    await expect(page.getByRole('radio', { name: /^writes are answered you/ })).toBeChecked(PLAYED)
+    await expect(said(page)).toContainText('It can be solved.', PLAYED)
+    await press(page, button(page, 'Copy link'))
+
+    const student = await opened(context, await clipboard(page))
+    await expect(button(student, 'Begin')).toBeFocused(PLAYED)
+    await student.keyboard.press('Enter')
+    await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
+    await student.keyboard.press('Enter')
+    await expect(button(student, 'Restart')).toBeFocused()
+    await student.keyboard.press('Enter')
+    await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
+    await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
+    await student.keyboard.type('Ada Müller')
+    expect(await tabTo(student, button(student, 'Send mine back'))).toBe(2)
+    await student.keyboard.press('Enter')
+    const back = await clipboard(student)
+    await student.close()
+
+    await press(page, button(page, 'Create'))
+    await press(page, button(page, 'Grade the links of a class'))
+    await tabTo(page, page.getByLabel(/^Paste the links/))
+    await page.keyboard.insertText(back)
+    await press(page, button(page, 'Grade'))
+    await expect(said(page)).toHaveText('1 of 1 solved it.', PLAYED)
+    await press(page, button(page, 'Ada Müller'))
+    await expect(page.locator('.own-note')).toHaveText('Ada Müller, in the picture: restart n1')
+  },
+)
+
+test(
+  'what others do in a task comes at its moment, and again after an undo',
+  LONG,
+  async ({ page, site }) => {
+    const text =
+      '# Others\n\n~~~lab\nwait until everybody is up\nafter 200ms crash n3\ngoal n2 is down\n~~~\n\nDo it.\n'
+    const crashes = () =>
+      page.evaluate(
+        'etcdscope.recording().inputs.map(({ pos, input }) => `${pos.at} ${input.kind} ${input.member}`).join()',
+      )
+    await page.goto(`${site}#story=${encodeText(text)}`)
+    await button(page, 'Begin').click(PLAYED)
+    await expect.poll(crashes, PLAYED).toMatch(/^\d+ crash n3$/)
+    const first = await crashes()
+    expect(
+      await page.evaluate(
+        'etcdscope.pause(), etcdscope.undo().then(() => etcdscope.recording().inputs.length)',
+      ),
+    ).toBe(0)
+    await page.evaluate('etcdscope.play()')
+    await expect.poll(crashes, PLAYED).toBe(first)
   },
 )

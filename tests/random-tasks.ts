@@ -16,6 +16,7 @@ import { encodeText } from '../src/run/recording/text-link.ts'
 import { linkedText } from '../src/story/guide.ts'
 import { faultText } from '../src/story/page.ts'
 import { parseRecordedLine, readRecorded } from '../src/story/recorded-line.ts'
+import { figuresOf } from '../src/story/task-figures.ts'
 import { taskPage } from '../src/story/write-page.ts'
 import { Chaos, CHAOS_WEIGHTS, healingInputs } from '../src/swarm/chaos.ts'
 
@@ -56,15 +57,15 @@ export function randomTask(seed: number): RandomTask | null {
   })
   if (!offer.ok) throw new Error(`seed ${seed}: ${offer.error}`)
   if (offer.value.made === null) return null
-  const { script } = offer.value.made
+  const { script, way } = offer.value.made
   const words = {
     lang: 'en',
     title: 'Who took the leader away?',
     assignment: 'Mend it.',
     words: WORDS,
   } as const
-  const [id = '', atHome = ''] = [null, 'Its author needed 2 actions and 1.5 s.'].map((instead) =>
-    encodeText(taskPage(script, { ...words, instead })),
+  const [id = '', atHome = ''] = [true, false].map((travels) =>
+    encodeText(taskPage(script, { ...words, travels, figures: figuresOf(way) })),
   )
   // From here on only what the link holds, on a seed that is not the author's.
   const found = linkedText({ kind: 'story', id })
@@ -188,5 +189,5 @@ export function classTask(): string {
     assignment: 'Get writes answered, and every member up to date.',
     words: WORDS,
   }
-  return taskPage(script, { ...words, lang: 'en', instead: null })
+  return taskPage(script, { ...words, lang: 'en', travels: true, figures: null })
 }

@@ -3,12 +3,10 @@ import { useId, useRef } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
-import type { Making } from '../session/store/app-state.ts'
+import { MAKINGS, type Making } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { standBy } from '../ui/kit/stand-by.ts'
 import styles from '../ui/story/StoryTitle.module.css'
-
-const MAKINGS: readonly Making[] = ['task', 'captions', 'script', 'grades']
 
 /** What a reader can make of his own. The run that is shown stays, and is his. */
 export function MakeMenu({ named }: { readonly named: boolean }) {

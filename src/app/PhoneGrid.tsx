@@ -41,8 +41,11 @@ export function PhoneGrid({ onHelp }: { readonly onHelp: () => void }) {
   const isCalm = useIsCalm()
   const subject = useSubject()
   useTimeUnseen(subject !== null || free !== null)
-  const isOwn = useOwn() !== null && lens === 'guide'
-  const reads = isOwn || why.target !== null || lens === 'console' ? 0.42 : (READ[lens] ?? 0.38)
+  const own = useOwn()
+  const isOwn = own !== null && lens === 'guide'
+  // A task that was sent is solved in the picture.
+  const usual = own === 'received' && lens === 'log' ? 0 : (READ[lens] ?? 0.38)
+  const reads = isOwn || why.target !== null || lens === 'console' ? 0.42 : usual
   const wish = reads > 0 ? height * reads : writes ? FORM_HEIGHT : acts ? ROW_HEIGHT : 0
   const shown = Math.max(sheet.value, Math.min(sheet.max, wish))
   return (

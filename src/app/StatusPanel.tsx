@@ -27,9 +27,15 @@ export function StatusPanel() {
           title={t('shell.failedTitle')}
           text={t('shell.refusal', { text: status.reason, refusal: status.refusal })}
         >
-          <button className={`${kit.button} ${kit.solid}`} type="button" onClick={() => location.reload()}>
-            {t('shell.reload')}
-          </button>
+          {status.refusal?.why === 'too-costly' ? (
+            <a className={`${kit.button} ${kit.solid}`} href={location.pathname}>
+              {t('shell.startAgain')}
+            </a>
+          ) : (
+            <button className={`${kit.button} ${kit.solid}`} type="button" onClick={() => location.reload()}>
+              {t('shell.reload')}
+            </button>
+          )}
         </Panel>
       )
     case 'halted':

@@ -7,15 +7,15 @@ import { browserView } from '../session/browser-view.ts'
 import { createSession } from '../session/create-session.ts'
 import { PRIVATE_OPEN, type Session } from '../session/session.ts'
 import type { Refusal } from '../run/recording/refusal.ts'
-import type { ViewState } from '../session/store/app-state.ts'
+import { MAKINGS, type ViewState } from '../session/store/app-state.ts'
 import { storyName, type StorySource } from '../story/source.ts'
-import { LISTS } from '../protocol/view/signs.ts'
+import { EVERYTHING, LISTS } from '../protocol/view/signs.ts'
 import { beginsWithOpening, isBare } from '../ui/opening/first-visit.ts'
 import { followStory } from './story-address.ts'
 import { followSigns } from './story-signs.ts'
 import { isReturn, keepOwnRun, ownRun } from '../session/own-run.ts'
 import { startWorker } from './start-worker.ts'
-import { remembered } from '../session/store/stored.ts'
+import { remember, remembered } from '../session/store/stored.ts'
 
 /** Reads the address, starts the run that it means, and listens for another address. */
 export function openPage(): Session {
@@ -25,6 +25,7 @@ export function openPage(): Session {
   const isNewcomer = own === null && isBare()
   const run = isNewcomer ? GREETED : chooseRun(state)
   const tape = remembered('tape')
+  const making = MAKINGS.find((one) => isReturn() && remembered('making', 'tab') === one)
   const view: Partial<ViewState> = {
     ...browserView(),
     tape: tape === null ? !isNewcomer && asked === null : tape === 'open',
@@ -32,6 +33,7 @@ export function openPage(): Session {
     ...(beginsWithOpening() ? { opening: { told: [], over: null }, shown: LISTS } : {}),
     plainLessons: remembered('lessons') !== 'all',
     ...viewOf(state),
+    ...(making !== undefined && { making, lens: 'guide', tape: false, opening: null, shown: EVERYTHING }),
   }
   const session = createSession({
     spawn: startWorker,
@@ -54,17 +56,21 @@ export function openPage(): Session {
   followSigns(session)
   addEventListener('pagehide', () => {
     const now = session.story.getSnapshot()
+    remember('making', session.store.getState().view.making ?? '', 'tab')
     if (now.matches('closed') || now.hasTag('tried')) keepOwnRun(session)
   })
   if (asked !== null) session.story.send({ type: 'OPEN', ...asked })
-  addEventListener('hashchange', ({ oldURL }) => void follow(session, new URL(oldURL).hash))
+  addEventListener(
+    'hashchange',
+    ({ oldURL, newURL }) => void follow(session, new URL(oldURL).hash, new URL(newURL).hash),
+  )
   return session
 }
 
-/** Another address, typed or chosen from the history, in the same page. */
-async function follow(session: Session, before: string): Promise<void> {
+/** Another address, typed or chosen from the history, in the same page. `hash`: a story that was open may have written its own over it since. */
+async function follow(session: Session, before: string, hash: string): Promise<void> {
   const own = ownRun()
-  const { state, notes, refusals } = parseHash(own ?? location.hash)
+  const { state, notes, refusals } = parseHash(own ?? hash)
   const asked = storyIn(state)
   if (asked !== null) {
     const { source, step } = session.story.getSnapshot().context

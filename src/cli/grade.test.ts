@@ -42,13 +42,13 @@ test('a solution counts, a near miss and a changed rule do not, on every student
 
 test('a setting that is free in an exercise may be changed', async () => {
   const { out } = await grade(linkOf('undisturbed', 'heal', 3, { preVote: 'true' }))
-  expect(out).toMatch(/undisturbed +solved at [\d.]+s\S* in 1 action\n$/)
+  expect(out).toMatch(/undisturbed +solved after [\d.]+ s in 1 action\n$/)
 })
 
 test('a link that names no exercise is told of, and a table has a row for it', async () => {
   const { out, exit } = await grade('Bo #v=1&seed=4', '--csv')
   expect(exit).toBe(1)
   expect(out).toBe(
-    'who,exercise,solved,at,actions,differs,problem,link\nBo,,false,,0,,the link names no exercise,#v=1&seed=4\n',
+    'name,task,solved,seconds,actions,not counted because,task id,link\nBo,,false,,0,the link names no exercise,,#v=1&seed=4\n',
   )
 })

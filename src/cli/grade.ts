@@ -1,8 +1,17 @@
-import { ok, refuse } from '../base/result.ts'
+import { ok, type Result } from '../base/result.ts'
 import { gradeAttempt } from '../engine/story/grade-run.ts'
 import { printPos } from '../run/position-text.ts'
-import { exerciseName, gradesCsv, readAttempt, type Graded } from '../story/attempts.ts'
+import {
+  gradeLine,
+  gradesCsv,
+  printable,
+  secondsTaken,
+  whyUncounted,
+  type AttemptedRun,
+  type Graded,
+} from '../story/attempts.ts'
 import { findPage, linkedText } from '../story/guide.ts'
+import type { StorySource } from '../story/source.ts'
 import type { Grade } from '../story/story.ts'
 import { flagOf, parseArgs } from './args.ts'
 import { badUsage, type Io } from './io.ts'
@@ -19,46 +28,47 @@ interface Row extends Pick<Grade, 'solved' | 'actions' | 'differs' | 'firstEditi
   readonly link: string
   readonly exercise: string | null
   readonly at: string | null
+  /** From the task's beginning to `at`. */
+  readonly seconds: number | null
   /** Why it could not be judged. */
   readonly problem: string | null
 }
 
 /** `etcdscope grade`: says of a whole class's links which of them solve their exercise. */
-export function gradeCommand(argv: readonly string[], io: Io): number {
+export async function gradeCommand(argv: readonly string[], io: Io): Promise<number> {
   const args = parseArgs(argv, FLAGS)
   if (!args.ok) return badUsage(io, args.error)
   const path = flagOf(args.value, 'file')
   const file = path === null ? ok('') : readText(path)
   if (!file.ok) return badUsage(io, file.error)
   const lines = [...args.value.positional, ...file.value.split('\n')].map((line) => line.trim())
-  const graded = lines.filter((line) => line !== '').map(gradeLine)
+  const graded = await Promise.all(
+    lines.filter((line) => line !== '').map((line) => gradeLine(line, gradeOf)),
+  )
   const solutions = graded.map(rowOf)
   if (solutions.length === 0) return badUsage(io, 'grade needs links, or --file with one a line')
   const { flags } = args.value
   if (flags.has('json')) io.out(`${JSON.stringify({ solutions })}\n`)
   else if (flags.has('csv')) io.out(gradesCsv(graded))
-  else io.out(solutions.map(humanRow).join(''))
+  else io.out(graded.map(humanRow).join(''))
   return solutions.some(({ problem }) => problem !== null) ? 1 : 0
 }
 
-function gradeLine(line: string): Graded {
-  const attempt = readAttempt(line)
-  const { source, run } = attempt
-  if (!run.ok || source === null) return { attempt, grade: run.ok ? refuse('no link') : run }
+function gradeOf(source: StorySource, run: AttemptedRun | null): Result<Grade> {
   const page = source.kind === 'story' ? linkedText(source) : findPage(readGuide('en'), source)
-  const id = source.kind === 'exercise' ? source.id : null
-  return { attempt, grade: page.ok ? gradeAttempt(page.value.text, id, run.value) : page }
+  return page.ok ? gradeAttempt(page.value.text, source.kind === 'exercise' ? source.id : null, run) : page
 }
 
-function rowOf({ attempt: { who, link, source }, grade }: Graded): Row {
+function rowOf({ attempt: { who, link, task }, grade }: Graded): Row {
   const judged = grade.ok ? grade.value : null
   const { solved = false, at = null, actions = 0, differs = [], firstEdition = false } = judged ?? {}
   return {
     who,
     link,
-    exercise: source === null ? null : exerciseName(source),
+    exercise: task === '' ? null : task,
     solved,
     at: at === null ? null : printPos(at),
+    seconds: judged && secondsTaken(judged),
     actions,
     differs,
     parts: judged?.closest?.parts ?? [],
@@ -67,14 +77,18 @@ function rowOf({ attempt: { who, link, source }, grade }: Graded): Row {
   }
 }
 
-function humanRow({ who, link, exercise, solved, at, actions, differs, problem }: Row): string {
+function humanRow({ attempt: { who, link, task }, grade }: Graded): string {
   const name = who === '' ? `${link.slice(0, 36)}…` : who
   const said =
-    problem ??
-    (solved
-      ? `solved at ${at ?? ''} in ${actions} ${actions === 1 ? 'action' : 'actions'}`
-      : differs.length > 0
-        ? `does not count: ${differs.join(', ')} changed`
-        : `not solved (${actions} ${actions === 1 ? 'action' : 'actions'})`)
-  return `${name.padEnd(38)} ${(exercise ?? '').padEnd(20)} ${said}\n`
+    grade.ok && grade.value.differs.length === 0
+      ? outcomeOf(grade.value)
+      : `${grade.ok ? 'does not count: ' : ''}${whyUncounted(grade)}`
+  return `${printable(`${name.padEnd(38)} ${task.padEnd(24)} ${said}`)}\n`
+}
+
+function outcomeOf(grade: Grade): string {
+  const actions = `${grade.actions} ${grade.actions === 1 ? 'action' : 'actions'}`
+  if (grade.solved) return `solved after ${secondsTaken(grade)?.toFixed(1)} s in ${actions}`
+  const met = grade.goals.filter((_, place) => grade.closest?.parts[place] === true).map(({ text }) => text)
+  return `not solved (${actions})${met.length === 0 ? '' : `; met: ${met.join(', ')}`}`
 }

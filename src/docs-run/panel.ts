@@ -23,7 +23,7 @@ button{min-height:26px}
 input{flex:1;min-width:0;min-height:30px;padding:0 8px;border:1px solid var(--line);border-radius:4px;background:none;color:inherit;font:14px var(--mono,monospace)}
 summary{opacity:.78;cursor:pointer}
 details div{max-height:12em;overflow:auto;font:12px/18px var(--mono,monospace)}
-etcd-scope{scroll-margin:80px 0 16px;margin:0;border:0;border-top:1px solid var(--line);border-radius:0}
+etcd-scope{max-width:min(100%,max(480px,150vh - 150px));scroll-margin:80px 0 16px;margin:0 auto;border:0;border-top:1px solid var(--line);border-radius:0}
 @media(max-width:520px){footer span{flex-basis:100%}}
 @media(pointer:coarse){button,input{min-height:44px}input{font-size:16px}summary{padding:8px 0}}
 @media print{[role=log]{max-height:none;white-space:pre-wrap}form,.skipped,etcd-scope{display:none}}`)

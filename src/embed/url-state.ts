@@ -62,7 +62,11 @@ export function parseHash(hash: string): ParsedHash {
       refusals.push({ why: 'bad-escape', part: broken })
       continue
     }
-    const read = READERS[key] ?? (key.startsWith('set.') ? setting(key.slice(4)) : null)
+    // `by` is for whoever grades the link.
+    if (key === 'by') continue
+    const read =
+      (Object.hasOwn(READERS, key) ? READERS[key] : null) ??
+      (key.startsWith('set.') ? setting(key.slice(4)) : null)
     if (read === null) {
       notes.push(`"${key.slice(0, 40)}" in the address is unknown and was ignored.`)
       continue

@@ -113,6 +113,8 @@ export function refusalText(r: Refusal): string {
       return r.text
     case 'no-run':
       return '还没有载入哪次运行。'
+    case 'too-costly':
+      return '要运行到那个时刻，计算量超出了一个链接的上限。'
     case 'too-late':
       return '太远了：这次运行最多只到一小时。'
     case 'run-ends':

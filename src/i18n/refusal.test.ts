@@ -60,6 +60,7 @@ const ONE_OF_EACH: { readonly [W in Refusal['why']]: Extract<Refusal, { readonly
   'one-group': { why: 'one-group' },
   'no-run': { why: 'no-run' },
   'too-late': { why: 'too-late' },
+  'too-costly': { why: 'too-costly' },
   'run-ends': { why: 'run-ends' },
   'not-loaded': { why: 'not-loaded' },
   'nothing-undone': { why: 'nothing-undone' },

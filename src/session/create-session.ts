@@ -60,7 +60,7 @@ export function createSession(options: SessionOptions): Session {
   })
   const leavePresence = beside === undefined ? begin() : () => undefined
   const controls = runControls(store, frames, run, modes, notices, recording)
-  const story = createStoryPlayer(store, frames, run, modes, client, (line) => controls.line(line, true))
+  const story = createStoryPlayer(store, frames, run, modes, client)
   story.start()
   void run.open(options.recording, options.at)
 

@@ -33,7 +33,6 @@ export function createStoryPlayer(
   run: RunLink,
   modes: ModesActor,
   client: EngineClient,
-  others: Staging['others'],
 ): StoryActor {
   /** The run that was loaded last, and its recording as the page has it. */
   let loaded: { readonly run: string; readonly as: string } | null = null
@@ -83,6 +82,8 @@ export function createStoryPlayer(
 
   /** Markdown and our pages come with the first story. */
   const stager = () => import('./story-stager.ts')
+  const others: Staging['others'] = ({ pos, text }) =>
+    run.change(() => ({ kind: 'line', at: pos, line: text, watch: true, typed: false }))
   const staging: Staging = { store, client, here: () => frames.here(), others }
   const stage = async (order: Order): Promise<Staged> => {
     const [loaded] = await Promise.all([stager(), run.opened()])

@@ -8,7 +8,7 @@ import { refusalText } from '../run/recording/refusal-text.ts'
 import { settingText } from '../run/recording/settings.ts'
 import { loadPage } from '../story/load-guide.ts'
 import { writeQuestion } from '../story/questions/write-question.ts'
-import { beginsWith, partAt, type PlayedStory } from '../story/story.ts'
+import { actsEarly, beginsWith, partAt, type DueLine, type PlayedStory } from '../story/story.ts'
 import type { EngineClient } from './engine-client.ts'
 import type { Order } from './machines/story-machine.ts'
 import type { Judged, Staged } from './machines/story-state.ts'
@@ -25,8 +25,8 @@ export interface Staging {
   readonly client: EngineClient
   /** Where the playhead is. */
   readonly here: () => Pos
-  /** Somebody else types a line. */
-  readonly others: (line: string) => Promise<unknown>
+  /** Somebody else types a line at this moment. What the run had after it is gone. */
+  readonly others: (due: DueLine) => Promise<unknown>
 }
 
 /** Finds the page of a story in the reader's language, and has the worker play it. Rejects with a sentence in English. */
@@ -65,15 +65,21 @@ export function judge(
   const start = runs[0]?.recording
   if (task === null || start === undefined) return () => undefined
   const { begins } = task
-  // In an attempt that goes on, others have done what was due.
-  const isNew = store.getState().run.recording?.inputs.length === start.inputs.length
-  const later = task.later.filter(({ after }) => isNew || begins.at + after > here().at)
   let asked: { readonly recording: Recording; readonly until: Pos } | null = null
+  /** The run after the last line of others: should it still lack that line, it is not done again and again. */
+  let mended: Recording | null = null
+  let due: DueLine | null = null
+  const isDue = (): boolean => due !== null && here().at > due.pos.at
   let busy = false
   let left = false
-  const judged = async (recording: Recording, until: Pos): Promise<Judged> => {
+  const judged = async (
+    recording: Recording,
+    until: Pos,
+  ): Promise<Judged & { readonly due?: DueLine | null }> => {
     const isAlike =
-      beginsWith(recording, start) && JSON.stringify(recording.config) === JSON.stringify(start.config)
+      beginsWith(recording, start) &&
+      !actsEarly(recording, start, begins) &&
+      JSON.stringify(recording.config) === JSON.stringify(start.config)
     if (isAlike)
       return { ...(await ask(client, { about: 'goal', text, recording, begins, until })), otherwise: false }
     const id = source.kind === 'exercise' ? source.id : null
@@ -85,15 +91,19 @@ export function judge(
     const { recording, seenTo } = store.getState().run
     const until = here().at >= seenTo ? here() : endOf(seenTo)
     if (busy || left || recording === null) return
-    if (asked?.recording === recording && comparePos(asked.until, until) === 0) return
+    if (asked?.recording === recording && comparePos(asked.until, until) === 0 && !isDue()) return
     busy = true
     asked = { recording, until }
-    const due = later[0] !== undefined && here().at >= begins.at + later[0].after ? later.shift() : undefined
-    if (due !== undefined) void others(due.text)
     // A worker that has died is told of elsewhere.
     const found = await judged(recording, until).catch(() => null)
     if (left) return
     if (found !== null) tell(found)
+    // Who has undone the line gets it again as soon as time goes on.
+    due = recording === mended ? null : (found?.due ?? null)
+    if (due !== null && isDue() && store.getState().run.recording === recording) {
+      await others(due)
+      mended = store.getState().run.recording
+    }
     await new Promise((resolve) => setTimeout(resolve, JUDGED_EVERY_MS))
     busy = false
     void look()

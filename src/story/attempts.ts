@@ -1,25 +1,36 @@
 import { utf8 } from '../base/bytes.ts'
-import { crc32c } from '../base/crc32c.ts'
 import { ok, refuse, type Result } from '../base/result.ts'
-import { parsePos, printPos } from '../run/position-text.ts'
+import { sha256 } from '../base/sha256.ts'
+import { parsePos } from '../run/position-text.ts'
 import { comparePos, endOf, LONGEST_RUN, type Pos } from '../run/position.ts'
 import { addressProblemText } from '../run/recording/address-problem.ts'
 import { decodeRecording } from '../run/recording/decode-recording.ts'
 import { openRecording } from '../run/recording/open-recording.ts'
 import type { Recording } from '../run/recording/recording.ts'
+import { linkedText } from './guide.ts'
 import type { StorySource } from './source.ts'
 import type { Grade } from './story.ts'
 
 /** A solution may need a moment after the last thing that was done. */
 const AFTER_LAST_INPUT = 10_000_000
 
+/** Letters of a student's name. */
+export const MOST_NAME = 80
+
 /** A line that a teacher has pasted: a link, or a name and a link. */
 export interface Attempt {
   readonly who: string
   readonly link: string
   readonly source: StorySource | null
+  /** Ours by its name; somebody's own by a mark of its text, so that a task that was made easier is another one. '' for none. */
+  readonly task: string
   /** null: the link holds only the task, and nothing was done. */
-  readonly run: Result<{ readonly recording: Recording; readonly until: Pos } | null>
+  readonly run: Result<AttemptedRun | null>
+}
+
+export interface AttemptedRun {
+  readonly recording: Recording
+  readonly until: Pos
 }
 
 /** What became of it, on the page as on the command line. */
@@ -28,15 +39,53 @@ export interface Graded {
   readonly grade: Result<Grade>
 }
 
+/** The link may stand before or behind the name, and in a row of a spreadsheet. Without a name the one in the link counts. */
 export function readAttempt(line: string): Attempt {
-  const words = line.trim().split(/[\s,;]+(?=\S*#)|\s+/)
-  const place = words.findLastIndex((word) => word.includes('#'))
-  const [link = ''] = words.splice(place, 1)
+  const words = line.split(/[\s"<>]+/)
+  const named = words.findIndex((word) => /[#&](?:story|exercise|drill)=/.test(word))
+  const [word = ''] = words.splice(named < 0 ? words.findLastIndex((one) => one.includes('#')) : named, 1)
+  const hash = Math.max(0, word.indexOf('#'))
+  const begins = Math.max(word.lastIndexOf(',', hash), word.lastIndexOf(';', hash)) + 1
+  const link = withoutEnds(word.slice(begins))
   const keys = new URLSearchParams(link.slice(link.indexOf('#') + 1).replaceAll('+', '%2B'))
   const kind = (['exercise', 'drill', 'story'] as const).find((key) => keys.has(key))
   const source = kind === undefined ? null : { kind, id: keys.get(kind) ?? '' }
   const run = source === null ? refuse('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
-  return { who: words.join(' ').slice(0, 80), link, source, run }
+  const who = withoutEnds([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
+  return {
+    who: printable(who.slice(0, MOST_NAME)),
+    link,
+    source,
+    task: source === null ? '' : taskName(source),
+    run,
+  }
+}
+
+/** Without the blanks, commas and semicolons around it. */
+function withoutEnds(text: string): string {
+  const letters = text.split('')
+  const isText = (letter: string): boolean => !' ,;'.includes(letter)
+  return text.slice(letters.findIndex(isText), letters.findLastIndex(isText) + 1)
+}
+
+/** What a student has written moves no cursor, begins no row and turns no text around. */
+export function printable(text: string): string {
+  return text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/gu, ' ')
+}
+
+/** Grades a line. `grade` may throw: that is this link's problem, and not the class's. */
+export async function gradeLine(
+  line: string,
+  grade: (source: StorySource, run: AttemptedRun | null) => Promise<Result<Grade>> | Result<Grade>,
+): Promise<Graded> {
+  const attempt = readAttempt(line)
+  const { source, run } = attempt
+  if (!run.ok || source === null) return { attempt, grade: run.ok ? refuse('no link') : run }
+  try {
+    return { attempt, grade: await grade(source, run.value) }
+  } catch (error) {
+    return { attempt, grade: refuse(String(error)) }
+  }
 }
 
 function runOf(r: string | null, t: string | null): Attempt['run'] {
@@ -55,9 +104,28 @@ function runOf(r: string | null, t: string | null): Attempt['run'] {
   return ok({ recording, until: until.at > LONGEST_RUN ? endOf(LONGEST_RUN) : until })
 }
 
-/** Ours by its name; somebody's own by a mark of its text, so that a task that was made easier is another one. */
-export function exerciseName({ kind, id }: StorySource): string {
-  return kind === 'story' ? `own-${crc32c(utf8(id)).toString(16).padStart(8, '0')}` : id
+function taskName(source: StorySource): string {
+  if (source.kind !== 'story') return printable(source.id.slice(0, MOST_NAME))
+  const page = linkedText(source)
+  const mark = sha256(utf8(page.ok ? page.value.text : source.id)).subarray(0, 10)
+  return `own-${Array.from(mark, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
+}
+
+/** From the task's beginning to its goal, as the page shows it; null where it was not solved. */
+export function secondsTaken({ at, begins }: Grade): number | null {
+  return at === null ? null : Number(((at.at - begins.at) / 1_000_000).toFixed(1))
+}
+
+const BROKEN_RULES: Readonly<Record<string, string>> = {
+  start: 'it acts before the task begins',
+  cover: 'it needs more than a terminal',
+  after: 'what others do was left out',
+}
+
+/** Why a run does not count, or could not be judged; '' when it counts. */
+export function whyUncounted(grade: Result<Grade>): string {
+  if (!grade.ok) return printable(grade.error)
+  return grade.value.differs.map((key) => BROKEN_RULES[key] ?? `${printable(key)} was changed`).join(', ')
 }
 
 /** A row for each, in their order, and a column for each condition of their goals. */
@@ -65,28 +133,38 @@ export function gradesCsv(all: readonly Graded[]): string {
   const conditions = [
     ...new Set(all.flatMap(({ grade }) => (grade.ok ? grade.value.goals.map(({ text }) => text) : []))),
   ]
-  const rows = all.map(({ attempt: { who, link, source }, grade: result }) => {
+  const rows = all.map(({ attempt: { who, link, task }, grade: result }) => {
     const grade = result.ok ? result.value : null
     const met = (condition: string): boolean | undefined =>
       grade?.closest?.parts[grade.goals.findIndex(({ text }) => text === condition)]
     return [
       who,
-      source === null ? '' : exerciseName(source),
+      grade?.title ?? '',
       grade?.solved ?? false,
-      grade?.at == null ? '' : printPos(grade.at),
+      (grade && secondsTaken(grade)) ?? '',
       grade?.actions ?? 0,
       ...conditions.map((condition) => met(condition) ?? ''),
-      grade?.differs.join(' ') ?? '',
-      result.ok ? '' : result.error,
+      whyUncounted(result),
+      task,
       link,
     ]
   })
-  const head = ['who', 'exercise', 'solved', 'at', 'actions', ...conditions, 'differs', 'problem', 'link']
+  const head = [
+    'name',
+    'task',
+    'solved',
+    'seconds',
+    'actions',
+    ...conditions,
+    'not counted because',
+    'task id',
+    'link',
+  ]
   return [head, ...rows].map((row) => `${row.map((value) => cell(String(value))).join()}\n`).join('')
 }
 
 function cell(text: string): string {
-  // A name that a spreadsheet would take for a formula stays text.
-  const plain = /^[=+@-]/.test(text) ? `'${text}` : text
-  return /[",\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain
+  // What a spreadsheet would take for a formula stays text, also where it begins a new cell at each semicolon.
+  const plain = printable(text).replaceAll(/(^|;)(?=[ "]{0,9}[=+@-]|[ "]{10})/g, "$1'")
+  return /[",;]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain
 }

@@ -79,7 +79,9 @@ export function outlineOf({ blocks }: Page): Outline {
 }
 
 /** What others do while the reader works, the earliest first. */
-export function laterOf({ later }: Outline): readonly Extract<StoryAction, { readonly does: 'later' }>[] {
+export function laterOf({
+  later,
+}: Pick<Outline, 'later'>): readonly Extract<StoryAction, { readonly does: 'later' }>[] {
   return later
     .flatMap(({ action }) => (action.does === 'later' ? [action] : []))
     .sort((a, b) => a.after - b.after)

@@ -1,8 +1,18 @@
 import type { Input } from '../run/input/input.ts'
-import type { Pos, SimMicros } from '../run/position.ts'
+import { comparePos, type Pos, type SimMicros } from '../run/position.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import type { TaskGoal } from './task-goals.ts'
-import type { TaskScript } from './write-page.ts'
+
+/** The part of a task's page that is played. Each is a list of lines. */
+export interface TaskScript {
+  readonly beginning: readonly string[]
+  readonly goal: string
+  readonly solution: readonly string[]
+  /** It rings where the beginning ends. */
+  readonly alert: string | null
+  /** The picture is not seen. */
+  readonly covered: boolean
+}
 
 /** What an author wants made of a run. */
 export interface TaskWish {
@@ -42,6 +52,8 @@ export interface Way {
   /** To the goal, or to where it was given up. */
   readonly took: SimMicros
   readonly actions: readonly { readonly after: SimMicros; readonly text: string }[]
+  /** At the console, also those that only looked or were wrong. */
+  readonly lines: number
   /** What service means here: writes are answered; or, where nobody writes all the time, somebody leads. */
   readonly service: 'writes' | 'leader'
   /** While there was none. */
@@ -55,6 +67,17 @@ export interface Way {
 /** How long it was without service. */
 export function silentFor({ silences }: Way): SimMicros {
   return silences.reduce((sum, { from, to }) => sum + to - from, 0)
+}
+
+/** Of the reader's own, from one moment to the other, and without keys like Ctrl-C. */
+export function linesTyped({ typed = [] }: Recording, from: Pos, to: Pos): number {
+  return typed.filter(
+    ({ pos, text, apart }) =>
+      apart !== true &&
+      /^\P{Cc}/u.test(text.trim()) &&
+      comparePos(pos, from) >= 0 &&
+      comparePos(pos, to) <= 0,
+  ).length
 }
 
 const BREAKS: readonly Input['kind'][] = [

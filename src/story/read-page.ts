@@ -17,7 +17,7 @@ import { readProse } from './read-prose.ts'
 const MOST_LETTERS = 200_000
 /** Lists and quotes in each other: ours go two deep. */
 const TOO_DEEP = /^[ \t>*+\-\d.)]{80}/
-const HEAD_KEYS = ['search', 'next', 'alert'] as const
+const HEAD_KEYS = ['search', 'next', 'alert', 'author'] as const
 type Head = Readonly<Partial<Record<(typeof HEAD_KEYS)[number], readonly string[]>>>
 
 /** Reads a Markdown page. Nothing is played: whether its lines make sense is another matter. */

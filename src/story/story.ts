@@ -1,5 +1,5 @@
 import type { Lang } from '../base/lang.ts'
-import type { Pos, SimMicros } from '../run/position.ts'
+import type { Pos } from '../run/position.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import type { Beside } from './beside.ts'
 import type { Facts } from './fact.ts'
@@ -90,8 +90,12 @@ export interface StoryTask {
   readonly covered: boolean
   /** The lines of its first solution. */
   readonly solution: readonly string[]
-  /** What somebody else does, so long after the reader has begun; the earliest first. */
-  readonly later: readonly { readonly after: SimMicros; readonly text: string }[]
+}
+
+/** What somebody else does at this moment of an exercise, by an `after` line. */
+export interface DueLine {
+  readonly pos: Pos
+  readonly text: string
 }
 
 /** As it is typed, `n4 leads`, and in Chinese. */
@@ -113,7 +117,7 @@ export interface Grade {
   readonly at: Pos | null
   /** What was done to the run behind the exercise's start, until it was solved: requests and faults, one each. */
   readonly actions: number
-  /** Settings that are neither the exercise's own nor free in it; `start` where the run begins otherwise. Then it does not count. */
+  /** Settings that are neither the exercise's own nor free in it; `start`, `seed`, `cover` or `after` where the run broke that rule. Then it does not count. */
   readonly differs: readonly string[]
   /** Which of `Task.goals` were true at its end. */
   readonly parts: readonly boolean[]
@@ -126,6 +130,11 @@ export interface Grade {
 /** Whether all that was done in `start` was done in `run`, too, at the same times. */
 export function beginsWith(run: Recording, start: Recording): boolean {
   return JSON.stringify(run.inputs.slice(0, start.inputs.length)) === JSON.stringify(start.inputs)
+}
+
+/** Whoever acts before a task begins has prevented its trouble, and not mended it. */
+export function actsEarly(run: Recording, start: Recording, begins: Pos): boolean {
+  return (run.inputs[start.inputs.length]?.pos.at ?? Infinity) < begins.at
 }
 
 /** What is shown of a story from this stop on. Its task is its last stop; those before it are told as a story of their own. */

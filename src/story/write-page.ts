@@ -5,21 +5,12 @@ import { defaultConfig } from '../run/recording/config.ts'
 import type { RecordedInput, Recording } from '../run/recording/recording.ts'
 import { settingLines } from '../run/recording/setting-lines.ts'
 import { applyAssignment } from '../run/recording/settings.ts'
+import type { TaskScript } from './own-task.ts'
 import { recordedLine } from './recorded-line.ts'
+import { authorLine, type TaskFigures } from './task-figures.ts'
 
 /** Letters that somebody's own words may have. */
 export const MOST = { title: 60, words: 200 } as const
-
-/** The part of a task's page that is played. Each is a list of lines. */
-export interface TaskScript {
-  readonly beginning: readonly string[]
-  readonly goal: string
-  readonly solution: readonly string[]
-  /** It rings where the beginning ends. */
-  readonly alert: string | null
-  /** The picture is not seen. */
-  readonly covered: boolean
-}
 
 export interface TaskWords {
   readonly lang: Lang
@@ -28,8 +19,9 @@ export interface TaskWords {
   readonly assignment: string
   /** The author's own; may be empty. */
   readonly words: string
-  /** Said at the end in the place of the solution, which stays at home. null: the solution travels. */
-  readonly instead: string | null
+  /** false: the solution stays at home. */
+  readonly travels: boolean
+  readonly figures: TaskFigures | null
 }
 
 export interface Caption {
@@ -62,16 +54,22 @@ export function inputLines(inputs: readonly RecordedInput[]): readonly string[] 
 }
 
 /** A task as a page. Whatever its words are, they stay words. */
-export function taskPage(script: TaskScript, { lang, title, assignment, words, instead }: TaskWords): string {
+export function taskPage(
+  script: TaskScript,
+  { lang, title, assignment, words, travels, figures }: TaskWords,
+): string {
   const { beginning, goal, solution, alert, covered } = script
   const rings = alert === null || covered ? '' : `\`${alert}\`${lang === 'zh' ? ' 告警响了。' : ' rings. '}`
+  const head = [
+    ...(alert !== null && covered ? [`alert: ${alert}`] : []),
+    ...(figures === null ? [] : [authorLine(figures)]),
+  ]
   return pageOf([
-    `${alert !== null && covered ? `---\nalert: ${alert}\n---\n` : ''}# ${asWords(title, MOST.title)}`,
+    `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${asWords(title, MOST.title)}`,
     block('lab', [...beginning, ...(covered && alert === null ? ['show only clients'] : []), `goal ${goal}`]),
     rings + asWords(assignment, MOST.words),
     asWords(words, MOST.words),
-    block('lab solution', instead === null ? solution : []),
-    asWords(instead ?? '', MOST.words),
+    travels ? block('lab solution', solution) : '',
   ])
 }
 

@@ -20,6 +20,7 @@ import { SeekableRun } from './seekable-run.ts'
 import { FrameWriter } from './frame-writer.ts'
 import type { answerGuide } from './guide/answer-guide.ts'
 import type { inspectFiles } from './inspect/inspect-part.ts'
+import { reachesWithinBudget } from './load-budget.ts'
 import type * as lines from './line.ts'
 import type { answerLens } from './lens/answer-lens.ts'
 import { ENDS_STEP } from '../run/events/telling.ts'
@@ -211,7 +212,7 @@ export class Host {
     const text = this.parts.dirs?.(recording.config) ?? null
     if (text !== null) return refuse({ why: 'words', text })
     const run = new SeekableRun(recording, this.parts.promises ?? [])
-    run.moveTo(at ?? endOf(0))
+    if (!reachesWithinBudget(run, at ?? endOf(0))) return refuse({ why: 'too-costly' })
     // Of a run that begins with data dirs nothing is judged.
     if (this.parts.promises === undefined && recording.config.dataDirs === undefined) void this.watchLate()
     const again = this.run !== null && sameInputs(this.run.recording, recording)

@@ -216,7 +216,7 @@ function isBlank(text: string): boolean {
 }
 
 /** As a reader types it: the word etcdctl may be left out. */
-function lenient(text: string): Result<LabLine> {
+export function lenient(text: string): Result<LabLine> {
   const verb = /^\s*([^\s|&]*)/.exec(text)?.[1] ?? ''
   const isWhole = isLabVerb(verb) || verb.startsWith('#')
   const line = parseLabLine(isWhole ? text : `etcdctl ${text}`, 1)

@@ -46,9 +46,9 @@ export class Budget {
     return this.steps / this.most.steps
   }
 
-  /** Before every line of a script that does something. Throws `BudgetSpent`. */
-  spendLine(sim: Simulation): void {
-    this.steps += Math.ceil(bytesOf(sim) / BYTES_A_STEP)
+  /** Before every line of a script that does something. `besides`: steps that it costs elsewhere. Throws `BudgetSpent`. */
+  spendLine(sim: Simulation, besides = 0): void {
+    this.steps += besides + Math.ceil(bytesOf(sim) / BYTES_A_STEP)
     this.spend(sim)
   }
 

@@ -2,11 +2,13 @@ import { comparePos, type Pos } from '../../run/position.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import type { Facts } from '../../story/fact.ts'
 import type { StoryNow } from '../../story/now.ts'
-import type { ReadPlace } from '../../story/places.ts'
+import type { Outline } from '../../story/outline.ts'
 import { Player } from '../sim/player.ts'
-import type { Grade } from '../../story/story.ts'
+import type { DueLine, Grade } from '../../story/story.ts'
 import { Budget, STORY_COSTS, type Costs } from './budget.ts'
+import { Others } from './others.ts'
 import { RunReader } from './run-reader.ts'
+import { TypedLines } from './typed-lines.ts'
 
 /** A reader takes more time than a story does. */
 const RUN_COSTS: Costs = { ...STORY_COSTS, steps: 3 * STORY_COSTS.steps }
@@ -19,13 +21,21 @@ export interface Aim {
   readonly parts: readonly boolean[]
 }
 
+const NO_PAGE = { later: [], solvedPlaces: new Map() }
+
 /** Plays a reader's run beside the one that is shown, and tells when the goal was reached. Goes only forward. Throws `BudgetSpent`. */
 export class GoalWatch {
-  /** What `places` say at the moment that solves it. */
+  /** What the page's words in braces say at the moment that solves it. */
   facts: Facts = {}
   /** The first moment at which most parts of the goal were true. */
   closest: Grade['closest'] = null
+  /** What somebody else had to do, and the run lacks: it is not judged beyond. */
+  missing: DueLine | null = null
+  readonly others: Others
   private most = -1
+  private readonly typed = new TypedLines()
+  /** So many of the recording's typed lines were heard. */
+  private heard: number
   private readonly reader: RunReader
   private readonly since: number
   private player: Player
@@ -36,7 +46,7 @@ export class GoalWatch {
     recording: Recording,
     begins: Pos,
     private readonly aim: Aim,
-    private readonly places: ReadonlyMap<string, ReadPlace> = new Map(),
+    private readonly page: Pick<Outline, 'later' | 'solvedPlaces'> = NO_PAGE,
     private readonly budget = new Budget(RUN_COSTS),
   ) {
     this.player = Player.start(recording)
@@ -45,6 +55,8 @@ export class GoalWatch {
       budget.spend(sim)
       this.reader.read(sim)
     })
+    this.others = new Others(page, begins.at)
+    this.heard = (recording.typed ?? []).filter(({ pos }) => pos.at < begins.at).length
     this.since = this.player.sim.trace.length - 1
     this.ask()
   }
@@ -54,13 +66,35 @@ export class GoalWatch {
     const { player } = this
     while (this.solved === null) {
       const next = player.nextPos()
-      if (next === null || comparePos(next, until) > 0) break
+      const line = player.recording.typed?.[this.heard]
+      const isLine = line !== undefined && (next === null || comparePos(line.pos, next) < 0)
+      const coming = isLine ? line.pos : next
+      if (this.others.dueAt <= Math.min(coming?.at ?? Infinity, until.at)) {
+        this.budget.spendLine(player.sim)
+        this.missing = this.others.missingIn(player.recording, player.sim)
+        if (this.missing === null) continue
+        break
+      }
+      if (coming === null || comparePos(coming, until) > 0) break
+      if (isLine) {
+        this.heard++
+        player.runTo(line.pos)
+        this.budget.spendLine(player.sim)
+        this.typed.hear(line.text, player.sim)
+        this.ask()
+        continue
+      }
       const input = player.step()
       this.ask()
       if (input === null) this.budget.spend(player.sim)
       else this.budget.spendLine(player.sim)
     }
     return this.solved !== null && comparePos(this.solved, until) <= 0 ? this.solved : null
+  }
+
+  /** So many Inputs of the run were done by the latest moment that was asked about, or by the one that solved it. */
+  get inputsDone(): number {
+    return this.player.inputsDone
   }
 
   /** Which parts of the goal are true at the latest moment that was asked about; once it is solved, all are. */
@@ -72,12 +106,17 @@ export class GoalWatch {
   follow(recording: Recording): boolean {
     const { recording: mine, sim, inputsDone } = this.player
     if (recording === mine) return true
+    const { typed = [] } = recording
     const isSame =
       recording.seed === mine.seed &&
       JSON.stringify(recording.config) === JSON.stringify(mine.config) &&
       JSON.stringify(recording.inputs.slice(0, inputsDone)) ===
         JSON.stringify(mine.inputs.slice(0, inputsDone)) &&
-      recording.inputs.slice(inputsDone).every(({ pos }) => comparePos(pos, sim.pos) >= 0)
+      JSON.stringify(typed.slice(0, this.heard)) === JSON.stringify(mine.typed?.slice(0, this.heard) ?? []) &&
+      [...recording.inputs.slice(inputsDone), ...typed.slice(this.heard)].every(
+        ({ pos }) => comparePos(pos, sim.pos) >= 0,
+      ) &&
+      [...this.others.done].every((place) => place < inputsDone)
     if (isSame) this.player = this.player.fork(recording, sim.pos)
     return isSame
   }
@@ -85,13 +124,12 @@ export class GoalWatch {
   private ask(): void {
     const { sim } = this.player
     const m = this.reader.read(sim)
-    // A recording has requests, and no lines that were typed.
     const now = {
       m,
       since: this.since,
       leaderless: this.reader.leaderless,
       began: () => null,
-      typed: () => null,
+      typed: (command: string) => this.typed.newest(command),
     }
     this.aim.look(now)
     const { parts } = this.aim
@@ -99,6 +137,6 @@ export class GoalWatch {
     if (met > this.most) [this.most, this.closest] = [met, { pos: sim.pos, parts }]
     if (!this.aim.areReached) return
     this.solved = sim.pos
-    this.facts = Object.fromEntries([...this.places].map(([text, read]) => [text, read(now)]))
+    this.facts = Object.fromEntries([...this.page.solvedPlaces].map(([text, read]) => [text, read(now)]))
   }
 }

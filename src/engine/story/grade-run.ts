@@ -1,5 +1,6 @@
 import { ok, refuse, type Result } from '../../base/result.ts'
-import { comparePos, START, type Pos } from '../../run/position.ts'
+import { isByHand } from '../../run/input/by-hand.ts'
+import { START, type Pos } from '../../run/position.ts'
 import type { ClusterConfig } from '../../run/recording/config.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import { settingText } from '../../run/recording/settings.ts'
@@ -7,7 +8,7 @@ import { minorNameOf } from '../../run/releases/release-name.ts'
 import { NEWEST } from '../../run/releases/releases.ts'
 import { Goals } from '../../story/goals.ts'
 import { faultText } from '../../story/page.ts'
-import { beginsWith, type Grade } from '../../story/story.ts'
+import { actsEarly, beginsWith, type Grade } from '../../story/story.ts'
 import { BudgetSpent } from './budget.ts'
 import { FIRST_EDITION } from './first-edition.ts'
 import { GoalWatch, type Aim } from './goal-watch.ts'
@@ -56,16 +57,21 @@ function gradeBy(text: string, aim: Aim | null, recording: Recording, until: Pos
   const differs = differences(config, start.config)
   if (!beginsWith(recording, start)) differs.push('start')
   if (outline.seed !== null && seed !== outline.seed) differs.push('seed')
-  const own = inputs.slice(start.inputs.length)
   const { goals, begins } = task
-  // Whoever acts before the task begins has prevented the trouble, and not mended it.
-  if (differs.length === 0 && own.some(({ pos }) => pos.at < begins.at) && outline.seed !== null)
-    differs.push('start')
+  // The first edition had no such rule.
+  if (differs.length === 0 && aim === null && actsEarly(recording, start, begins)) differs.push('start')
   try {
-    const watch = differs.length > 0 ? null : new GoalWatch(recording, begins, aim ?? new Goals(outline))
-    const at = watch?.solvedAt(until) ?? null
-    const actions = own.filter(({ pos }) => at === null || comparePos(pos, at) < 0).length
-    const { parts = [], closest = null } = watch ?? {}
+    const watch =
+      differs.length > 0 ? null : new GoalWatch(recording, begins, aim ?? new Goals(outline), outline)
+    const solvedAt = watch?.solvedAt(until) ?? null
+    const own = inputs
+      .slice(0, solvedAt === null ? undefined : watch?.inputsDone)
+      .filter((_, place) => place >= start.inputs.length && watch?.others.done.has(place) !== true)
+    if (watch !== null && task.covered && !own.every(({ input }) => isByHand(input))) differs.push('cover')
+    if (own.some(({ pos }) => pos.at > (watch?.missing?.pos.at ?? Infinity))) differs.push('after')
+    const at = differs.length > 0 ? null : solvedAt
+    const actions = own.length
+    const { parts = [], closest = null } = (differs.length > 0 ? null : watch) ?? {}
     return ok({
       title,
       goals,

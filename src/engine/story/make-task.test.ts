@@ -190,7 +190,7 @@ test('a stranger’s run is judged within a budget', () => {
     brokenAndMended(),
     endOf(0),
     never,
-    new Map(),
+    undefined,
     new Budget({ steps: 10_000, bytes: Infinity }),
   )
   expect(() => watch.solvedAt(endOf(3_600_000_000))).toThrow(BudgetSpent)

@@ -1,15 +1,22 @@
 import { ok, refuse, type Result } from '../../base/result.ts'
 import { isByHand } from '../../run/input/by-hand.ts'
 import { newMembersOf } from '../../run/input/input-parse.ts'
-import { comparePos, endOf, type Pos, type SimMicros } from '../../run/position.ts'
+import { comparePos, endOf, START, type Pos, type SimMicros } from '../../run/position.ts'
 import type { RecordedInput, Recording } from '../../run/recording/recording.ts'
 import { parseCondition, type Condition } from '../../story/condition.ts'
 import type { StoryNow } from '../../story/now.ts'
-import type { OfferedGoal, TaskOffer, TaskWish, Way } from '../../story/own-task.ts'
+import {
+  linesTyped,
+  type OfferedGoal,
+  type TaskOffer,
+  type TaskScript,
+  type TaskWish,
+  type Way,
+} from '../../story/own-task.ts'
 import { BrokenStory, faultText } from '../../story/page.ts'
 import { recordedLine } from '../../story/recorded-line.ts'
 import { taskGoals } from '../../story/task-goals.ts'
-import { clusterLines, inputLines, taskPage, type TaskScript } from '../../story/write-page.ts'
+import { clusterLines, inputLines, taskPage } from '../../story/write-page.ts'
 import { Player } from '../sim/player.ts'
 import { Budget, BudgetSpent } from './budget.ts'
 import { GoalWatch, type Aim } from './goal-watch.ts'
@@ -44,7 +51,8 @@ export function solutionOf(
   return withinBudget(() => {
     const how = { seed: outline.seed ?? seed, budget: new Budget() }
     const { recording, begun, ends } = playRoute(outline, route, alertOf(page), how)
-    return ok({ recording, way: wayOf(outline, recording, begun.inputs, begun.pos, ends) })
+    // It has been played with what others do, at moments of its own.
+    return ok({ recording, way: wayOf({ ...outline, later: [] }, recording, begun.inputs, begun.pos, ends) })
   })
 }
 
@@ -86,7 +94,12 @@ function offerOf(wish: TaskWish): Result<TaskOffer> {
   const begins = rings?.pos ?? (comparePos(first, shown) > 0 ? first : shown)
   const run = sensible({ ...start, inputs: [...start.inputs, ...movedTo(begins, own)] })
   const solution = run.inputs.slice(start.inputs.length)
-  const { goals, reached } = goalsIn(start, run, begins)
+  const { goals, reached } = goalsIn(
+    start,
+    run,
+    begins,
+    comparePos(first, begins) === 0 ? null : { recording, first },
+  )
   const offered = goals.filter(({ is }) => is === 'reached')
   const goal = offered.find(({ condition }) => condition === wish.goal) ?? offered[0]
   const ends = goal === undefined ? undefined : reached.get(goal.condition)
@@ -106,11 +119,17 @@ function offerOf(wish: TaskWish): Result<TaskOffer> {
     title: 'Task',
     assignment: 'Solve it.',
     words: '',
-    instead: null,
+    travels: true,
+    figures: null,
   })
   const proof = solutionOf(page, recording.seed)
   if (!proof.ok) return proof
-  return ok({ ...offer, made: proof.value?.way.solved == null ? null : { script, way: proof.value.way } })
+  if (proof.value?.way.solved == null) return ok({ ...offer, made: null })
+  // The page has what he did, and not what he typed for it.
+  const { way } = proof.value
+  const broke = recording.inputs[cut - 1]?.pos ?? START
+  const lines = linesTyped(recording, { ...broke, seq: broke.seq + 1 }, endOf(first.at + way.took))
+  return ok({ ...offer, made: { script, way: { ...way, lines } } })
 }
 
 /** The same actions with the same time between them, the first of them at `begins`. */
@@ -139,18 +158,28 @@ function ringingIn(
   return rung.rings
 }
 
-/** `start`: the run in which nobody does anything. `reached`: where the author's comes to each goal. */
-function goalsIn(start: Recording, run: Recording, begins: Pos) {
+/** `start`: the run in which nobody does anything. `seen`: the author's as he saw it, where `run` has put his solution off. `reached`: where `run` comes to each goal. */
+function goalsIn(
+  start: Recording,
+  run: Recording,
+  begins: Pos,
+  seen: { readonly recording: Recording; readonly first: Pos } | null,
+) {
   const members = run.inputs.reduce(
     (names, { input }) => [...new Set([...names, ...newMembersOf(input, names)])],
     run.config.initialCluster.map(({ name }) => name),
   )
   const all = taskGoals(members).map((goal) => ({ ...goal, parsed: parseCondition(goal.condition) }))
   // Only for `awaited` is it worth waiting long.
-  const firsts = (recording: Recording, conditions: readonly Condition[], awaited = conditions): Firsts => {
+  const firsts = (
+    recording: Recording,
+    conditions: readonly Condition[],
+    awaited = conditions,
+    from = begins,
+  ): Firsts => {
     const aim = new Firsts(conditions)
-    const last = Math.max(begins.at, recording.inputs.at(-1)?.pos.at ?? 0)
-    const watch = new GoalWatch(recording, begins, aim)
+    const last = Math.max(from.at, recording.inputs.at(-1)?.pos.at ?? 0)
+    const watch = new GoalWatch(recording, from, aim)
     watch.solvedAt(endOf(last + TO_SHOW))
     if (awaited.some(({ text }) => !aim.reached.has(text) && !aim.already.has(text)))
       watch.solvedAt(endOf(last + TO_WORK))
@@ -178,7 +207,15 @@ function goalsIn(start: Recording, run: Recording, begins: Pos) {
     if (isUntried) return { ...goal, zh: parsed.zh, is: 'nobody writes', after: 0 }
     return { ...goal, zh: parsed.zh, is, after: is === 'reached' ? (pos?.at ?? 0) - begins.at : 0 }
   })
-  return { goals: goals.filter(({ usual, is }) => usual || is === 'reached'), reached }
+  // An election that is put off may have another winner: he is not offered a leader whom he never saw.
+  const leads = won.filter(({ text }) => /^n\d+ leads$/.test(text))
+  const his =
+    seen === null || leads.length === 0 ? reached : firsts(seen.recording, leads, [], seen.first).reached
+  const isStrange = (goal: string): boolean => leads.some(({ text }) => text === goal) && !his.has(goal)
+  return {
+    goals: goals.filter(({ usual, is, condition }) => usual || (is === 'reached' && !isStrange(condition))),
+    reached,
+  }
 }
 
 /** Where each of several conditions comes true for the first time. */

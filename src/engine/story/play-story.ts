@@ -3,7 +3,7 @@ import { ALERT_RULES, type AlertName } from '../../metrics/alert-rules.ts'
 import type { Release } from '../../run/releases/releases.ts'
 import { goalsOf, partsOf } from '../../story/goals.ts'
 import { linksAsText } from '../../story/links-as-text.ts'
-import { laterOf, outlineOf, type Branch, type Outline, type SaidOutline } from '../../story/outline.ts'
+import { outlineOf, type Branch, type Outline, type SaidOutline } from '../../story/outline.ts'
 import { BrokenStory, type Page, type StoryFault } from '../../story/page.ts'
 import { readPage } from '../../story/read-page.ts'
 import type { PlayedBranch, PlayedSaid, PlayedStory, StoryTask } from '../../story/story.ts'
@@ -173,7 +173,6 @@ function taskOf({ alert }: Page, outline: Outline, run: PlayedRoute | undefined)
     solution: (solution?.steps.slice(solution.from) ?? []).flatMap((step) =>
       step.kind === 'line' ? [step.text] : [],
     ),
-    later: laterOf(outline).map(({ after, line }) => ({ after, text: line.text })),
   }
 }
 

@@ -1,7 +1,11 @@
+import { READER } from '../../run/input/client-name.ts'
+import type { Input } from '../../run/input/input.ts'
 import type { SimMicros } from '../../run/position.ts'
 import type { LabLine } from '../../run/script/lab-script.ts'
 import { plainText } from '../../run/script/lab-words.ts'
 import type { TypedCommand } from '../../story/now.ts'
+import { lenient, Terminal } from '../lab/terminal.ts'
+import type { Simulation } from '../sim/simulation.ts'
 
 interface Typed extends TypedCommand {
   readonly line: string
@@ -30,6 +34,22 @@ export class TypedLines {
         this.lines[place] = { ...typed, status: exit === 0 ? 'ok' : 'error', text: exit === 0 ? out : err }
       },
     }
+  }
+
+  /** A line of a reader's counts only where the tool has answered it without asking anybody: all else is among the run's requests. */
+  hear(text: string, sim: Simulation): void {
+    const line = lenient(text)
+    if (!line.ok || line.value.action.kind !== 'etcdctl') return
+    const asked: Input[] = []
+    const terminal = new Terminal(sim, (input) => {
+      asked.push(input)
+      return 'it is only listened to'
+    })
+    terminal.type(text, READER, false)
+    const { endedAt = null, exit = 0, pieces = [] } = terminal.line(0) ?? {}
+    if (asked.length > 0 || endedAt === null) return
+    const printed = (to: string): string => pieces.map((one) => (one.to === to ? one.text : '')).join('')
+    this.start(line.value, sim.pos.at).end(exit, printed('out'), printed('err'))
   }
 
   /** When the newest line was started that begins so, with or without its `etcdctl`. */

@@ -1,11 +1,11 @@
 import type { TraceOf } from '../../run/events/trace.ts'
 import { inputText } from '../../run/input/input-text.ts'
-import { comparePos, type Pos, type SimMicros } from '../../run/position.ts'
+import type { Pos, SimMicros } from '../../run/position.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import { Goals } from '../../story/goals.ts'
 import type { StoryNow } from '../../story/now.ts'
 import type { Outline } from '../../story/outline.ts'
-import type { Way } from '../../story/own-task.ts'
+import { linesTyped, type Way } from '../../story/own-task.ts'
 import { areWritesAnswered, isWrite } from '../../story/writes.ts'
 import { GoalWatch, type Aim } from './goal-watch.ts'
 
@@ -13,18 +13,20 @@ import { GoalWatch, type Aim } from './goal-watch.ts'
 export function wayOf(outline: Outline, recording: Recording, given: number, begins: Pos, until: Pos): Way {
   const service = recording.config.workload > 0 ? 'writes' : 'leader'
   const count = new Count(new Goals(outline), begins.at, service)
-  const solved = new GoalWatch(recording, begins, count).solvedAt(until)
+  const watch = new GoalWatch(recording, begins, count, outline)
+  const solved = watch.solvedAt(until)
   const ends = solved ?? until
   const took = Math.max(0, ends.at - begins.at)
   const actions = recording.inputs
-    .slice(given)
-    .filter(({ pos }) => comparePos(pos, ends) < 0)
+    .slice(0, watch.inputsDone)
+    .filter((_, place) => place >= given && !watch.others.done.has(place))
     .map(({ pos, input }) => ({ after: pos.at - begins.at, text: inputText(input) }))
   const silences = count.silences.map(({ from, to }) => ({ from, to: to ?? took }))
   return {
     solved,
     took,
     actions,
+    lines: linesTyped(recording, begins, ends),
     service,
     silences,
     failed: count.failed,

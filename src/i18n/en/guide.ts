@@ -38,6 +38,8 @@ export const guide = {
   leadsNow: (p: { name: string }) => `${p.name} leads`,
   leaderless: (p: { seconds: string }) => `${p.seconds} seconds without a leader`,
   yourTurn: 'your turn',
+  isSolved: 'solved',
+  touchOne: 'Choose a member in the picture to see what can be done with it.',
   leave: 'Play freely from here',
   leaveStory: 'Leave, to all questions',
   showsIt: 'shows what happens',

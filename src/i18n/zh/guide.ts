@@ -38,6 +38,8 @@ export const guide: Catalogue<typeof en> = {
   leadsNow: (p) => `${p.name} 接任`,
   leaderless: (p) => `${p.seconds} 秒没有领导者`,
   yourTurn: '轮到你了',
+  isSolved: '已完成',
+  touchOne: '在画面上选一个成员，就能看到可以对它做什么。',
   leave: '从这里自己玩',
   leaveStory: '退出，看全部问题',
   showsIt: '看看会怎样',

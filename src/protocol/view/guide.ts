@@ -1,5 +1,5 @@
 import type { Facts } from '../../story/fact.ts'
-import type { Grade, PlayedStory } from '../../story/story.ts'
+import type { DueLine, Grade, PlayedStory } from '../../story/story.ts'
 import type { OutageSettings, Outage } from '../../run/claims/outage.ts'
 import type { Pos, SimMicros } from '../../run/position.ts'
 import type { Recording } from '../../run/recording/recording.ts'
@@ -67,6 +67,8 @@ export interface GoalJudgement {
   readonly parts: readonly boolean[]
   /** For what is said when it is solved. */
   readonly facts: Facts
+  /** What somebody else has to do before it is judged further. */
+  readonly due: DueLine | null
 }
 
 /** How a run and the one beside it differ, up to one moment. Cheap to ask again: only what is new is played. */

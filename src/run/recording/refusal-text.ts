@@ -126,6 +126,7 @@ const PLAIN: Readonly<Record<PlainRefusal, string>> = {
   'group-empty': 'a group has at least one member',
   'one-group': 'a partition has at least two groups',
   'no-run': 'No run is loaded.',
+  'too-costly': 'That moment takes more work to reach than a link may ask for.',
   'too-late': 'That moment is more than an hour into the run.',
   'run-ends':
     'The run stands still here: a page follows it for one virtual hour. Go back in it, or reload to begin again.',

@@ -93,6 +93,7 @@ export type AddressProblem =
 type PlainHostRefusal =
   | 'no-run'
   | 'too-late'
+  | 'too-costly'
   | 'run-ends'
   | 'not-loaded'
   | 'nothing-undone'

@@ -132,7 +132,8 @@ export type Selection =
   /** `key`: one UTF-16 unit a byte. */
   | { readonly kind: 'key'; readonly key: string }
 
-export type Making = 'task' | 'captions' | 'script' | 'grades'
+export const MAKINGS = ['task', 'captions', 'script', 'grades'] as const
+export type Making = (typeof MAKINGS)[number]
 
 export interface ViewState {
   readonly lens: LensId

@@ -120,14 +120,24 @@ function Row({
   const session = useSession()
   const run = ({ inputs, log, write }: StageAction): void => {
     if (log !== undefined) session.show({ lens: 'members', serverLog: { member: log } })
-    else if (write === undefined) void actAll(session, inputs)
-    else {
+    else if (write === undefined) {
+      // The button goes with what it did; the keys stay at its member.
+      if (document.activeElement?.matches(':focus-visible') === true)
+        document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
+      void actAll(session, inputs)
+    } else {
       session.select({ kind: 'client', client: write.client })
       session.form({ verb: 'put', to: write.to })
     }
   }
   return (
-    <div className={docked ? styles.docked : styles.row} style={style} role="toolbar" aria-label={offer.name}>
+    <div
+      className={docked ? styles.docked : styles.row}
+      style={style}
+      role="toolbar"
+      aria-label={offer.name}
+      data-actions=""
+    >
       {offer.actions.map((action) => (
         <button key={action.id} type="button" className={styles.act} onClick={() => run(action)}>
           {action.label}

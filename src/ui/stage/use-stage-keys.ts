@@ -9,7 +9,7 @@ import { chooseMember, drawWall } from './use-tool.ts'
 
 /**
  * The stage's keys, wherever on the page the focus is, except in a field or a dialog: digits choose members and take
- * the focus there, `k` crashes the member that the reader sees as current, `p` draws a wall, Enter finishes it, Escape lets go.
+ * the focus there, `k` crashes the member that the reader sees as current, `p` draws a wall, Enter finishes it or leads to a member's actions, Escape lets go.
  */
 export function useStageKeys(
   world: World,
@@ -33,6 +33,9 @@ export function useStageKeys(
     )
       return
     if (event.key === 'Enter' && keepsEnter(event.target)) return
+    // What can be done to a member stands far behind it among the tab stops.
+    if (event.key === 'Enter' && armed === null && focusedMember(event.target) !== null)
+      setTimeout(() => document.querySelector<HTMLElement>('[data-actions] button')?.focus(), 50)
     if (take(event.key, event.target)) event.preventDefault()
   })
 

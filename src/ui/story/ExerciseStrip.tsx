@@ -34,6 +34,10 @@ export function ExerciseStrip({ now, guide, children }: Tried & { readonly child
   const words = (prose: Prose | null | undefined) => (
     <Parts parts={proseParts(prose ?? [], { ...stop?.facts, ...facts }, story?.lang ?? t.lang)} />
   )
+  const isUntouched =
+    useApp(({ run }) => run.acts.length === 0) &&
+    now.matches('trying') &&
+    now.context.source?.kind === 'story'
   const isNoticed = useApp(({ notice }) => notice !== null)
   // There the run says nothing.
   const isCalm = useApp(({ view }) => view.shown.stand !== undefined)
@@ -68,6 +72,7 @@ export function ExerciseStrip({ now, guide, children }: Tried & { readonly child
               {otherwise ? t('otherwise') : words(opened > 0 ? hints[opened - 1] : stop?.note)}
             </p>
           )}
+          {isUntouched && <p className={styles.hint}>{t('touchOne')}</p>}
           {isSolved && at !== null ? <Proof at={at} /> : free.map((key) => <Setting key={key} name={key} />)}
         </div>
         {!isSolved && (
@@ -128,18 +133,22 @@ function Ways({ now, guide, children }: Tried & { readonly children: ReactNode }
   const { hints: opened, story, source } = now.context
   const isSolved = now.matches('solved')
   const hasHint = !isSolved && opened < (story?.task?.hints.length ?? 0)
+  // Somebody's own task leads to no other.
+  const isAlone = source?.kind === 'story' && !isSolved && !hasHint
   const next = source === null ? null : following(source, guide)
   return (
     <div className={styles.ways}>
       <button
         type="button"
         className={`${controls.button} ${styles.back}`}
+        style={isAlone ? { gridColumn: '1 / 3', width: 'auto' } : undefined}
         aria-label={t('startAgain')}
         title={t('startAgain')}
         disabled={!now.hasTag('tried')}
         onClick={() => session.story.send({ type: 'AGAIN' })}
       >
         <RotateCcw size={22} aria-hidden="true" />
+        {isAlone && t('startAgain')}
       </button>
       {hasHint ? (
         <button
@@ -150,7 +159,7 @@ function Ways({ now, guide, children }: Tried & { readonly children: ReactNode }
         >
           {t(opened === 0 ? 'hint' : 'nextHint')}
         </button>
-      ) : (
+      ) : isAlone ? null : (
         <button
           type="button"
           className={`${controls.button} ${isSolved ? controls.solid : ''} ${styles.next}`}

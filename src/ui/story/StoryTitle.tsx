@@ -121,7 +121,7 @@ function progressOf(
   places: readonly NamedPlace[],
   t: ReturnType<typeof useT<typeof GUIDE.en>>,
 ): string {
-  if (mannerOf(context) === 'exercise') return t('yourTurn')
+  if (mannerOf(context) === 'exercise') return t(context.solved === null ? 'yourTurn' : 'isSolved')
   if (context.drawn !== null) return t('inARow', { n: context.streak, of: ENOUGH })
   return places.length === 0
     ? ''

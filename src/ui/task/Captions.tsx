@@ -1,6 +1,5 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
-import { create } from 'zustand'
 
 import { useT } from '../../i18n/use-t.ts'
 import { comparePos, endOf, START } from '../../run/position.ts'
@@ -8,18 +7,23 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import { MOST, type Caption } from '../../story/write-page.ts'
 import controls from '../kit/controls.module.css'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
+import { keptDraft } from './kept-draft.ts'
 import { OWN, secondsOf } from './own-texts.ts'
 import { useAsked } from './use-asked.ts'
 
-const useDraft = create<{
+const useDraft = keptDraft<{
   readonly title: string
   readonly of: string
   readonly captions: readonly Caption[]
-}>(() => ({
-  title: '',
-  of: '',
-  captions: [],
-}))
+}>(
+  'captions',
+  {
+    title: '',
+    of: '',
+    captions: [],
+  },
+  ['title', 'of', 'captions'],
+)
 const NONE: readonly Caption[] = []
 
 /** Those that were written for the cluster that is shown, in the order of their moments. */

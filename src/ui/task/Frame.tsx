@@ -75,19 +75,27 @@ export function Strip({
   )
 }
 
-/** `onClick` null: not yet. */
+/** `onClick` null: not yet. `leads`: it takes the focus once it can be pressed. */
 export function Ink({
   hint,
+  leads = false,
   onClick,
   children,
 }: {
   readonly hint?: string
+  readonly leads?: boolean
   readonly onClick: (() => void) | null
   readonly children: ReactNode
 }) {
+  const button = useRef<HTMLButtonElement>(null)
+  const takesFocus = leads && onClick !== null
+  useEffect(() => {
+    if (takesFocus && hasKeys()) button.current?.focus()
+  }, [takesFocus])
   return (
     <p className="own-ink">
       <button
+        ref={button}
         type="button"
         className={`${controls.button} ${onClick === null ? '' : controls.solid}`}
         disabled={onClick === null}
@@ -105,10 +113,12 @@ export function CopyLink({
   link,
   label,
   hint,
+  onCopied,
 }: {
   readonly link: string | null
   readonly label?: string
   readonly hint?: string
+  readonly onCopied?: () => void
 }) {
   const t = useT(OWN)
   const session = useSession()
@@ -118,6 +128,7 @@ export function CopyLink({
     if (isPrivate) return session.say('refusal', t('private'))
     if (!(await copyText(text))) return session.say('news', text)
     setCopied(true)
+    onCopied?.()
     setTimeout(() => setCopied(false), COPIED_MS)
   }
   return (
@@ -143,6 +154,11 @@ export function PageLinks({ page, open }: { readonly page: string | null; readon
       </button>
     </>
   )
+}
+
+/** Under a finger a focus only draws a ring, or brings a keyboard that hides the page. */
+export function hasKeys(): boolean {
+  return !matchMedia('(pointer: coarse)').matches
 }
 
 export function addressOf(hash: string): string {

@@ -4,7 +4,7 @@ import { useState, type KeyboardEvent } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { inputText } from '../../run/input/input-text.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { exerciseName, gradesCsv, type Graded } from '../../story/attempts.ts'
+import { gradesCsv, type Graded } from '../../story/attempts.ts'
 import controls from '../kit/controls.module.css'
 import { gradeAll, outcomeOf, OUTCOMES, useClassGrades, type Outcome } from './class-grades.ts'
 import { Ink, Panel, saveText, Strip } from './Frame.tsx'
@@ -12,15 +12,15 @@ import { OWN, secondsOf } from './own-texts.ts'
 
 const change = useClassGrades.setState
 const NAMED = 8
+/** Without this mark it does not read the file as UTF-8. */
+const FOR_EXCEL = '\ufeff'
 
 export function GradesPanel() {
   const t = useT(OWN)
   const { pasted, lines, graded } = useClassGrades()
   const classes = new Map<string, Graded[]>()
-  for (const one of graded) {
-    const name = one.attempt.source === null ? '' : exerciseName(one.attempt.source)
-    classes.set(name, [...(classes.get(name) ?? []), one])
-  }
+  for (const one of graded) classes.set(one.attempt.task, [...(classes.get(one.attempt.task) ?? []), one])
+  const sorted = [...classes].sort(([, a], [, b]) => b.length - a.length)
   return (
     <Panel head={t('gradeHead')}>
       {lines === null ? (
@@ -34,16 +34,21 @@ export function GradesPanel() {
           onChange={({ target }) => change({ pasted: target.value })}
         />
       ) : (
-        [...classes]
-          .sort(([, a], [, b]) => b.length - a.length)
-          .map(([name, rows]) => <Class key={name} name={classes.size > 1 ? name : ''} rows={rows} />)
+        sorted.map(([task, rows], place) => {
+          const isCopy = sorted.slice(0, place).some(([, others]) => titleOf(others) === titleOf(rows))
+          return <Class key={task} isCopy={isCopy && titleOf(rows) !== undefined} rows={rows} />
+        })
       )}
     </Panel>
   )
 }
 
-/** All who worked on one task: the class as a strip, then a row for each. `name`: what tells the task from others. */
-function Class({ name, rows }: { readonly name: string; readonly rows: readonly Graded[] }) {
+function titleOf(rows: readonly Graded[]): string | undefined {
+  return rows.flatMap(({ grade }) => (grade.ok ? [grade.value.title] : []))[0]
+}
+
+/** All who worked on one task: the class as a strip, then a row for each. `isCopy`: more links have another text under this title. */
+function Class({ isCopy, rows }: { readonly isCopy: boolean; readonly rows: readonly Graded[] }) {
   const t = useT(OWN)
   const [only, setOnly] = useState<Outcome | null>(null)
   const { title = t('unread'), goals = [] } =
@@ -51,7 +56,7 @@ function Class({ name, rows }: { readonly name: string; readonly rows: readonly 
   return (
     <div>
       <h3>
-        {title} <small>{name}</small>
+        {title} {isCopy && <small>{t('otherText')}</small>}
       </h3>
       <div className="own-class">
         {OUTCOMES.map((outcome) => {
@@ -114,6 +119,8 @@ function Row({ row, goals }: { readonly row: Graded; readonly goals: number }) {
   const name = useName(row)
   const { grade, attempt } = row
   const run = attempt.run.ok && grade.ok ? attempt.run.value : null
+  const why = (key: string): string =>
+    key === 'start' || key === 'cover' || key === 'after' ? t(`broke-${key}`) : t('wasChanged', { key })
   const show = (): void => {
     if (run === null || !grade.ok) return
     const { at, closest, begins, actions } = grade.value
@@ -139,7 +146,7 @@ function Row({ row, goals }: { readonly row: Graded; readonly goals: number }) {
       </th>
       {!grade.ok || grade.value.closest === null ? (
         <td colSpan={goals + 2} className="own-why">
-          {grade.ok ? t('changed', { what: grade.value.differs.join(', ') }) : grade.error}
+          {grade.ok ? t('changed', { why: grade.value.differs.map(why).join(', ') }) : grade.error}
         </td>
       ) : (
         <>
@@ -203,7 +210,10 @@ export function GradesStrip() {
         </button>
       }
     >
-      <Ink hint={t('pastedOrder')} onClick={isDone ? () => saveText('grades.csv', gradesCsv(graded)) : null}>
+      <Ink
+        hint={t('pastedOrder')}
+        onClick={isDone ? () => saveText('grades.csv', FOR_EXCEL + gradesCsv(graded)) : null}
+      >
         <Download size={20} aria-hidden /> {t('saveCsv')}
       </Ink>
     </Strip>

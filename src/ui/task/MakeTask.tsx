@@ -2,11 +2,13 @@ import { useEffect } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { inputText } from '../../run/input/input-text.ts'
+import { endOf } from '../../run/position.ts'
 import { GREETING } from '../../run/recording/opening.ts'
 import type { RecordedInput, Recording } from '../../run/recording/recording.ts'
-import { useApp } from '../../session/session-context.tsx'
-import { likelyCut, silentFor } from '../../story/own-task.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import { likelyCut } from '../../story/own-task.ts'
 import { beginsWith } from '../../story/story.ts'
+import { figuresOf } from '../../story/task-figures.ts'
 import { MOST, taskPage } from '../../story/write-page.ts'
 import controls from '../kit/controls.module.css'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
@@ -17,6 +19,7 @@ import { useAsked } from './use-asked.ts'
 const change = useTaskDraft.setState
 /** So many actions are named on each side of the handle. */
 const NAMED = 3
+const WRITES = 'writes are answered'
 
 /** What the app writes, and what a first visit begins with, is nothing that an author has done. */
 function givenIn(recording: Recording): number {
@@ -52,16 +55,17 @@ export function TaskPanel() {
         <Actions head={t('beginning')} inputs={inputs.slice(given, cut)} last />
         <Actions head={t('solution')} inputs={inputs.slice(cut)} />
         {inputs.length > given && (
-          <input
-            type="range"
-            aria-label={t('cut')}
-            title={t('cut')}
-            aria-valuetext={t('cutAt', { n: cut - given, of: inputs.length - given })}
-            min={given}
-            max={inputs.length}
-            value={cut}
-            onChange={({ target }) => change({ cut: target.valueAsNumber })}
-          />
+          <label>
+            <input
+              type="range"
+              aria-valuetext={t('cutAt', { n: cut - given, of: inputs.length - given })}
+              min={given}
+              max={inputs.length}
+              value={cut}
+              onChange={({ target }) => change({ cut: target.valueAsNumber })}
+            />
+            <small>{t('cut')}</small>
+          </label>
         )}
       </div>
       <Goals />
@@ -94,7 +98,7 @@ export function TaskPanel() {
           </select>
         )}
       </div>
-      <div role="group" aria-label={t('yourWords')}>
+      <div className="own-words" role="group" aria-label={t('yourWords')}>
         <input
           className="own-field own-title"
           aria-label={t('title')}
@@ -160,13 +164,30 @@ function Actions({
 function Goals() {
   const t = useT(OWN)
   const { offer, goal } = useTaskDraft()
+  const session = useSession()
   const goals = offer?.goals ?? []
+  // The same actions once more, in a cluster whose app writes each second.
+  const letWrite = (): void => {
+    const recording = session.recording()
+    change({ goal: WRITES })
+    void session.load(
+      { ...recording, config: { ...recording.config, workload: 1 } },
+      endOf(Math.floor(session.playhead())),
+    )
+  }
   const chosen =
     goals.find(({ condition, is }) => condition === goal && is === 'reached')?.condition ??
     offer?.made?.script.goal
   return (
     <div role="radiogroup" aria-label={t('solvedWhen')} className="own-goals">
-      <h3>{t('solvedWhen')}</h3>
+      <div className="own-row">
+        <h3>{t('solvedWhen')}</h3>
+        {goals.some(({ is }) => is === 'nobody writes') && (
+          <button type="button" className={controls.link} onClick={letWrite}>
+            {t('letWrite')}
+          </button>
+        )}
+      </div>
       {goals.map(({ condition, zh, is, after }) => (
         <label key={condition} className="own-choice">
           <input
@@ -180,6 +201,7 @@ function Goals() {
           <small>{is === 'reached' ? t('you', { s: secondsOf(after) }) : t(is)}</small>
         </label>
       ))}
+      {goals.length === 0 && <small>{t('trying')}</small>}
     </div>
   )
 }
@@ -220,7 +242,7 @@ export function TaskStrip() {
     )
   if (!isFresh)
     return (
-      <Strip strong="" said={t('playing')} note="">
+      <Strip strong="" said={t('trying')} note="">
         {none}
       </Strip>
     )
@@ -232,20 +254,14 @@ export function TaskStrip() {
     )
   const { script, way } = offer.made
   const figures = { n: way.actions.length, s: secondsOf(way.took) }
-  const silent = way.service === 'writes' ? silentFor(way) : null
   const page = taskPage(script, {
     lang: t.lang,
     title: title.trim() === '' ? t('someTask') : title,
     assignment:
       offer.goals.find(({ condition }) => condition === script.goal)?.assignment[t.lang] ?? script.goal,
     words,
-    instead: travels
-      ? null
-      : t('authorNeeded', {
-          ...figures,
-          silent: silent === null ? null : secondsOf(silent),
-          failed: way.failed,
-        }),
+    travels,
+    figures: figuresOf(way),
   })
   return (
     <Strip

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { create } from 'zustand'
 
 import { proseParts } from '../../i18n/prose-parts.ts'
@@ -8,11 +8,14 @@ import type { Recording } from '../../run/recording/recording.ts'
 import type { StoryContext } from '../../session/machines/story-state.ts'
 import { useApp, useSession, useStory } from '../../session/session-context.tsx'
 import { NOTHING_SHARED, writeHash } from '../../session/store/share-state.ts'
+import { remember, remembered } from '../../session/store/stored.ts'
+import { MOST_NAME } from '../../story/attempts.ts'
 import type { Way } from '../../story/own-task.ts'
 import type { Prose } from '../../story/page.ts'
+import { authorsFigures, figuresOf } from '../../story/task-figures.ts'
 import controls from '../kit/controls.module.css'
 import { Parts } from '../kit/Parts.tsx'
-import { addressOf, CopyLink, Ink, Strip, type StripPlace } from './Frame.tsx'
+import { addressOf, CopyLink, hasKeys, Ink, Strip, type StripPlace } from './Frame.tsx'
 import { OWN, secondsOf } from './own-texts.ts'
 import { TwoWays } from './TwoWays.tsx'
 import { useAsked } from './use-asked.ts'
@@ -104,7 +107,7 @@ export function BriefStrip({ onBegin }: { readonly onBegin: () => void }) {
       said={t('thenSolved')}
       note={t('waits')}
     >
-      <Ink hint={t('clockStarts')} onClick={now.hasTag('tried') ? onBegin : null}>
+      <Ink leads hint={t('clockStarts')} onClick={now.hasTag('tried') ? onBegin : null}>
         {t('begin')}
       </Ink>
     </Strip>
@@ -125,17 +128,19 @@ export function ReceivedPanel() {
     await session.load(run, story?.task?.begins ?? null)
     session.play(1)
   }
-  const ways = [
-    ...(way === null ? [] : [{ name: t(resumes ? 'thisRun' : 'mine'), way }]),
-    ...(authors === null || (way === null && !isAway) ? [] : [{ name: t('author'), way: authors.way }]),
+  const his = authors?.way ?? null
+  const figures = authorsFigures(text) ?? (his && figuresOf(his))
+  const solutions = [
+    ...(way === null ? [] : [{ name: t(resumes ? 'thisRun' : 'mine'), figures: figuresOf(way), way }]),
+    ...(figures === null || (way === null && !isAway) ? [] : [{ name: t('author'), figures, way: his }]),
   ]
   return (
     <section className="own-panel" aria-label={story?.title}>
       <header>
         <h2>{story?.title}</h2>
       </header>
-      {ways.length > 0 ? (
-        <TwoWays ways={ways} />
+      {solutions.length > 0 ? (
+        <TwoWays solutions={solutions} />
       ) : (
         <p>
           <Words prose={story?.stops[0]?.note} context={context} />
@@ -165,8 +170,14 @@ export function ReceivedStrip({ children, around }: StripPlace) {
   const { source, lifted } = useStory((now) => now.context)
   const { isAway, recording, until, way } = useMine()
   const isOver = way !== null && (way.solved !== null || lifted !== null)
+  const [name, setName] = useState(() => remembered('name') ?? '')
+  const [isCopied, setCopied] = useState(false)
+  const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
-    if (isOver) session.show({ lens: 'guide' })
+    if (!isOver) return
+    session.show({ lens: 'guide' })
+    session.select(null)
+    if (hasKeys()) field.current?.focus()
   }, [session, isOver])
   useEffect(() => () => useAside.setState({ text: '', recording: null }), [])
   const back = async (): Promise<void> => {
@@ -191,6 +202,7 @@ export function ReceivedStrip({ children, around }: StripPlace) {
   })
   const again = (): void => {
     useAside.setState({ ends: null })
+    setCopied(false)
     session.story.send({ type: 'AGAIN' })
   }
   return around(
@@ -199,14 +211,36 @@ export function ReceivedStrip({ children, around }: StripPlace) {
       said={
         way.solved === null ? t('lifted') : t('solvedBy', { n: way.actions.length, s: secondsOf(way.took) })
       }
-      note=""
+      note={isCopied ? t('sendHow') : ''}
       links={
-        <button type="button" className={controls.link} onClick={again}>
-          {t('again')}
-        </button>
+        <>
+          <input
+            ref={field}
+            className="own-field"
+            aria-label={t('yourName')}
+            placeholder={t('yourName')}
+            autoComplete="name"
+            maxLength={MOST_NAME}
+            value={name}
+            onChange={({ target }) => setName(target.value)}
+          />
+          <button type="button" className={controls.link} onClick={again}>
+            {t('again')}
+          </button>
+        </>
       }
     >
-      <CopyLink link={addressOf(hash)} label={t('sendBack')} hint={t('sendHint')} />
+      <CopyLink
+        link={addressOf(
+          name.trim() === '' ? hash : hash.replace('&', `&by=${encodeURIComponent(name.trim())}&`),
+        )}
+        label={t('sendBack')}
+        hint={t('sendHint')}
+        onCopied={() => {
+          setCopied(true)
+          remember('name', name)
+        }}
+      />
     </Strip>,
   )
 }

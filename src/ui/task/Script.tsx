@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
-import { create } from 'zustand'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -8,6 +7,7 @@ import { lineCompletions, proseCompletions, type Completions } from '../../story
 import type { StoryFault } from '../../story/page.ts'
 import controls from '../kit/controls.module.css'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
+import { keptDraft } from './kept-draft.ts'
 import { OWN } from './own-texts.ts'
 import { isInLab, momentAt, typedPage } from './script-page.ts'
 import { useAsked } from './use-asked.ts'
@@ -31,7 +31,10 @@ interface Draft {
   readonly printed: string
 }
 
-const useDraft = create<Draft>(() => ({ typed: FIRST, caret: FIRST.length, fault: null, printed: '' }))
+const useDraft = keptDraft<Draft>('script', { typed: FIRST, caret: FIRST.length, fault: null, printed: '' }, [
+  'typed',
+  'caret',
+])
 
 export function ScriptPanel() {
   const t = useT(OWN)

@@ -1,27 +1,33 @@
 import { useT } from '../../i18n/use-t.ts'
 import type { SimMicros } from '../../run/position.ts'
-import { silentFor, type Way } from '../../story/own-task.ts'
+import type { Way } from '../../story/own-task.ts'
+import type { TaskFigures } from '../../story/task-figures.ts'
 import { OWN, secondsOf } from './own-texts.ts'
 
 /** Of a long way only the first actions are named. */
 const NAMED = 12
 
+export interface Solution {
+  readonly name: string
+  readonly figures: TaskFigures
+  /** null: it has stayed at home. */
+  readonly way: Way | null
+}
+
 /** Solutions side by side: their figures, and each on one line of the same time. No rank, and no praise. */
-export function TwoWays({
-  ways,
-}: {
-  readonly ways: readonly { readonly name: string; readonly way: Way }[]
-}) {
+export function TwoWays({ solutions }: { readonly solutions: readonly Solution[] }) {
+  const ways = solutions.flatMap(({ name, way }) => (way === null ? [] : [{ name, way }]))
   const t = useT(OWN)
   const time = (micros: SimMicros | null): string =>
     micros === null ? '–' : t('seconds', { s: secondsOf(micros) })
   const byWrites = ways.some(({ way }) => way.service === 'writes')
-  const figures: readonly (readonly [string, (way: Way) => string | number])[] = [
-    [t('took'), ({ solved, took }) => time(solved === null ? null : took)],
-    [t(byWrites ? 'silent' : 'leaderless'), (way) => time(silentFor(way))],
-    [t('actions'), ({ actions }) => actions.length],
+  const rows: readonly (readonly [string, (figures: TaskFigures) => string | number])[] = [
+    [t(byWrites ? 'silent' : 'leaderless'), ({ silent }) => time(silent)],
+    [t('lines'), ({ lines }) => lines],
     [t('failed'), ({ failed }) => failed],
     [t('lost'), ({ lost }) => lost],
+    [t('actions'), ({ actions }) => actions],
+    [t('took'), ({ took }) => time(took)],
   ]
   const longest = Math.max(1, ...ways.map(({ way }) => way.took))
   const share = (micros: SimMicros): string => `${(100 * micros) / longest}%`
@@ -31,17 +37,17 @@ export function TwoWays({
         <thead>
           <tr>
             <td />
-            {ways.map(({ name }) => (
+            {solutions.map(({ name }) => (
               <th key={name}>{name}</th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {figures.map(([what, of]) => (
+          {rows.map(([what, of]) => (
             <tr key={what}>
               <th scope="row">{what}</th>
-              {ways.map(({ name, way }) => (
-                <td key={name}>{of(way)}</td>
+              {solutions.map(({ name, figures }) => (
+                <td key={name}>{of(figures)}</td>
               ))}
             </tr>
           ))}

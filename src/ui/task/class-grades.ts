@@ -1,9 +1,9 @@
-import { create } from 'zustand'
-
 import { refuse } from '../../base/result.ts'
 import type { Session } from '../../session/session.ts'
-import { readAttempt, type Attempt, type Graded } from '../../story/attempts.ts'
+import { gradeLine, type AttemptedRun, type Graded } from '../../story/attempts.ts'
 import { loadPage } from '../../story/load-guide.ts'
+import type { StorySource } from '../../story/source.ts'
+import { keptDraft } from './kept-draft.ts'
 
 /** The links that a teacher has pasted, and their grades as far as they have come. */
 interface ClassGrades {
@@ -15,12 +15,16 @@ interface ClassGrades {
   readonly shown: Graded | null
 }
 
-export const useClassGrades = create<ClassGrades>(() => ({
-  pasted: '',
-  lines: null,
-  graded: [],
-  shown: null,
-}))
+export const useClassGrades = keptDraft<ClassGrades>(
+  'links',
+  {
+    pasted: '',
+    lines: null,
+    graded: [],
+    shown: null,
+  },
+  ['pasted'],
+)
 
 /** One after the other, so that rows fill as they are judged. Ends when other links are pasted. */
 export async function gradeAll(session: Session): Promise<void> {
@@ -30,19 +34,21 @@ export async function gradeAll(session: Session): Promise<void> {
     .filter((line) => line.trim() !== '')
   setState({ lines, graded: [], shown: null })
   for (const line of lines) {
-    const attempt = readAttempt(line)
-    const grade = await gradeOf(session, attempt).catch((error: unknown) => refuse(String(error)))
+    const one = await gradeLine(line, (source, run) => gradeOf(session, source, run))
     if (getState().lines !== lines) return
-    setState(({ graded }) => ({ graded: [...graded, { attempt, grade }] }))
+    setState(({ graded }) => ({ graded: [...graded, one] }))
   }
 }
 
-async function gradeOf(session: Session, { source, run }: Attempt): Promise<Graded['grade']> {
-  if (!run.ok || source === null) return run.ok ? refuse('no link') : run
+async function gradeOf(
+  session: Session,
+  source: StorySource,
+  run: AttemptedRun | null,
+): Promise<Graded['grade']> {
   const page = await loadPage(source, session.store.getState().view.lang)
   if (!page.ok) return page
   const id = source.kind === 'exercise' ? source.id : null
-  const answer = await session.askGuide({ about: 'attempt', text: page.value.text, id, run: run.value })
+  const answer = await session.askGuide({ about: 'attempt', text: page.value.text, id, run })
   return answer?.result ?? refuse('this run could not be played')
 }
 

@@ -1,8 +1,7 @@
-import { create } from 'zustand'
-
 import type { TaskOffer, TaskWish } from '../../story/own-task.ts'
+import { keptDraft } from './kept-draft.ts'
 
-/** A task as its author has it so far. It outlives a look at another lens. */
+/** A task as its author has it so far. It outlives a look at another lens, and a reload. */
 interface TaskDraft extends Omit<TaskWish, 'recording' | 'cut'> {
   /** null: where it most likely is, which moves on as he acts. */
   readonly cut: number | null
@@ -13,14 +12,18 @@ interface TaskDraft extends Omit<TaskWish, 'recording' | 'cut'> {
   readonly offer: TaskOffer | null
 }
 
-export const useTaskDraft = create<TaskDraft>(() => ({
-  cut: null,
-  waitsForAlert: false,
-  alert: null,
-  goal: null,
-  covered: false,
-  title: '',
-  words: '',
-  travels: false,
-  offer: null,
-}))
+export const useTaskDraft = keptDraft<TaskDraft>(
+  'task',
+  {
+    cut: null,
+    waitsForAlert: false,
+    alert: null,
+    goal: null,
+    covered: false,
+    title: '',
+    words: '',
+    travels: false,
+    offer: null,
+  },
+  ['cut', 'waitsForAlert', 'alert', 'goal', 'covered', 'title', 'words', 'travels'],
+)

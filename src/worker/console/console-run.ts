@@ -6,7 +6,7 @@ import { refusesInWords } from '../../engine/lab/refuses-in-words.ts'
 import { Terminal, type TerminalLine } from '../../engine/lab/terminal.ts'
 import type { Player } from '../../engine/sim/player.ts'
 import type { Simulation } from '../../engine/sim/simulation.ts'
-import { sameValue } from './same-value.ts'
+import { sameValue } from '../../base/same-value.ts'
 
 const NOT_IN_RUN = 'this run does not go on with it'
 

@@ -8,7 +8,7 @@ import type { RecordedInput, Recording, Typed } from '../../run/recording/record
 import { INTERRUPT } from '../../run/input/terminal-keys.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 import { ConsoleRun } from './console-run.ts'
-import { sameValue } from './same-value.ts'
+import { sameValue } from '../../base/same-value.ts'
 
 /** So far lines are followed at once, into what the page has not shown. */
 const AHEAD_MOST: SimMicros = 120_000_000

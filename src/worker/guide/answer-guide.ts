@@ -69,9 +69,15 @@ function judged({ text, recording, begins, until }: GoalQuestion): Result<GuideV
     const budget = Budget.ofProof(new Budget())
     watched = {
       text,
-      watch: new GoalWatch(recording, begins, new Goals(outline), outline.solvedPlaces, budget),
+      watch: new GoalWatch(recording, begins, new Goals(outline), outline, budget),
     }
   }
   const { watch } = watched
-  return ok({ about: 'goal', solved: watch.solvedAt(until), parts: watch.parts, facts: watch.facts })
+  return ok({
+    about: 'goal',
+    solved: watch.solvedAt(until),
+    parts: watch.parts,
+    facts: watch.facts,
+    due: watch.missing,
+  })
 }

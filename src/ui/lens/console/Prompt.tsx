@@ -157,6 +157,7 @@ export function Prompt({
         <input
           ref={field}
           className={styles.field}
+          data-prompt=""
           aria-label={next === 'input' ? t('promptInput') : t('prompt')}
           placeholder={hint}
           value={draft}
