@@ -61,9 +61,10 @@ function unanswered(what: ClientRequest): Pick<Operation, 'key' | 'what' | 'foun
     case 'del':
       return { key: what.key, what: `del ${what.key}`, wrote: null }
     case 'txn': {
-      // The swarm's transactions replace one value by another.
+      // The swarm's transactions write one key: whatever it held, or in place of one value.
       const [[compared], [put]] = [what.compare, what.success]
-      if (compared === undefined || put?.verb !== 'put') return null
+      if (put?.verb !== 'put') return null
+      if (compared === undefined) return unanswered(put)
       const { key, value: found } = compared
       return { key, what: `replace ${key} ${found} by ${put.value}`, found, wrote: put.value }
     }
