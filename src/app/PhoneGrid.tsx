@@ -51,7 +51,8 @@ export function PhoneGrid({ onHelp }: { readonly onHelp: () => void }) {
   return (
     <div
       className={styles.phone}
-      data-told={told}
+      // A calm exercise has the parts of a story: a picture, and words.
+      data-told={isCalm ? 'story' : told}
       data-subject={subject !== null || undefined}
       data-opening={isLed ? 'led' : undefined}
       data-keyboard={free !== null || undefined}

@@ -1,7 +1,8 @@
 import type { Arrangement, StageSize } from './free-space.ts'
 
-/** In px on either side of the line of discs: for clients' cards on one, for braces on the other. */
-const BESIDE = { row: 104, column: 112 }
+/** In px: what a client's card needs over a row, beside a column, and at the end of a short row. Braces need no more. */
+const CARD = { over: 104, overSlim: 78, beside: 112, atEnd: 160 }
+const BRACES = 66
 
 /**
  * Up to three discs in one line, as large as they go: a row, or a column where that makes them larger. A wall moves nobody. null where
@@ -14,12 +15,16 @@ export function abreast(
 ): (Arrangement & { readonly k: number }) | null {
   const first = groups.find((group) => group.includes(0)) ?? []
   if (count > 3 || groups.length > 2 || first.some((i) => i >= first.length)) return null
-  const inRow = Math.min(1.9, (width / count - 40) / 148, (height - 2 * BESIDE.row) / 148)
-  const inColumn = Math.min(1.9, (height / count - 24) / 148, (width - 2 * BESIDE.column) / 148)
+  const over = width < 560 ? CARD.overSlim : CARD.over
+  const under = Math.min((width / count - Math.min(40, width / 12)) / 148, (height - 2 * over) / 148)
+  // On a low stage one or two have their cards left and right of them.
+  const between = count > 2 ? 0 : Math.min((height - 2 * BRACES) / 148, (width - 2 * CARD.atEnd) / (230 * count - 82))
+  const inRow = Math.min(1.9, Math.max(under, between))
+  const inColumn = Math.min(1.9, (height / count - 24) / 148, (width - 2 * CARD.beside) / 148)
   const isRow = inRow >= inColumn * 0.9
   const k = isRow ? inRow : inColumn
-  if (k < 0.45) return null
-  const pitch = Math.min((isRow ? width : height) / count, 230 * k)
+  if (k < 0.4) return null
+  const pitch = Math.min((isRow ? width : height) / count, Math.max(230 * k, isRow ? 100 : 0))
   const at = (place: number): number => (isRow ? width : height) / 2 + (place - (count - 1) / 2) * pitch
   const cut = at(first.length - 0.5)
   const wall = isRow ? { x1: cut, y1: 0, x2: cut, y2: height } : { x1: 0, y1: cut, x2: width, y2: cut }

@@ -17,6 +17,8 @@ export function braceMarks(
 ): readonly Mark[] {
   const { k, spots } = layout
   const column = isColumn(layout)
+  // There was no room for a line of discs.
+  if (!column && new Set([...spots.values()].map(({ y }) => y)).size > 1) return []
   const size = Math.min(24, Math.max(16, 15 * k))
   return (links.groups ?? []).flatMap((group, i) => {
     const own = group.flatMap((name) => spots.get(name) ?? [])

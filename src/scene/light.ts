@@ -53,21 +53,37 @@ export function litEntries(light: Light | null, { members }: Pick<World, 'member
   })
 }
 
+/** A message that arrives within so many µs is drawn on whoever gets it. */
+const ARRIVING = 500
+
 /**
- * Whether a sentence could be about a message. It is about none that has arrived or died, nor about what members write about themselves,
- * an append without entries, or an answer that changes nothing. `commit`: of whoever gets it.
+ * Whether a sentence could be about a message. It is about none that is over or has to do with a member that is down, nor about the
+ * cluster's own entries, an append without any, an election that has ended, or an answer that changes nothing.
  */
-export function isWorthTelling(flight: Flight, at: SimMicros, commit: number, entryAt: EntryAt): boolean {
+export function isWorthTelling(
+  flight: Flight,
+  at: SimMicros,
+  members: readonly Pick<MemberView, 'name' | 'status' | 'role' | 'commit'>[],
+  entryAt: EntryAt,
+): boolean {
+  const [from, to] = [flight.from, flight.to].map((end) => members.find(({ name }) => name === end))
   const isOwn = (index: number, term: number): boolean =>
-    ['attributes', 'version'].includes(entryAt(index, term)?.kind ?? '')
-  if (at >= (flight.died?.at ?? flight.arrivesAt)) return false
+    ['attributes', 'version', 'no-op'].includes(entryAt(index, term)?.kind ?? '')
+  if (at >= (flight.died?.at ?? flight.arrivesAt - ARRIVING)) return false
+  if (from?.status === 'down' || to?.status === 'down') return false
   switch (flight.type) {
     case 'MsgApp':
       return Array.from({ length: flight.entries }).some(
         (_, i) => !isOwn(flight.index + 1 + i, flight.entriesTerm),
       )
     case 'MsgAppResp':
-      return flight.reject || (flight.index > commit && !isOwn(flight.index, flight.term))
+      return flight.reject || (flight.index > (to?.commit ?? 0) && !isOwn(flight.index, flight.term))
+    case 'MsgVote':
+    case 'MsgPreVote':
+      return from?.role.endsWith('candidate') === true
+    case 'MsgVoteResp':
+    case 'MsgPreVoteResp':
+      return to?.role.endsWith('candidate') === true
     case 'MsgHeartbeatResp':
       return flight.reads
     default:

@@ -280,7 +280,8 @@ export function overScene(input: StillInput, plan: StagePlan): readonly Mark[] {
   if (plan.label !== null && planned === null)
     marks.push(...wallLabel(texts.wall, plan.label.at, plan.label.rotate))
   if (plan.note !== null) marks.push(...ruleNoteMarks(plan.note))
-  marks.push(...brokenMarks(input.world, plan.layout))
+  // A lesson says in words what went wrong.
+  if (plan.shown.stand === undefined) marks.push(...brokenMarks(input.world, plan.layout))
   if (!isWhole(plan.shown)) marks.push(...pressMarks(hover, input.world, plan.layout))
   else {
     marks.push(...emphasised(selection, 'selected', plan))
@@ -367,8 +368,13 @@ export function toldFlights(
   named: ReadonlySet<number>,
 ): readonly Flight[] {
   if (light === null || entryAt === undefined) return flights
-  const commitOf = (to: Name): number => world.members.find(({ name }) => name === to)?.commit ?? 0
-  return flights.filter((one) => named.has(one.id) || isWorthTelling(one, at, commitOf(one.to), entryAt))
+  // What sets out at this very moment may belong to the next sentence.
+  const meant = flights.filter(({ id }) => named.has(id)).map(({ type }) => type)
+  return flights.filter(
+    (one) =>
+      named.has(one.id) ||
+      ((one.sent.at < at || meant.includes(one.type)) && isWorthTelling(one, at, world.members, entryAt)),
+  )
 }
 
 /** What flights are placed and drawn with, for painters and for whoever asks what lies under a finger. */

@@ -100,15 +100,17 @@ function outside(
   const isLine = size.stand === 'abreast' && spots.size <= 3
   const away = (Math.atan2(asked.x - middle.x, middle.y - asked.y) * 180) / Math.PI
   const best = !isLine ? away : isColumn(layout) ? 270 : 0
-  return [64, 40, 18, 6].flatMap((gap) =>
-    (isLine ? [0] : [0, -30, 30, -60, 60, -80, 80, -90, 90]).map((turn) => {
+  const gaps = [64, 40, 18, 6]
+  const ways = isLine
+    ? [0, asked.x > middle.x ? 90 : -90].flatMap((turn) => gaps.map((gap) => ({ turn, gap })))
+    : gaps.flatMap((gap) => [0, -30, 30, -60, 60, -80, 80, -90, 90].map((turn) => ({ turn, gap })))
+  return ways.map(({ turn, gap }) => {
       for (let far = 74 * k; ; far += 3) {
         const { x, y } = polar(far, best + turn)
         const at = { x: asked.x + x, y: asked.y + y }
         if (discDepth(boxAt(at), asked, 74 * k + gap) <= 0) return at
       }
-    }),
-  )
+    })
 }
 
 /** How much a card would cover; 0 where it stands free, on the side of the server that it asks. */

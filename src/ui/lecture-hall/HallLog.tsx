@@ -55,6 +55,7 @@ export function HallLog() {
                       <Entry entry={gone} term={gone.term} onlyKey={entries.onlyKey} state="durable" />
                     </del>
                   )}
+                  {term === 0 && index < member.firstIndex && t('dropped')}
                   {term > 0 && (
                     <Entry
                       entry={entries.get(entryKey(index, term), member.name)}

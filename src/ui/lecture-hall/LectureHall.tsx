@@ -72,7 +72,9 @@ export function LectureHall({
   const [isListed, list] = useState(false)
   const places = placesOf(now.context, guide).filter(({ name }) => name !== null)
   const speaks = speaking(now)
-  const isLogged = mannerOf(now.context) === 'story' && showsLog(now.context)
+  // A calm picture has neither logs nor counts beside it.
+  const isCalm = useApp(({ view }) => view.shown.stand !== undefined)
+  const isLogged = !isCalm && mannerOf(now.context) === 'story' && showsLog(now.context)
   const [subject] = useSubjectTab()
   const isFigured = subject !== null && viewBeside(subject).lens !== 'log' && besideOf(now) === null
   const next = (): void => {
@@ -135,7 +137,7 @@ export function LectureHall({
         {isFigured && <FigureBoard shown={subject} />}
       </div>
       {breaks && <Tools onDone={putAway} />}
-      {!isHidden && !breaks && speaks && !isLogged && !isFigured && !asks(now) && (
+      {!isHidden && !breaks && speaks && !isLogged && !isFigured && !isCalm && !asks(now) && (
         <div className={styles.row}>
           <SaidFigure context={now.context} />
         </div>

@@ -16,7 +16,10 @@ export function SaidFigure({ context }: { readonly context: StoryContext }) {
   const now = saidNow(context)
   if (now === null) return null
   const places = now.said.say.flatMap(({ kind, text }) => (kind === 'place' ? [text] : []))
-  return <Figure spoken={{ say: now.say, places, lit: now.said.lit }} />
+  // Beside keys, members or leases nobody asks on how many disks a write is, unless the sentence names it.
+  const isOfLogs = ['log', 'disks', 'nothing'].includes(now.said.shown.what)
+  const lit = now.said.lit.filter(({ kind }) => isOfLogs || kind !== 'entry')
+  return <Figure spoken={{ say: now.say, places, lit }} />
 }
 
 /** Who is counted in a sentence, and how many are needed; or the two ends of logs that it compares. */

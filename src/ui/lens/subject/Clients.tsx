@@ -17,12 +17,13 @@ export function Clients({ world }: FigureProps) {
   const t = useT(subjectTexts)
   const asked = askedIn(world)
   const most = new Set(asked.map(({ client }) => client)).size > 2 ? 1 : 2
+  const newest = asked.toSorted((a, b) => a.sentAt - b.sentAt).at(-1)?.client
   const last = asked.filter(
     (one) =>
       one.state === 'waiting' ||
       asked
         .filter(({ client }) => client === one.client)
-        .slice(-most)
+        .slice(one.client === newest ? -most - 1 : -most)
         .includes(one),
   )
   return (
@@ -68,11 +69,11 @@ function Answers({ asked, world }: { readonly asked: readonly Asked[]; readonly 
         const changes = watchers?.find(({ request }) => request === one.request)?.changes ?? []
         const heard = [...changes, ...(isMute ? [] : linesOf(one))]
         const more =
-          state === 'waiting' ? t(one.heard > 0 ? 'listens' : 'waits') : t(isMute ? 'noAnswer' : 'nothing')
+          state === 'waiting' ? t(one.heard > 0 ? 'listens' : 'waits') : t(isMute ? 'noAnswer' : what.verb === 'get' ? 'nothing' : 'done')
         return (
           <div key={one.request}>
             <dt>
-              <b>{one.client}</b> {command(what)}
+              <b>{one.client}</b> {command(what).replace(/if -; then |; else -$/g, '')}
             </dt>
             <dd>
               {heard.join(' · ')} {(heard.length === 0 || state === 'waiting') && <i>{more}</i>}

@@ -55,7 +55,7 @@ export function Keys({ world }: FigureProps) {
           </tr>
         </tfoot>
       </table>
-      {keys.length === 0 && lists.length > 0 && <p className={styles.note}>{t('noKeys')}</p>}
+      {keys.length + more === 0 && lists.length > 0 && <p className={styles.note}>{t('noKeys')}</p>}
     </>
   )
 }

@@ -46,9 +46,12 @@ export function Logs({ world }: FigureProps) {
   const behind = members
     .map(({ last }) => last.index)
     .filter((index) => index > 0 && index <= lastIndex - LINES && index < (newest[0] ?? 0))
-  const indexes = [...new Set(behind)]
-    .sort((a, b) => a - b)
-    .concat(newest.slice(behind.length > 0 ? 2 - LINES : 0))
+  // Nor of the empty entry of the first leader alone.
+  const told = first < 0 && newest.length === 1 ? [] : newest.slice(behind.length > 0 ? 2 - LINES : 0)
+  const indexes = [...new Set(behind)].sort((a, b) => a - b).concat(told)
+  // A number alone would be taken for a term or an index; in narrow columns a word says more than half a key.
+  const keyLeftOut = ({ key, value }: EntryView): string | null =>
+    /^\d+$/.test(value) ? null : members.length > 3 ? key : entries.onlyKey
   const slip = (entry: EntryView | undefined, term: number, state: string, isLit = false) => (
     <code className={styles.slip} style={termStyle(term)} data-state={state} data-lit={isLit || undefined}>
       <small>{term}</small>
@@ -57,8 +60,7 @@ export function Logs({ world }: FigureProps) {
       ) : entry.kind === 'no-op' ? (
         <i>{t('empty')}</i>
       ) : (
-        // A number alone would be taken for a term or an index.
-        shortly(entry, members.length <= 3 && /^\d+$/.test(entry.value) ? null : entries.onlyKey, t.lang)
+        shortly(entry, keyLeftOut(entry), t.lang)
       )}
     </code>
   )

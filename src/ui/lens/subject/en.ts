@@ -10,6 +10,7 @@ export const subject = {
   cut: 'The network is cut here',
   isDown: (p: { name: string }) => `${p.name} is down.`,
   down: 'down',
+  done: 'done',
   nothing: 'nothing',
   earlier: (p: { n: number }) => `+ ${p.n} earlier`,
 
@@ -60,7 +61,7 @@ export const subject = {
 
   logs: 'Logs',
   logsKey: 'Small figure: the term. Filled: known to be committed.',
-  noWrites: 'Nothing has been written yet.',
+  noWrites: 'No write stands in these logs.',
   newLeader: 'new leader',
   empty: 'empty',
   dropped: 'dropped',
@@ -73,6 +74,8 @@ export const subject = {
   clusterVersion: (p: { version: string }) => `cluster version ${p.version}`,
   listOfAll: 'The list of members',
   needs: (p: { n: number; of: number }) => `${p.n} of ${p.of} must agree`,
+  newNeeds: (p: { n: number; of: number }) => `new list: ${p.n} of ${p.of}`,
+  oldNeeds: (p: { n: number; of: number }) => `old list: ${p.n} of ${p.of}`,
   leader: 'leader',
   up: 'up',
   learner: 'learner: no vote',

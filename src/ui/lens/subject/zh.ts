@@ -11,6 +11,7 @@ export const subject: Catalogue<typeof english> = {
   cut: '网络在这里断开',
   isDown: (p) => `${p.name} 宕机了。`,
   down: '宕机',
+  done: '完成',
   nothing: '没有',
   earlier: (p) => `前面还有 ${p.n} 个`,
 
@@ -61,7 +62,7 @@ export const subject: Catalogue<typeof english> = {
 
   logs: '日志',
   logsKey: '小数字是任期；填了色，表示已知提交。',
-  noWrites: '还没有写入。',
+  noWrites: '这些日志里没有写入。',
   newLeader: '新领导者',
   empty: '空',
   dropped: '已丢弃',
@@ -74,6 +75,8 @@ export const subject: Catalogue<typeof english> = {
   clusterVersion: (p) => `集群版本 ${p.version}`,
   listOfAll: '成员名单',
   needs: (p) => `${p.of} 台里要 ${p.n} 台同意`,
+  newNeeds: (p) => `新名单：${p.of} 个中要 ${p.n} 个`,
+  oldNeeds: (p) => `旧名单：${p.of} 个中要 ${p.n} 个`,
   leader: '领导者',
   up: '在工作',
   learner: '学习者，不投票',
