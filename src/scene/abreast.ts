@@ -18,7 +18,8 @@ export function abreast(
   const over = width < 560 ? CARD.overSlim : CARD.over
   const under = Math.min((width / count - Math.min(40, width / 12)) / 148, (height - 2 * over) / 148)
   // On a low stage one or two have their cards left and right of them.
-  const between = count > 2 ? 0 : Math.min((height - 2 * BRACES) / 148, (width - 2 * CARD.atEnd) / (230 * count - 82))
+  const between =
+    count > 2 ? 0 : Math.min((height - 2 * BRACES) / 148, (width - 2 * CARD.atEnd) / (230 * count - 82))
   const inRow = Math.min(1.9, Math.max(under, between))
   const inColumn = Math.min(1.9, (height / count - 24) / 148, (width - 2 * CARD.beside) / 148)
   const isRow = inRow >= inColumn * 0.9

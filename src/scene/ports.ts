@@ -63,8 +63,7 @@ export function dockPorts(layout: StageLayout, clients: readonly ClientView[]): 
     }
     // What a script's client asked and heard stands nowhere else on a phone.
     const isScripted = asked !== null && client.name !== READER && client.name !== BACKGROUND_CLIENT
-    const slim =
-      isScripted ? best(layout, ports, SLIM_CARD.width, SLIM_CARD.height, asked) : null
+    const slim = isScripted ? best(layout, ports, SLIM_CARD.width, SLIM_CARD.height, asked) : null
     if (slim !== null && slim.hard < 1) {
       ports.push({ client: client.name, box: slim.box, card: false, room: 0, word: true })
     } else {

@@ -105,12 +105,12 @@ function outside(
     ? [0, asked.x > middle.x ? 90 : -90].flatMap((turn) => gaps.map((gap) => ({ turn, gap })))
     : gaps.flatMap((gap) => [0, -30, 30, -60, 60, -80, 80, -90, 90].map((turn) => ({ turn, gap })))
   return ways.map(({ turn, gap }) => {
-      for (let far = 74 * k; ; far += 3) {
-        const { x, y } = polar(far, best + turn)
-        const at = { x: asked.x + x, y: asked.y + y }
-        if (discDepth(boxAt(at), asked, 74 * k + gap) <= 0) return at
-      }
-    })
+    for (let far = 74 * k; ; far += 3) {
+      const { x, y } = polar(far, best + turn)
+      const at = { x: asked.x + x, y: asked.y + y }
+      if (discDepth(boxAt(at), asked, 74 * k + gap) <= 0) return at
+    }
+  })
 }
 
 /** How much a card would cover; 0 where it stands free, on the side of the server that it asks. */

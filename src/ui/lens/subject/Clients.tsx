@@ -69,7 +69,9 @@ function Answers({ asked, world }: { readonly asked: readonly Asked[]; readonly 
         const changes = watchers?.find(({ request }) => request === one.request)?.changes ?? []
         const heard = [...changes, ...(isMute ? [] : linesOf(one))]
         const more =
-          state === 'waiting' ? t(one.heard > 0 ? 'listens' : 'waits') : t(isMute ? 'noAnswer' : what.verb === 'get' ? 'nothing' : 'done')
+          state === 'waiting'
+            ? t(one.heard > 0 ? 'listens' : 'waits')
+            : t(isMute ? 'noAnswer' : what.verb === 'get' ? 'nothing' : 'done')
         return (
           <div key={one.request}>
             <dt>

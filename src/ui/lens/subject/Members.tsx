@@ -18,14 +18,18 @@ export function Members({ world }: FigureProps) {
     ({ halves }) => JSON.stringify(halves),
   )
   if (lists.size > 1)
-    return <div className={styles.lists}>{[...lists].map(([list, who]) => (
-      <section key={list}>
-        <Heading>
-          {t('listOf', { names: who.map(({ name }) => name).join(t.lang === 'zh' ? '、' : ', ') })}
-        </Heading>
-        <Lists halves={who[0]?.halves ?? []} world={world} />
-      </section>
-    ))}</div>
+    return (
+      <div className={styles.lists}>
+        {[...lists].map(([list, who]) => (
+          <section key={list}>
+            <Heading>
+              {t('listOf', { names: who.map(({ name }) => name).join(t.lang === 'zh' ? '、' : ', ') })}
+            </Heading>
+            <Lists halves={who[0]?.halves ?? []} world={world} />
+          </section>
+        ))}
+      </div>
+    )
   const halves = [...lists.values()][0]?.[0]?.halves ?? halvesOf(world)
   const others = world.members.filter(({ name }) => !halves.some(({ names }) => names.includes(name)))
   return (
@@ -54,7 +58,12 @@ function Lists({ halves, world }: { readonly halves: readonly Half[]; readonly w
             <Member key={member.name} member={member} />
           ))}
       </ul>
-      <p>{t(halves.length === 1 ? 'needs' : i === 0 ? 'newNeeds' : 'oldNeeds', { n: quorum, of: names.length })}</p>
+      <p>
+        {t(halves.length === 1 ? 'needs' : i === 0 ? 'newNeeds' : 'oldNeeds', {
+          n: quorum,
+          of: names.length,
+        })}
+      </p>
     </div>
   ))
 }
