@@ -15,12 +15,14 @@ const ROOT: Partial<Record<Sign, { readonly x: number; readonly y: number }>> = 
   crown: { x: 15, y: -82 },
   log: { x: 51, y: 0 },
 }
+/** A stage has room for them from this width on. */
+export const CALLOUTS = 640
 const TITLE = 15.2
 const FACTS = 11.7
 /** Entries that are called by name beside the first log. */
 const NAMED = 4
 
-/** A new sign has its word beside it, at one member, with a line to it. Narrow stages have no room: there the sentence has the word. */
+/** A new sign has its word beside it, at one member, with a line to it. */
 export function calloutMarks(
   { members }: Pick<World, 'members'>,
   layout: StageLayout,
@@ -30,7 +32,7 @@ export function calloutMarks(
   entryAt: EntryAt,
 ): readonly Mark[] {
   const root = named === null ? undefined : ROOT[named]
-  if (named === null || layout.size.width < 640) return []
+  if (named === null || layout.size.width < CALLOUTS) return []
   const taken = [...ports, ...layout.reserved]
   if (named === 'term') return writesOfLeader(members, layout, taken, entryAt)
   if (root === undefined) return []

@@ -1,5 +1,6 @@
 import { isWhole, type Shown, type Sign } from '../protocol/view/signs.ts'
 import type { MemberView, World } from '../protocol/view/world.ts'
+import { CALLOUTS } from './callouts.ts'
 import { needleAngle, slotMiddle } from './dial.ts'
 import type { EntryAt } from './entry-at.ts'
 import { highestIndex, isRemoved } from './member-dial.ts'
@@ -39,11 +40,15 @@ export function meaningMarks(
     lines.push(placed.line)
   }
   const members = world.members.filter((member) => !isRemoved(member))
-  const { explains, signs } = shown
-  if (explains !== undefined) {
-    const hi = highestIndex(world)
-    const roots = members.flatMap((one) => rootOf(explains, one, shown, hi, entryAt) ?? [])
-    label('meaning', texts.meaning(explains), roots)
+  const { explains, named, signs } = shown
+  const hi = highestIndex(world)
+  const rootsOf = (sign: Sign) => members.flatMap((one) => rootOf(sign, one, shown, hi, entryAt) ?? [])
+  if (explains !== undefined) label('meaning', texts.meaning(explains), rootsOf(explains))
+  // Where a callout has no room, the word of the newest sign stands wherever there is some.
+  if (named !== null && room.layout.size.width < CALLOUTS) {
+    const roots = rootsOf(named)
+    const first = members.find(({ name }) => name === roots[0]?.member)
+    if (first !== undefined) label('named', [texts.sign(named, first)[0], ''], roots)
   }
   if (isWhole(shown) || !signs.includes('disk')) return marks
   const slots = members.flatMap((member) => writesOf(member, entryAt).map((write) => ({ ...write, member })))

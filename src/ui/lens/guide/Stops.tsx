@@ -36,7 +36,7 @@ export function Stops({
     return () => void (isShown = false)
   }, [session, kind, id, lang])
   return (
-    <ol className={styles.listed}>
+    <ol className={styles.listed} data-searching>
       {(said?.length ?? 0) === 0 && <li>{t(said === null ? 'staging' : 'failed')}</li>}
       {said?.map((sentence, step) => (
         <li key={step}>

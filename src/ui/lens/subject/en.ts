@@ -54,7 +54,7 @@ export const subject = {
   fileNumber: 'file number',
   firstEntry: 'first entry',
   hex: (p: { hex: string; n: number }) => `${p.hex} is hexadecimal for ${p.n}`,
-  snapshotAt: (p: { index: number; term: number }) => `snapshot: term ${p.term}, up to entry ${p.index}`,
+  snapshotAt: (p: { index: number; term: number }) => `snapshot: term ${p.term}, entry ${p.index}`,
   onDisk: 'on disk',
   inMemory: 'only in memory',
   halfEntry: 'half an entry',
