@@ -20,8 +20,10 @@ export function abreast(
   // On a low stage one or two have their cards left and right of them.
   const between =
     count > 2 ? 0 : Math.min((height - 2 * BRACES) / 148, (width - 2 * CARD.atEnd) / (230 * count - 82))
-  const inRow = Math.min(1.9, Math.max(under, between))
-  const inColumn = Math.min(1.9, (height / count - 24) / 148, (width - 2 * CARD.beside) / 148)
+  // One alone has a word beside it.
+  const most = Math.min(1.9, count > 1 ? Infinity : (width - 200) / 148)
+  const inRow = Math.min(most, Math.max(under, between))
+  const inColumn = Math.min(most, (height / count - 24) / 148, (width - 2 * CARD.beside) / 148)
   const isRow = inRow >= inColumn * 0.9
   const k = isRow ? inRow : inColumn
   if (k < 0.4) return null

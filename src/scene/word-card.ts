@@ -68,7 +68,9 @@ export function dockWords(
     const centres: readonly Point[] = [
       ...(size.stand === undefined ? [] : outside(asked, middle, boxAt, layout)),
       // Between the discs fly their words.
-      ...(size.stand === 'apart' || (size.stand === undefined && size.width < SLIM) ? [{ x: width / 2 + 6, y: height / 2 + 8 }] : []),
+      ...(size.stand === 'apart' || (size.stand === undefined && size.width < SLIM)
+        ? [{ x: width / 2 + 6, y: height / 2 + 8 }]
+        : []),
       ...(clients.length > 1 ? [] : [{ x: size.width - width / 2 - size.width / 18, y: lowest }, middle]),
       { x: asked.x, y: asked.y - 80 * k - height },
       { x: asked.x, y: asked.y + 80 * k + height },
