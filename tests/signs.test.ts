@@ -1,11 +1,17 @@
 import { expect, test } from 'vitest'
 
 import { loadTexts, texts } from '../src/i18n/texts.ts'
+import type { Still } from '../src/protocol/view/guide.ts'
 import { EVERYTHING, type Sign } from '../src/protocol/view/signs.ts'
+import { overlap } from '../src/scene/geometry.ts'
+import type { Mark } from '../src/scene/mark.ts'
 import { isCutOff } from '../src/scene/stage-scene.ts'
 import { stillScene } from '../src/scene/still-scene.ts'
+import { textWidth } from '../src/scene/text-width.ts'
 import { entryKey, EntryTexts } from '../src/session/store/entry-texts.ts'
 import { parseShown, SHOWN_WORDS } from '../src/story/shown.ts'
+import type { PlayedStory } from '../src/story/story.ts'
+import { lightOf } from '../src/ui/kit/light-of.ts'
 import { calmAt, SIGN_TABLE, wholeAt } from '../src/ui/kit/sign-table.ts'
 import { FIGURES } from '../src/ui/lens/subject/Subject.tsx'
 import { sceneTexts } from '../src/ui/stage/scene-words.ts'
@@ -17,13 +23,22 @@ const STAGES = [
   { width: 390, height: 399 },
 ]
 
+const PLAYED = new Map<string, { story: PlayedStory; stills: readonly Still[] }>()
+
+function played(page: string) {
+  const story = PLAYED.get(page)?.story ?? ourStory(page)
+  const known = PLAYED.get(page) ?? { story, stills: stillsOf(story) }
+  PLAYED.set(page, known)
+  return known
+}
+
 test('where the table brings a sign, the picture has its word, on a desk and on a phone', async () => {
   await loadTexts('zh')
   for (const [page, all] of Object.entries(SIGN_TABLE)) {
     // The line of time is no mark of the picture.
     const rows = all.filter(({ brings }) => brings !== undefined && brings !== 'time')
     if (rows.length === 0) continue
-    const stills = stillsOf(ourStory(page))
+    const stills = played(page).stills
     for (const { stop } of rows) {
       const [still, shown] = [stills[stop - 1]!, calmAt(page, stop - 1)!]
       for (const size of STAGES)
@@ -35,6 +50,50 @@ test('where the table brings a sign, the picture has its word, on a desk and on 
     }
   }
 })
+
+test('in a calm story no word lies on another, and nothing is marked without a word', async () => {
+  await loadTexts('zh')
+  const problems = Object.keys(SIGN_TABLE)
+    .filter((page) => !page.startsWith('exercise-'))
+    .flatMap((page) => {
+      const { story, stills } = played(page)
+      return stills.flatMap((still, step) => {
+        const [shown, light] = [calmAt(page, step)!, lightOf(story.stops[step]!.lit, [])]
+        return STAGES.flatMap((size) =>
+          (['en', 'zh'] as const).flatMap((lang) => {
+            const marks = stillScene(still, light, size, sceneTexts(texts(lang), [], shown), shown)
+            const found = [...wordsThatMeet(marks), ...wordless(marks)]
+            return found.map((problem) => `${page} ${step + 1}, ${size.width}, ${lang}: ${problem}`)
+          }),
+        )
+      })
+    })
+  expect(problems).toEqual([])
+})
+
+function wordsThatMeet(marks: readonly Mark[]): readonly string[] {
+  const words = marks.flatMap((mark) => {
+    if (mark.kind !== 'text' || mark.rotate !== 0 || mark.text === '') return []
+    const size = mark.size * mark.scale
+    const width = textWidth(mark.text, size, mark.weight, mark.mono)
+    const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor]
+    return [{ text: mark.text, box: { x, y: mark.y - 0.7 * size, width, height: 0.7 * size } }]
+  })
+  return words.flatMap((one, i) =>
+    words.slice(i + 1).flatMap(({ text, box }) => (overlap(one.box, box) > 0 ? `${one.text} on ${text}` : [])),
+  )
+}
+
+/** Corners have no word; the cuts of a server that is down and the grey ground have one, which must be there. */
+function wordless(marks: readonly Mark[]): readonly string[] {
+  const ids = marks.map(({ id }) => id)
+  return ids.filter(
+    (id) =>
+      /^(lit|violation):/.test(id) ||
+      (id.endsWith(':cross') && !ids.includes(id.replace(/cross$/, 'down'))) ||
+      (id.startsWith('ground:') && !ids.includes('brace:0:does')),
+  )
+}
 
 test('the lessons draw no sign that they have not brought', () => {
   // These are words themselves. `disk` is a way of drawing the log, and is explained once an entry is on one.

@@ -1,7 +1,7 @@
 import type { Flight, World } from '../protocol/view/world.ts'
 import type { Name } from '../run/input/input.ts'
 import type { FlightInput } from './flights.ts'
-import { boxAround, boxPath, circlePath, discDepth, overlap, type Line, type Point } from './geometry.ts'
+import { boxAround, boxPath, circlePath, discDepth, overlap, type Box, type Line, type Point } from './geometry.ts'
 import { hueIn, placed, shape, text, type Mark } from './mark.ts'
 import type { EntryAt } from './entry-at.ts'
 import type { Shown } from '../protocol/view/signs.ts'
@@ -16,6 +16,8 @@ const LETTERS = 9
 
 /** On one way messages are at least so many px apart. */
 const APART = 36
+/** So many px² of one may lie under another. */
+const COVERED = 40
 
 /** What a message is for whoever has met only some signs. */
 type Said =
@@ -52,10 +54,10 @@ export function firstFlights(flights: readonly Flight[], input: FirstFlights): r
     ]
   })
   // Of two that lie on one another neither could be read.
-  const drawn = all.filter(({ way, point }, i) =>
+  const drawn = all.filter(({ way, point, box }, i) =>
     all.slice(i + 1).every((next) => {
       const far = Math.hypot(next.point.x - point.x, next.point.y - point.y)
-      return far >= (next.way === way ? APART : APART / 2)
+      return overlap(box, next.box) < COVERED && (next.way !== way || far >= APART)
     }),
   )
   const isNamed = input.shown.named === 'heartbeat' && input.size.width >= ROOMY
@@ -132,7 +134,7 @@ function flightOf(
   said: Said,
   track: Line,
   input: FirstFlights,
-): { readonly point: Point; readonly marks: readonly Mark[] } {
+): { readonly point: Point; readonly box: Box; readonly marks: readonly Mark[] } {
   const id = `message:${flight.id}`
   // A word may be the name of a colour, so it has none.
   const hue = said.kind === 'word' ? 'i1' : hueIn(input.shown.signs, flight.term)
@@ -145,7 +147,7 @@ function flightOf(
     line('rest', { ...track, x1: point.x, y1: point.y }, { stroke: 'l2', z: 31 }),
     ...(isHidden(point, flight, input) ? [] : placed(marks, point.x, point.y, 1)),
   ]
-  return { point, marks: all }
+  return { point, box: boxAround(point, 2 * extent.x, 2 * extent.y), marks: all }
 }
 
 /** Its word beside one of several heartbeats; null where that would cover something. */

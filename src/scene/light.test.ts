@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Light } from './light.ts'
 import type { Mark } from './mark.ts'
 import { stageScene } from './stage-scene.ts'
-import { aStage, calmWorld } from './test-kit/worlds.ts'
+import { aFlight, aStage, calmWorld } from './test-kit/worlds.ts'
 
 const SPEAKS: Light = {
   named: ['n1', 'n2'],
@@ -23,6 +23,17 @@ const marksOf = (light: Light | null): readonly Mark[] => stageScene(aStage(calm
 test('a sentence makes nobody pale: that would look like a member that is down', () => {
   const dials = (light: Light | null) => marksOf(light).filter(({ id }) => id.startsWith('member:'))
   expect(dials(SPEAKS)).toEqual(dials(null))
+})
+
+test('while a sentence stands, a message that sets out at that very moment is left out, unless it is lit', () => {
+  const flight = aFlight(7, { type: 'MsgProp' })
+  const isDrawn = (light: Light | null, at: number): boolean =>
+    stageScene(aStage(calmWorld(5), { light, flights: [flight], at })).some(({ id }) => id.startsWith('message:7'))
+  const { at } = flight.sent
+  expect(isDrawn(null, at)).toBe(true)
+  expect(isDrawn(SPEAKS, at)).toBe(false)
+  expect(isDrawn(SPEAKS, at + 1000)).toBe(true)
+  expect(isDrawn({ ...SPEAKS, targets: [{ kind: 'message', id: 7 }] }, at)).toBe(true)
 })
 
 test('corners stand round the entries that are meant and that are there, and round a client', () => {

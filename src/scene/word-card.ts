@@ -43,11 +43,14 @@ export function spokenClients(
 ): readonly ClientView[] {
   if (width < SLIM && NEED_THE_MIDDLE.includes(named)) return []
   const asking = clients.filter(({ name, requests }) => name !== BACKGROUND_CLIENT && requests.length > 0)
-  const newest = Math.max(...asking.map(({ requests }) => requests.at(-1)?.sentAt ?? 0))
-  return asking.filter(({ requests }) => {
-    const { doneAt = null, sentAt = 0 } = requests.at(-1) ?? {}
-    return stand === undefined || doneAt === null || doneAt > newest || sentAt === newest
-  })
+  const last = asking.flatMap(({ requests }) => requests.slice(-1))
+  return asking.filter((_, i) => stand === undefined || !last.some((other) => isOutdated(last[i], other)))
+}
+
+/** Two writes to two servers are there to be compared. */
+function isOutdated(one: RequestView | undefined, by: RequestView): boolean {
+  if (one?.doneAt == null || one === by || one.doneAt > by.sentAt) return false
+  return one.to === by.to || one.what.verb !== 'put' || by.what.verb !== 'put'
 }
 
 /** Where a client's word stands: at the side of the servers, else among them, else at the one that it asks. Where it would lie under a server it is left out. */

@@ -205,7 +205,7 @@ function ofThose(words: readonly string[]): ReadFigure {
   if (does === null) return unknown(['somebody', ...asked])
   const names = (now: StoryNow): readonly string[] => thoseWho(now, does).map(({ name }) => name)
   return {
-    zh: isCount ? apart(`${fill(does.row.zh, does.slots)}的成员数`) : null,
+    zh: isCount ? apart(`${fill(does.row.zh, does.slots).replace(/^的/, '')}的成员数`) : null,
     read: (now) => (isCount ? count(names(now).length) : { kind: 'members', members: names(now) }),
   }
 }

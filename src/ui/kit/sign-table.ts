@@ -90,7 +90,7 @@ export function calmAt(page: string, step: number): Shown | null {
 /** A sign matters where a stop lights, checks or counts something that is called so; of several the first one. A crown has its word on its plate. */
 const MATTERS: readonly (readonly [Sign, RegExp])[] = [
   ['timer', /^timer$/],
-  ['votes', /^votes$/],
+  ['votes', /^votes$|^MsgVoteResp is/],
   ['log', /^(entry|log-end)$|in the log/],
   ['commit', /\bcommitted\b/],
   ['disk', /\bon disk\b/],

@@ -24,7 +24,7 @@ function DiscButton({ member, layout }: { readonly member: MemberView; readonly 
   const { name, status, list } = member
   const spot = layout.spots.get(name)
   if (spot === undefined) return null
-  const wide = 148 * layout.k
+  const wide = Math.max(44, 148 * layout.k)
   const { x, y, width, height } = within(boxAround(spot, wide, wide), layout.size)
   const words = list.words.map(({ key }) => key)
   const down = status === 'down'
