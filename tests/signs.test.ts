@@ -80,7 +80,9 @@ function wordsThatMeet(marks: readonly Mark[]): readonly string[] {
     return [{ text: mark.text, box: { x, y: mark.y - 0.7 * size, width, height: 0.7 * size } }]
   })
   return words.flatMap((one, i) =>
-    words.slice(i + 1).flatMap(({ text, box }) => (overlap(one.box, box) > 0 ? `${one.text} on ${text}` : [])),
+    words
+      .slice(i + 1)
+      .flatMap(({ text, box }) => (overlap(one.box, box) > 0 ? `${one.text} on ${text}` : [])),
   )
 }
 

@@ -1,7 +1,16 @@
 import type { Flight, World } from '../protocol/view/world.ts'
 import type { Name } from '../run/input/input.ts'
 import type { FlightInput } from './flights.ts'
-import { boxAround, boxPath, circlePath, discDepth, overlap, type Box, type Line, type Point } from './geometry.ts'
+import {
+  boxAround,
+  boxPath,
+  circlePath,
+  discDepth,
+  overlap,
+  type Box,
+  type Line,
+  type Point,
+} from './geometry.ts'
 import { hueIn, placed, shape, text, type Mark } from './mark.ts'
 import type { EntryAt } from './entry-at.ts'
 import type { Shown } from '../protocol/view/signs.ts'

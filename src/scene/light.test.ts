@@ -28,7 +28,9 @@ test('a sentence makes nobody pale: that would look like a member that is down',
 test('while a sentence stands, a message that sets out at that very moment is left out, unless it is lit', () => {
   const flight = aFlight(7, { type: 'MsgProp' })
   const isDrawn = (light: Light | null, at: number): boolean =>
-    stageScene(aStage(calmWorld(5), { light, flights: [flight], at })).some(({ id }) => id.startsWith('message:7'))
+    stageScene(aStage(calmWorld(5), { light, flights: [flight], at })).some(({ id }) =>
+      id.startsWith('message:7'),
+    )
   const { at } = flight.sent
   expect(isDrawn(null, at)).toBe(true)
   expect(isDrawn(SPEAKS, at)).toBe(false)
