@@ -252,16 +252,27 @@ function hasNotMoved(member: Name, seen: Seen): boolean {
   return before === null || after === null || (before.term === after.term && before.vote === after.vote)
 }
 
-/** By those who counted before the step: the entry may have changed the members. */
-function isStoredByMajorities({ leads, member, to }: TraceOf<'committed'>, seen: Seen): boolean {
+/**
+ * By those who counted before the step, since the entry may have changed the members; or by the new ones, where an earlier entry did so in
+ * this step.
+ */
+function isStoredByMajorities(
+  { leads, member, from, to, ...pos }: TraceOf<'committed'>,
+  seen: Seen,
+): boolean {
   const raft = raftOf(seen.sim, member)
-  const { voters: incoming, votersOutgoing } = seen.before(member).raft ?? { voters: [], votersOutgoing: [] }
   if (!leads || raft === null) return true
-  return [incoming, votersOutgoing].every((voters) => {
-    const durable = seen.sim.member(member).server?.durable ?? 0
-    const stored = voters.filter((id) => reaches(raft, id, to, durable))
-    return stored.length * 2 > voters.length || voters.length === 0
-  })
+  const durable = seen.sim.member(member).server?.durable ?? 0
+  const isStoredBy = (counting: RaftStatus | null): boolean =>
+    [counting?.voters ?? [], counting?.votersOutgoing ?? []].every((voters) => {
+      const stored = voters.filter((id) => reaches(raft, id, to, durable))
+      return stored.length * 2 > voters.length || voters.length === 0
+    })
+  const isEarlierChange = (event: TraceEvent): boolean =>
+    event.kind === 'applied' && event.member === member && event.entry === 'conf-change' && event.index < from
+  return (
+    isStoredBy(seen.before(member).raft) || (stepOf(pos, seen.sim).some(isEarlierChange) && isStoredBy(raft))
+  )
 }
 
 function reaches({ id: own, progress }: RaftStatus, id: string, index: number, durable: number): boolean {

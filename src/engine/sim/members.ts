@@ -82,6 +82,8 @@ export function membersChanged(
   const joint = state.votersOutgoing.length > 0
   if (joint === cluster.joint) return
   cluster.joint = joint
+  // Where histories have forked, it was the other one that was joint: a change of one member leaves nothing.
+  if (by.server?.node.entry(index)?.type === 'EntryConfChange') return
   const names = (ids: readonly Id64[]): readonly Name[] =>
     cluster.members.filter((one) => ids.includes(one.id)).map(({ name }) => name)
   cluster.emit({

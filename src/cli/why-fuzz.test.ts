@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+
+import { main } from './main.ts'
+
+/** Seeds in which something false was said, when they were drawn. */
+test.each([
+  ['8185 --off majority-quorum', 'a leader has counted enough, of followers that are ahead of its log'],
+  ['8193 --off majority-quorum', 'a write that was committed and lost lives on in a snapshot'],
+  ['8200 --off majority-quorum', 'two leaders of one term write different entries at one index'],
+  ['8341 --off majority-quorum', 'a member passes on the proposal of a removed one'],
+  ['8344 --off majority-quorum', 'a follower that is ahead gets a snapshot'],
+  ['20049 --off majority-quorum', 'a committed change of the members fits no configuration'],
+  ['8428 --off read-index-confirmation', 'a fast clock ages a connection'],
+  ['8469 --off fsync-before-answer', 'a member dies in the step in which it refuses a vote'],
+  ['30428', 'the voters change between two commits of one step'],
+])('why-fuzz --seeds %s says nothing false: %s', async (seeds) => {
+  let said = ''
+  await main(['why-fuzz', '--seeds', ...seeds.split(' ')], {
+    out: (text) => (said += text),
+    err: (text) => (said += text),
+  })
+  expect(said).toMatch(/^\d+ runs, .*: 0 false, 0 contradictions\n$/)
+})
