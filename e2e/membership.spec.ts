@@ -144,7 +144,7 @@ test(
     await expect(
       lens(page).getByRole('checkbox', { name: 'Strict check: off in this run' }),
     ).not.toBeChecked()
-    await expect(cluster(page)).toContainText('Rule off: no change of members that could stop the cluster')
+    await expect(cluster(page)).toContainText('Rule off: “no change of members that could stop the cluster”')
     // The same run: there the addition went through, and ended the quorum that had let it.
     await expect(cluster(page)).toContainText('4 voters, quorum 3, no majority')
     await expect(lens(page)).toContainText('no majority: 2 up and in touch, 3 are needed')
@@ -322,7 +322,7 @@ test(
     await expect(lens(page).getByText('peer URL http://10.0.0.55:2380')).toBeVisible()
     await tabTo(page, /^Strict check$/)
     await page.keyboard.press('Space')
-    await expect(cluster(page)).toContainText('Rule off: no change of members that could stop the cluster')
+    await expect(cluster(page)).toContainText('Rule off: “no change of members that could stop the cluster”')
   },
 )
 

@@ -17,7 +17,7 @@ const names = {
 
 export const rules = {
   ...names,
-  off: (p: { rules: string }) => `Rule off: ${p.rules}`,
+  off: (p: { rules: string }) => `Rule off: “${p.rules}”`,
   severalOff: (p: { n: number }) => (p.n === 1 ? 'A rule is off' : `${p.n} rules are off`),
   linkSays: 'Whoever opens the link sees which rule is off.',
 } as const

@@ -24,8 +24,12 @@ export function Board({ now }: { readonly now: StoryState }) {
 /** In its place where a story shows something else than logs. */
 export function FigureBoard({ shown }: { readonly shown: ShownBeside }) {
   return (
-    <aside className={styles.figure}>
-      <Subject shown={shown} />
+    <aside className={styles.beside}>
+      <div className={styles.figure}>
+        <Subject shown={shown} />
+      </div>
+      {/* The other figures need the whole height, and show what a write has changed. */}
+      {shown.what === 'members' && <Requests />}
     </aside>
   )
 }

@@ -49,7 +49,7 @@ export function Members({ world }: FigureProps) {
 
 function Lists({ halves, world }: { readonly halves: readonly Half[]; readonly world: World }) {
   const t = useT(subjectTexts)
-  return halves.map(({ names, quorum }, i) => (
+  const lists = halves.map(({ names, quorum }, i) => (
     <div key={i} className={styles.half}>
       <ul className={styles.members}>
         {world.members
@@ -66,6 +66,8 @@ function Lists({ halves, world }: { readonly halves: readonly Half[]; readonly w
       </p>
     </div>
   ))
+  // The old list stands above the new one.
+  return lists.toReversed()
 }
 
 function Member({ member, note }: { readonly member: MemberView; readonly note?: string }) {
