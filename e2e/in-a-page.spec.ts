@@ -16,7 +16,10 @@ const PICTURE = `<img width="720" height="378" style="max-width:100%;height:auto
 const pageOf = (body: string, css = 'body{max-width:720px}'): string =>
   `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Docs</title><style>body{margin:auto;font:16px/1.5 sans-serif}${css}</style><script src="etcdscope/etcd-scope.js" async></script><p>Before.</p>${body}`
 const ready = (page: Page): Promise<void> =>
-  page.locator('etcd-scope').evaluate((element: HTMLElementTagNameMap['etcd-scope']) => element.ready())
+  page
+    .locator('etcd-scope')
+    .last()
+    .evaluate((element: HTMLElementTagNameMap['etcd-scope']) => element.ready())
 
 test('hovering only loads the cluster, and the second press of a double click is not for it', async ({
   page,
@@ -24,10 +27,11 @@ test('hovering only loads the cluster, and the second press of a double click is
   const docs = await docsOf(pageOf(`<etcd-scope scene="two-leaders">${PICTURE}</etcd-scope>`))
   await page.goto(docs.url)
   const [cover, frame] = [page.getByRole('button', { name: 'Try it live' }), page.frameLocator('iframe')]
-  await cover.hover()
+  const { x = 0, y = 0, width = 0, height = 0 } = (await cover.boundingBox()) ?? {}
+  await page.mouse.move(x + width / 2, y + height / 2)
   await expect(frame.locator('[data-story=here]')).toBeAttached()
   await page.waitForTimeout(600)
-  await expect(cover).toBeVisible()
+  await expect.soft(cover).toBeVisible({ timeout: 5000 })
   await frame
     .locator('body')
     .evaluate((body) => body.addEventListener('pointerdown', () => (body.dataset.pressed = ''), true))
@@ -73,11 +77,13 @@ test('an embedded page registers no service worker, and stores nothing', LONG, a
   makeOffline(join(folder, 'etcdscope'))
   await writeFile(
     join(folder, 'index.html'),
-    pageOf('<etcd-scope lesson="why-a-majority" load="now"></etcd-scope>'),
+    pageOf(
+      '<etcd-scope lesson="why-a-majority" load="now"></etcd-scope><etcd-scope scene="two-leaders"></etcd-scope>',
+    ),
   )
   const served = await serve({ root: folder })
   await page.goto(served.url)
-  await page.frameLocator('iframe').getByRole('button', { name: /^Next/ }).click()
+  await page.locator('iframe').first().contentFrame().getByRole('button', { name: /^Next/ }).click()
   await page.reload()
   await ready(page)
   const left = await page.evaluate(async () => [
