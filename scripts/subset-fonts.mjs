@@ -3,11 +3,16 @@ import subsetFont from 'subset-font'
 
 /**
  * Writes `src/app/fonts/` from the packages of the two faces, with all their letters: without the weights below 400, and without the
- * ligatures of code, none of which the page shows. That is 35 kB less for every reader. Run it when a package has a new version.
+ * ligatures of code, none of which the page shows. That is 40 kB less for every reader. Run it when a package has a new version.
  */
 const FACES = [
   { face: 'inter', name: 'inter-latin-opsz-normal', variationAxes: { wght: { min: 400, max: 900 } } },
-  { face: 'jetbrains-mono', name: 'jetbrains-mono-latin-wght-normal', noLayoutClosure: true },
+  {
+    face: 'jetbrains-mono',
+    name: 'jetbrains-mono-latin-wght-normal',
+    noLayoutClosure: true,
+    variationAxes: { wght: { min: 400, max: 800 } },
+  },
 ]
 const ALL_LETTERS = `${String.fromCodePoint(...Array.from({ length: 0x2300 }, (_, i) => i))}\ufffd`
 
