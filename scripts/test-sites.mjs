@@ -143,7 +143,9 @@ async function testSite(site) {
   if (maker !== 'npx' && !has(maker) && !aptInstall([maker]))
     return console.log(`${site.name}: skipped, for want of ${maker}`)
   if (!existsSync(join(own, 'package.json'))) writeFileSync(join(own, 'package.json'), '{}')
-  rmSync(join(own, 'node_modules/etcdscope'), { recursive: true, force: true })
+  // A maker's cache takes a package of the same version for the same files.
+  for (const stale of ['etcdscope', '.cache'])
+    rmSync(join(own, 'node_modules', stale), { recursive: true, force: true })
   run(own, ['npm', 'install', '--no-audit', '--no-fund', '--prefer-offline', packed])
   if (site.assets)
     cpSync(join(own, 'node_modules/etcdscope/static'), join(own, site.assets), { recursive: true })
