@@ -86,9 +86,10 @@ function mergeReports(args: Args, io: Io): number {
 export function runSeeds({ first, last }: Seeds, options: SwarmOptions, io: Io | null): SwarmReport {
   let report = NOTHING
   for (let seed = first; seed <= last; seed++) {
-    const plain = swarmRun(seed, options)
+    const plain = swarmRun(seed, { ...options, stopsAtViolation: true })
     const isKnown = metTwoOutcomes(plain)
-    const outcome = isKnown ? swarmRun(seed, { ...options, sparesTwoOutcomes: true }) : plain
+    const isAllTold = plain.violations.length === 0 || options.rulesOff.length > 0
+    const outcome = isAllTold ? plain : swarmRun(seed, { ...options, sparesTwoOutcomes: isKnown })
     if (io !== null) tell(outcome, io)
     report = merge(report, { ...reportOf(outcome, options), twoOutcomes: isKnown ? [seed] : [] })
     if (options.rulesOff.length > 0 && report.violations.length > 0) break

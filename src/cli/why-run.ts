@@ -1,6 +1,7 @@
 import type { Lang } from '../base/lang.ts'
 import { Rng } from '../base/rng.ts'
 import { refusalHolds } from '../engine/claims/of-refusals.ts'
+import { hasCome } from '../engine/claims/of-facts.ts'
 import { holds } from '../engine/claims/holds.ts'
 import { standing } from '../engine/claims/check.ts'
 import { RuleWatch } from '../engine/claims/rules.ts'
@@ -145,8 +146,10 @@ class WhyRun {
         const card = cardOf({ about: 'why', member: name, peer }, null, around)
         if (card !== null) this.holdCard(card, sim.pos)
       }
+    // The stage tells what has become of a write so far; a card, what does in the end.
     for (const { requests } of world.clients)
-      for (const { came } of requests) if (came !== null) this.hold(came, sim.pos)
+      for (const { came } of requests)
+        if (came !== null) this.hold(came, sim.pos, hasCome(came, this.witness))
     this.askForAll(sim)
   }
 
@@ -189,9 +192,9 @@ class WhyRun {
     for (const claim of [...of, ...card.more, ...card.counts]) this.hold(claim, pos)
   }
 
-  private hold(claim: Claim, { at }: Pos): void {
+  private hold(claim: Claim, { at }: Pos, isTrue = holds(claim, this.witness)): void {
     this.claims++
-    if (!holds(claim, this.witness)) this.wrong.push({ at, claim })
+    if (!isTrue) this.wrong.push({ at, claim })
     // On a disk that was damaged, or without a rule that this needs, what was committed may be committed no more.
     const { tampered, config } = this.witness.end.sim
     if (!tampered && missingFor('commit', config).length === 0) this.verdicts.hear(claim, at)

@@ -32,6 +32,8 @@ export interface SwarmOptions {
   readonly upgrade?: boolean
   /** Every seed runs this one, and comes through the moments in which some release broke a promise. */
   readonly release?: Release | null
+  /** It ends with the first promise that breaks, as a run without a rule does. */
+  readonly stopsAtViolation?: boolean
   /** Nobody sends the transaction that has two outcomes before 3.7. */
   readonly sparesTwoOutcomes?: boolean
 }
@@ -81,7 +83,7 @@ export function swarmRun(seed: number, options: SwarmOptions): SwarmOutcome {
       : input
   const weights = changes ? { ...bias.weights, ...MEMBER_WEIGHTS } : bias.weights
   const chaos = new Chaos(rng, weights, bias.gapMost)
-  const stopsAtViolation = options.rulesOff.length > 0
+  const stopsAtViolation = options.stopsAtViolation ?? options.rulesOff.length > 0
   for (let at = chaos.nextGap(); at < options.micros; at = sim.pos.at + chaos.nextGap()) {
     run.to(at)
     if (stopsAtViolation && watch.violations.length > 0) break

@@ -1,3 +1,4 @@
+import type { MemberView } from '../protocol/view/world.ts'
 import type { Card, Rule } from '../run/claims/card.ts'
 import type { Fact, Sends } from '../run/claims/claim.ts'
 import { deathOf } from '../run/events/death.ts'
@@ -115,12 +116,16 @@ const REFUSED_VOTES = {
 
 function ofVote(event: TraceOf<'vote'>, around: Around): Card {
   if (event.reason === null) return card(event, event.pre ? 'pre-vote' : 'one-vote')
-  const did = (kind: 'term' | 'stopped'): boolean =>
-    sameStep(around, event).some((other) => other.kind === kind && other.member === event.member)
-  const restarted = event.reason === 'stale-log' && did('term') && !did('stopped')
+  const rose = sameStep(around, event).some((other) => other.kind === 'term' && other.member === event.member)
+  const restarted = event.reason === 'stale-log' && rose && livesOn(event.member, around) !== undefined
   return card(event, REFUSED_VOTES[event.reason], [
     restarted ? { kind: 'timer-restarted', member: event.member } : null,
   ])
+}
+
+/** Of a process that ended in the step that is explained there is nothing more to say: it has no timer, and waits for nothing. */
+function livesOn(member: string, { world }: Around): MemberView | undefined {
+  return world.members.find(({ name, status }) => name === member && status !== 'down')
 }
 
 function ofCommit(event: TraceOf<'committed'>, around: Around): Card {
@@ -162,8 +167,8 @@ function cameOf({ entries }: TraceOf<'truncated'>, around: Around): readonly (Fa
   return asked.slice(0, 2).map((request) => around.came(request))
 }
 
-function readWaits({ member, index }: TraceOf<'read-index'>, { world }: Around): Fact | null {
-  const applied = world.members.find(({ name }) => name === member)?.applied ?? index
+function readWaits({ member, index }: TraceOf<'read-index'>, around: Around): Fact | null {
+  const applied = livesOn(member, around)?.applied ?? index
   return applied >= index ? null : { kind: 'read-waits', member, applied }
 }
 

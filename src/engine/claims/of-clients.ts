@@ -48,7 +48,7 @@ export const ofClients = {
         : isUnasked === (unasked === true) &&
           isByHalf === (byHalf === true) &&
           (isUnasked || isByHalf || index >= least) &&
-          settledTerm(seen, index) > 0)
+          (settledTerm(seen, index) > 0 || (index > 0 && index <= seen.everCommitted)))
     )
   },
   'client-sent': ({ client, request, to, what }, { sim }) => {

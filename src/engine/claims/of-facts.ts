@@ -139,18 +139,24 @@ export const ofFacts: FactHolds = {
     return was?.member === member && was.why === why && was.to === to
   },
   /** Of later: held against what the run has committed in the end. */
-  came: ({ request, came, index, term, revision, leader, leaderTerm }, { end }) => {
-    const entry = end.entryOf(request)
-    const stands = end.committed.term(index)
-    return (
-      entry?.index === index &&
-      entry.term === term &&
-      stands === leaderTerm &&
-      (came === 'committed') === (stands === term) &&
-      (came !== 'committed' || revisionMadeBy(index, end) === revision) &&
-      end.leaderOf(leaderTerm) === leader
-    )
-  },
+  came: (claim, { end }) => hasCome(claim, end),
+}
+
+/** Whether that had become of a write by the moment of `seen`. Where what is committed can be lost, it may be otherwise later. */
+export function hasCome(
+  { request, came, index, term, revision, leader, leaderTerm }: ClaimOf<'came'>,
+  seen: Seen,
+): boolean {
+  const entry = seen.entryOf(request)
+  const stands = seen.committed.term(index)
+  return (
+    entry?.index === index &&
+    entry.term === term &&
+    stands === leaderTerm &&
+    (came === 'committed') === (stands === term) &&
+    (came !== 'committed' || revisionMadeBy(index, seen) === revision) &&
+    seen.leaderOf(leaderTerm) === leader
+  )
 }
 
 /** 0 for an entry that changed no key. */

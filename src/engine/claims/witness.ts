@@ -14,6 +14,8 @@ export interface Seen {
   readonly sim: Simulation
   /** What was committed so far, by whichever leader. */
   readonly committed: CommittedLog
+  /** The highest index that was ever committed, also where that is lost. */
+  readonly everCommitted: number
   /** What a member was before the step. */
   readonly before: (member: Name) => Was
   /** How a client's request began. */
@@ -73,6 +75,7 @@ const NOTHING: Was = {
 /** Stands beside a run from its first step on, and remembers what the simulation itself forgets. */
 export class Witness implements Seen {
   readonly committed = new CommittedLog()
+  everCommitted = 0
   private readonly members = new Map<Name, Was>()
   private readonly requests = new Map<number, TraceOf<'client-sent'>>()
   private readonly reads = new Map<number, number>()
@@ -185,6 +188,7 @@ export class Witness implements Seen {
   }
 
   private remember(event: TraceEvent): void {
+    if (event.kind === 'committed' && event.leads) this.everCommitted = Math.max(this.everCommitted, event.to)
     if (event.kind === 'client-sent') this.requests.set(event.request, event)
     if (event.kind === 'proposal-dropped') this.dropped.set(event.request, event)
     if (event.kind === 'read-index' && event.stage === 'asked')
