@@ -35,8 +35,10 @@ function played(page: string) {
 test('where the table brings a sign, the picture has its word, on a desk and on a phone', async () => {
   await loadTexts('zh')
   for (const [page, all] of Object.entries(SIGN_TABLE)) {
-    // The line of time is no mark of the picture.
-    const rows = all.filter(({ brings }) => brings !== undefined && brings !== 'time')
+    // The line of time is no mark of the picture, and a heartbeat has its word where there is room.
+    const rows = all.filter(
+      ({ brings }) => brings !== undefined && brings !== 'time' && brings !== 'heartbeat',
+    )
     if (rows.length === 0) continue
     const stills = played(page).stills
     for (const { stop } of rows) {

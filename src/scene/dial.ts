@@ -109,7 +109,8 @@ function bandMarks(input: DialInput, id: string): readonly Mark[] {
   for (let index = from; index <= Math.min(hi, member.last.index); index++) {
     marks.push(...entryMarks(member, index, band, id))
   }
-  if (member.last.index < from && hi > 0 && input.k >= K_BAND_TEXT) {
+  // Of an empty log the plate tells.
+  if (member.last.index > 0 && member.last.index < from && hi > 0 && input.k >= K_BAND_TEXT) {
     const behind = `−${hi - member.last.index}`
     marks.push(bandText(`${id}:behind`, behind, input.k))
   }

@@ -121,10 +121,12 @@ function saidBy(flight: Flight, { shown, clients, down, candidates, entryAt }: F
       if (last === undefined || !signs.includes('list')) return null
       return { kind: 'word', word: words.length > 1 ? `${last} + ${words.length - 1}` : last }
     }
+    case 'MsgPreVote':
     case 'MsgVote':
       return signs.includes('votes') && candidates.includes(flight.from)
         ? { kind: 'vote', answer: null }
         : null
+    case 'MsgPreVoteResp':
     case 'MsgVoteResp':
       // One that comes after the election would be taken for the next sign.
       if (!candidates.includes(flight.to)) return null

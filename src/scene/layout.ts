@@ -90,11 +90,13 @@ function inPlace(
   groups: readonly (readonly number[])[],
   from: number,
 ): StageLayout | null {
-  const tells = [FULL, PLAIN].find((one) => from >= one) ?? K_MIN
+  // A lesson's discs tell the same at any size, and have no links that could cross.
+  const isCalm = input.size.stand !== undefined
+  const tells = [FULL, PLAIN].find((one) => from >= one && !isCalm) ?? K_MIN
   const least = Math.max(from * STAY, tells)
   for (let k = from; ; k = Math.max(least, k - K_STEP)) {
     const made = partInPlace(groups, input, k)
-    if (made?.crossed === 0) return placed(input, made, k)
+    if (made !== null && (made.crossed === 0 || isCalm)) return placed(input, made, k)
     if (k <= least) return null
   }
 }

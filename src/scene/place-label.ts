@@ -134,7 +134,7 @@ function isFree(box: Box, line: Line, member: Name, { layout, taken }: LabelRoom
   const { spots, k, size, walls } = layout
   return (
     inside(box, size, 4) &&
-    taken.every((other) => overlap(grown(box, 2), other) === 0 && lineInBox(line, other) < 4) &&
+    taken.every((other) => overlap(grown(box, 7), other) === 0 && lineInBox(line, other) < 4) &&
     walls.every((wall) => lineInBox(wall, grown(box, 6)) === 0 && crossing(wall, line) === null) &&
     [...spots].every(
       ([name, spot]) =>

@@ -52,7 +52,7 @@ function firstMarks(member: MemberView, signs: readonly Sign[], id: string): rea
   if (member.role === 'leader')
     return signs.includes('crown') ? [shape(`${id}:crown`, CROWN, { z: 29, y: -75, fill: hue })] : []
   const { ballots } = member
-  if (member.role === 'candidate' && ballots !== null && signs.includes('votes')) {
+  if (member.role !== 'follower' && ballots !== null && signs.includes('votes')) {
     const { inner, outer } = ONE_RING
     // Raft counts its own vote once that is on disk, a moment after it was given.
     const others = ballots.votes.filter(({ voter }) => voter !== member.name)

@@ -336,7 +336,7 @@ export function movingScene(input: MovingInput, plan: StagePlan): readonly Mark[
       shown: plan.shown,
       clients: world.clients,
       down,
-      candidates: world.members.filter(({ role }) => role === 'candidate').map(({ name }) => name),
+      candidates: world.members.filter(({ role }) => role.endsWith('candidate')).map(({ name }) => name),
       entryAt: input.entryAt ?? NO_ENTRIES,
     }
     marks.push(...firstFlights(input.flights, first))
@@ -393,7 +393,8 @@ export function flightInput(input: MovingInput, plan: StagePlan): FlightInput {
     size: layout.size,
     viewMs: input.viewMs,
     named: new Set(named),
-    texts: input.texts,
+    // The meaning of a sign may stand where their names would.
+    texts: plan.shown.explains === undefined ? input.texts : { ...input.texts, flight: () => '' },
   }
 }
 

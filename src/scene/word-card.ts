@@ -39,9 +39,10 @@ const NEED_THE_MIDDLE: readonly (Sign | null)[] = ['timer', 'votes', 'crown', 'h
 export function spokenClients(
   { clients }: World,
   { width }: StageLayout['size'],
-  { named, stand }: Shown,
+  { signs, named, stand }: Shown,
 ): readonly ClientView[] {
   if (width < SLIM && NEED_THE_MIDDLE.includes(named)) return []
+  if (stand !== undefined && !signs.includes('client')) return []
   const asking = clients.filter(({ name, requests }) => name !== BACKGROUND_CLIENT && requests.length > 0)
   const last = asking.flatMap(({ requests }) => requests.slice(-1))
   return asking.filter((_, i) => stand === undefined || !last.some((other) => isOutdated(last[i], other)))

@@ -7,6 +7,7 @@ import { proseParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { handout as zh } from '../../i18n/zh/handout.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
+import { EVERYTHING } from '../../protocol/view/signs.ts'
 import type { Still } from '../../protocol/view/guide.ts'
 import type { Prose } from '../../story/page.ts'
 import type { PlayedSaid, PlayedStop, PlayedStory } from '../../story/story.ts'
@@ -16,6 +17,7 @@ import { GUIDE } from '../kit/guide-texts.ts'
 import { Parts } from '../kit/Parts.tsx'
 import { lightOf } from '../kit/light-of.ts'
 import styles from './Handout.module.css'
+import { calmAt } from '../kit/sign-table.ts'
 import { StillPicture } from './StillPicture.tsx'
 import { useSheets } from './use-sheets.ts'
 
@@ -53,13 +55,13 @@ export function Handout({ list }: { readonly list: string | null }) {
         </header>
         {sheets === null && <p role="status">{t('preparing')}</p>}
         {sheets === 'failed' && <p role="alert">{t('failed')}</p>}
-        {drawn?.map(({ story, stills, leadsOn }) => (
+        {drawn?.map(({ name, story, stills, leadsOn }) => (
           <section key={story.title}>
             {list !== null && <h2>{story.title}</h2>}
             <ol className={styles.steps}>
               {story.stops.map((stop, place) => (
                 <li key={stop.line}>
-                  <Step stop={stop} story={story} still={stills[place] as Still} />
+                  <Step stop={stop} story={story} page={name} still={stills[place] as Still} />
                 </li>
               ))}
             </ol>
@@ -96,14 +98,19 @@ interface Told {
   readonly story: PlayedStory
 }
 
-function Step({ stop, story, still }: Told & { readonly still: Still }) {
+function Step({ stop, story, page, still }: Told & { readonly page: string; readonly still: Still }) {
   const t = useT(TEXTS)
   const { say, note, answers, facts, lit } = stop
   const n = story.stops.indexOf(stop) + 1
   const parts = proseParts(say, facts, story.lang)
   return (
     <>
-      <StillPicture still={still} light={lightOf(lit, parts)} label={t('picture', { n })} />
+      <StillPicture
+        still={still}
+        shown={calmAt(page, n - 1) ?? EVERYTHING}
+        light={lightOf(lit, parts)}
+        label={t('picture', { n })}
+      />
       <div>
         <p className={styles.said}>
           <b>{n}</b> <Parts parts={parts} />

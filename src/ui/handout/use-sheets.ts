@@ -6,10 +6,13 @@ import type { Still } from '../../protocol/view/guide.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
 import { linksOf } from '../../story/guide.ts'
 import type { Prose } from '../../story/page.ts'
+import { pageName } from '../../story/source.ts'
 import type { PlayedStory } from '../../story/story.ts'
 
 /** One story on paper. */
 export interface Sheet {
+  /** Of its page. */
+  readonly name: string
   readonly story: PlayedStory
   /** One for each stop. */
   readonly stills: readonly Still[]
@@ -26,28 +29,35 @@ export function useSheets(list: string | null): {
   const session = useSession()
   const guide = useGuide(list === null ? null : lang)
   const open = useStory(({ context }) => (list === null ? context.story : null))
+  const page = useStory(({ context: { source } }) =>
+    source === null || list !== null ? '' : pageName(source),
+  )
   const [sheets, setSheets] = useState<readonly Sheet[] | 'failed' | null>(null)
   useEffect(() => {
     if (open === null && guide === null) return
     let gone = false
-    const drawn = async (story: PlayedStory | undefined, leadsOn: Prose | null): Promise<Sheet> => {
+    const drawn = async (
+      name: string,
+      story: PlayedStory | undefined,
+      leadsOn: Prose | null,
+    ): Promise<Sheet> => {
       const stills =
         story === undefined ? undefined : (await session.askGuide({ about: 'stills', story }))?.stills
       if (story === undefined || stills === undefined) throw new Error('it cannot be played')
-      return { story, stills, leadsOn }
+      return { name, story, stills, leadsOn }
     }
     const all =
       guide === null || list === null
-        ? [drawn(open ?? undefined, null)]
+        ? [drawn(page, open ?? undefined, null)]
         : linksOf(guide, list).map(async ({ name, below }) => {
             const text = guide.cards.get(name)?.text ?? ''
-            return drawn((await session.askGuide({ about: 'story', text, seed: 1 }))?.story, below)
+            return drawn(name, (await session.askGuide({ about: 'story', text, seed: 1 }))?.story, below)
           })
     void Promise.all(all).then(
       (made) => !gone && setSheets(made),
       () => !gone && setSheets('failed'),
     )
     return () => void (gone = true)
-  }, [session, open, guide, list])
+  }, [session, page, open, guide, list])
   return { title: open?.title ?? guide?.cards.get(list ?? '')?.title ?? '', sheets }
 }

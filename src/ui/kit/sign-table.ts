@@ -60,6 +60,17 @@ export const SIGN_TABLE: Readonly<Record<string, readonly Row[]>> = {
     { stop: 1, draws: LISTS },
     { stop: 4, draws: [...LISTS, 'brace'], brings: 'brace' },
   ],
+  'two-majorities': [
+    { stop: 1, draws: LED, brings: 'crown' },
+    { stop: 2, draws: ['list', 'value', 'name', 'crown'] },
+    { stop: 3, draws: ['list', 'value', 'name', 'crown', 'votes'], brings: 'votes' },
+  ],
+  'first-election': [
+    { stop: 1, draws: ['name', 'timer'], brings: 'timer' },
+    { stop: 2, draws: [...VOTES, 'term'], brings: 'term' },
+    { stop: 5, draws: [...VOTES, 'term', 'heartbeat'], brings: 'heartbeat' },
+  ],
+  'split-vote': [{ stop: 1, draws: [...VOTES, 'term'] }],
 }
 
 function rowAt(page: string, step: number): Row | undefined {
@@ -81,7 +92,8 @@ export function calmAt(page: string, step: number): Shown | null {
   const stand: Stand = signs.includes('crown') || signs.includes('timer') ? 'apart' : 'abreast'
   return {
     signs,
-    named: null,
+    // A heartbeat flies, so it has its word with it.
+    named: row.brings === 'heartbeat' ? row.brings : null,
     stand,
     ...(row.brings !== undefined && row.stop === step + 1 && { explains: row.brings }),
   }
