@@ -2,7 +2,7 @@ import { use } from 'react'
 
 import { useApp, useSession } from '../session/session-context.tsx'
 import { useWhy } from '../ui/kit/why-context.tsx'
-import { ClientForm } from '../ui/stage/late-client-form.ts'
+import { ClientForm } from '../ui/stage/late-parts.ts'
 import { StageFoot } from '../ui/stage/StageFoot.tsx'
 import { WhyCard } from '../ui/why/why-cards.tsx'
 import { EventsDrawer } from './EventsDrawer.tsx'

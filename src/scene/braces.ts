@@ -1,5 +1,5 @@
 import type { World } from '../protocol/view/world.ts'
-import { n } from './geometry.ts'
+import { linePath, n } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { shape, text, type Mark } from './mark.ts'
 import type { SceneTexts } from './scene-texts.ts'
@@ -18,7 +18,7 @@ export function braceMarks(
   const { k, spots } = layout
   const column = isColumn(layout)
   // There was no room for a line of discs.
-  if (!column && new Set([...spots.values()].map(({ y }) => y)).size > 1) return []
+  if (!isLine(layout)) return []
   const size = Math.min(24, Math.max(16, 15 * k))
   return (links.groups ?? []).flatMap((group, i) => {
     const own = group.flatMap((name) => spots.get(name) ?? [])
@@ -37,4 +37,20 @@ export function braceMarks(
       text(`brace:${i}:does`, does, { ...at, y: at.y + size * 1.2, z: 13, size: size * 0.9, fill: 'i2' }),
     ]
   })
+}
+
+/** Between neighbours in a line of discs; dotted where the wall stands. */
+export function cableMarks({ links }: World, layout: StageLayout): readonly Mark[] {
+  const all = [...layout.spots]
+  if (!isLine(layout)) return []
+  return all.slice(1).map(([name, to], i) => {
+    const [before = '', from = to] = all[i] ?? []
+    const isCut = links.groups?.some((group) => group.includes(name) !== group.includes(before)) === true
+    const d = linePath({ x1: from.x, y1: from.y, x2: to.x, y2: to.y })
+    return shape(`cable:${name}`, d, { z: 5, stroke: 'l3', width: 2.5, round: true, dash: isCut ? [0.1, 8] : [] })
+  })
+}
+
+function isLine(layout: StageLayout): boolean {
+  return isColumn(layout) || new Set([...layout.spots.values()].map(({ y }) => y)).size === 1
 }

@@ -51,7 +51,8 @@ export function meaningMarks(
     if (first !== undefined) label('named', [texts.sign(named, first)[0], ''], roots)
   }
   if (isWhole(shown) || !signs.includes('disk')) return marks
-  const slots = members.flatMap((member) => writesOf(member, entryAt).map((write) => ({ ...write, member })))
+  // Names stand at those that run, if they can.
+  const slots = members.toSorted((a, b) => Number(a.status === 'down') - Number(b.status === 'down')).flatMap((member) => writesOf(member, entryAt).map((write) => ({ ...write, member })))
   const ids = slots.map(({ index, term }) => `${index}:${term}`)
   for (const id of [...new Set(ids)].slice(-NAMED)) {
     const own = slots.filter((_, i) => ids[i] === id)
@@ -78,7 +79,7 @@ function rootOf(sign: Sign, one: MemberView, shown: Shown, hi: number, entryAt: 
     case 'crown':
       return one.role === 'leader' ? { ...at(82, 10), mirrors: true } : null
     case 'timer':
-      return one.role === 'follower' ? at(66, null) : null
+      return one.role === 'follower' ? at(66, 25) : null
     case 'votes':
       return one.ballots === null ? null : at(66, 30)
     case 'log':

@@ -44,7 +44,7 @@ const REACHES = [92, 108, 130, 160, 200]
 /** A line leaves its dial at most so many degrees from its root: it does not run across the dial. */
 const TURN = 60
 /** What it costs, as px of line: to stand at a later root, and in the way of messages. */
-const LATER = { meaning: 70, name: 14 }
+const LATER = { meaning: 70, name: 40 }
 const IN_THE_WAY = 160
 
 /** A word, and a smaller line under it if there is room, with a line to one of the roots: the earlier the better. null: there is no room. */

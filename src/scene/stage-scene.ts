@@ -4,7 +4,7 @@ import type { Flight, MemberView, World } from '../protocol/view/world.ts'
 import type { Name } from '../run/input/input.ts'
 import type { SimMicros } from '../run/position.ts'
 import { READER } from '../run/input/client-name.ts'
-import { braceMarks } from './braces.ts'
+import { braceMarks, cableMarks } from './braces.ts'
 import { calloutMarks } from './callouts.ts'
 import { cutsMark, needleAngle } from './dial.ts'
 import { firstFlights } from './first-flights.ts'
@@ -239,6 +239,7 @@ export function groundScene(input: StillInput, plan: StagePlan): readonly Mark[]
   const isBraced = !whole && plan.shown.signs.includes('brace')
   const marks: Mark[] = [
     ...(whole || isBraced ? weakGround(plan.layout, weakSides(world, plan, planned)) : []),
+    ...(plan.shown.stand === 'abreast' ? cableMarks(world, plan.layout) : []),
     ...(isBraced ? braceMarks(world, plan.layout, texts) : []),
   ]
   const gone = new Set(world.members.filter(isRemoved).map(({ name }) => name))

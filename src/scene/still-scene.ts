@@ -7,6 +7,7 @@ import type { StageSize } from './free-space.ts'
 import type { SceneTexts } from './scene-texts.ts'
 import { EVERYTHING, type Shown } from '../protocol/view/signs.ts'
 import { stageScene } from './stage-scene.ts'
+import { asLessonsShow } from './writes.ts'
 
 /** Of the viewer's time, in ms a µs: as slow as the director plays an election. */
 const SLOW = 0.1
@@ -22,7 +23,7 @@ export function stillScene(
 ): readonly Mark[] {
   const told = new Map(entries.map((entry) => [`${entry.index}:${entry.term}`, entry]))
   return stageScene({
-    world: { ...world, clients: world.clients.filter(({ requests }) => requests.length > 0) },
+    world: { ...asLessonsShow(world, shown), clients: world.clients.filter(({ requests }) => requests.length > 0) },
     flights,
     at,
     electionMicros: electionMs * 1000,

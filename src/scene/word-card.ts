@@ -34,10 +34,10 @@ const NEED_THE_MIDDLE: readonly (Sign | null)[] = ['timer', 'votes', 'crown', 'h
 
 /**
  * Who has a card among few signs. Whoever writes by itself is nobody whom a newcomer has met, and on a narrow stage the cards leave the
- * middle to the sign that is new. In a lesson a card goes once it has its answer and another client asks.
+ * middle to the sign that is new. In a lesson a card goes once it has its answer and another client asks, or its server fails.
  */
 export function spokenClients(
-  { clients }: World,
+  { clients, members }: World,
   { width }: StageLayout['size'],
   { signs, named, stand }: Shown,
 ): readonly ClientView[] {
@@ -45,7 +45,10 @@ export function spokenClients(
   if (stand !== undefined && !signs.includes('client')) return []
   const asking = clients.filter(({ name, requests }) => name !== BACKGROUND_CLIENT && requests.length > 0)
   const last = asking.flatMap(({ requests }) => requests.slice(-1))
-  return asking.filter((_, i) => stand === undefined || !last.some((other) => isOutdated(last[i], other)))
+  const isOver = (one: RequestView | undefined): boolean =>
+    last.some((other) => isOutdated(one, other)) ||
+    (one?.state === 'ok' && members.some(({ name, status }) => name === one.to && status === 'down'))
+  return asking.filter((_, i) => stand === undefined || !isOver(last[i]))
 }
 
 /** Two writes to two servers are there to be compared. */

@@ -1,10 +1,10 @@
-import type { MemberView } from '../protocol/view/world.ts'
+import type { MemberView, World } from '../protocol/view/world.ts'
 import type { EntryKind } from '../run/events/trace.ts'
 import { LOG_BAND, SLOTS, SLOT_DEGREES, termAt } from './dial.ts'
 import { sectorHatchPath, sectorPath } from './geometry.ts'
 import { hueIn, shape, type Mark } from './mark.ts'
 import type { EntryAt } from './entry-at.ts'
-import type { Sign } from '../protocol/view/signs.ts'
+import type { Shown, Sign } from '../protocol/view/signs.ts'
 
 /** What somebody wrote; the other entries are the cluster's own. */
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
@@ -74,4 +74,19 @@ export function writeMarks(member: MemberView, signs: readonly Sign[], entryAt: 
         return [mark, shape(`${id}:${index}:hatch`, hatch, { z: 23, stroke: hue, width: 1.2 })]
       }),
   ]
+}
+
+/**
+ * In a lesson a slot is filled once its write is committed, wherever it is on a disk. That a server may not know it, or forgets it in a
+ * crash, is for those who see the whole dial.
+ */
+export function asLessonsShow(world: World, { stand }: Shown): World {
+  if (stand === undefined) return world
+  const { last, runs } = world.cluster.committed
+  const members = world.members.map((member) => {
+    let commit = Math.min(last, member.durable)
+    while (commit > member.commit && termAt(member.runs, commit) !== termAt(runs, commit)) commit--
+    return commit > member.commit ? { ...member, commit } : member
+  })
+  return { ...world, members }
 }

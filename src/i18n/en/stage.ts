@@ -61,7 +61,7 @@ export const stage = {
   meansList: 'its list',
   meansCrown: 'leader\nthe others follow it',
   meansLog: 'its log\nall writes, in order',
-  meansDisk: 'on disk\nhatched: not yet',
+  meansDisk: 'on disk\nno longer hatched',
   meansCommit: 'committed\ncannot get lost',
   meansTimer: 'its timer\nhow long it still waits',
   meansVotes: 'its votes\none part for each',

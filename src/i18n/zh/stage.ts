@@ -55,7 +55,7 @@ export const stage: Catalogue<typeof en> = {
   meansList: '它的清单',
   meansCrown: '领导者\n其他成员跟随它',
   meansLog: '它的日志\n所有写入按顺序排',
-  meansDisk: '已落盘\n画斜线的还没有',
+  meansDisk: '已落盘\n所以斜线没了',
   meansCommit: '已提交\n不会再丢了',
   meansTimer: '它的计时器\n还要等这么久',
   meansVotes: '它得的票\n一格是一票',

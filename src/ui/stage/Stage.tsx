@@ -13,6 +13,7 @@ import type { EntryAt } from '../../scene/entry-at.ts'
 import type { StageSize } from '../../scene/free-space.ts'
 import type { StageTarget } from '../../scene/selection.ts'
 import { drawnScene, flightInput, planStage, type StillInput } from '../../scene/stage-scene.ts'
+import { asLessonsShow } from '../../scene/writes.ts'
 import type { Selection } from '../../session/store/app-state.ts'
 import { entryKey } from '../../session/store/entry-texts.ts'
 import { localPoint } from '../kit/local-point.ts'
@@ -20,7 +21,7 @@ import { useLight } from '../kit/use-light.ts'
 import { HAND, useMedia } from '../kit/use-media.ts'
 import { ArmedBar } from './ArmedBar.tsx'
 import { targetAt } from './hit.ts'
-import { ActionRow } from './ActionRow.tsx'
+import { ActionRow } from './late-parts.ts'
 import { DiscButtons } from './DiscButtons.tsx'
 import { MovingCanvas } from './MovingCanvas.tsx'
 import { isDocked } from './narrow.ts'
@@ -73,7 +74,9 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
 
 /** A story does without the reader's own client until it has asked for something. */
 function useShownWorld(): World | null {
-  const world = useStillWorld()
+  const still = useStillWorld()
+  const shown = useApp(({ view }) => view.shown)
+  const world = useMemo(() => (still === null ? null : asLessonsShow(still, shown)), [still, shown])
   const told = useStory(({ context }) => mannerOf(context) === 'story')
   return useMemo(
     () =>

@@ -4,9 +4,8 @@ import { useApp, useMode, useSession, useStillWorld } from '../../session/sessio
 import type { StageTarget } from '../../scene/selection.ts'
 import type { Selection } from '../../session/store/app-state.ts'
 import { HAND, useMedia } from '../kit/use-media.ts'
-import { DockedRow } from './ActionRow.tsx'
 import { ArmedBar } from './ArmedBar.tsx'
-import { ClientForm } from './late-client-form.ts'
+import { ClientForm, DockedRow } from './late-parts.ts'
 import styles from './Stage.module.css'
 import { ToolButtons } from './StageTools.tsx'
 

@@ -67,7 +67,10 @@ function Answers({ asked, world }: { readonly asked: readonly Asked[]; readonly 
         const { state, what } = one
         const isMute = state === 'timeout' || state === 'lost' || state === 'unavailable'
         const changes = watchers?.find(({ request }) => request === one.request)?.changes ?? []
-        const heard = [...changes, ...(isMute ? [] : linesOf(one))]
+        const lines = isMute ? [] : linesOf(one)
+        // etcdctl prints how many, and nothing else.
+        const isCount = what.verb === 'del' && state === 'ok' && lines.length === 1
+        const heard = [...changes, ...(isCount ? [`${lines[0]} ${t('deleted')}`] : lines)]
         const more =
           state === 'waiting'
             ? t(one.heard > 0 ? 'listens' : 'waits')

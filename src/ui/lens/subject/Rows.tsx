@@ -1,5 +1,6 @@
 import { entryLabel } from '../../../i18n/part.ts'
 import { useT } from '../../../i18n/use-t.ts'
+import type { World } from '../../../protocol/view/world.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import { entryKey } from '../../../session/store/entry-texts.ts'
 import { termAt } from '../../../why/term-at.ts'
@@ -13,7 +14,7 @@ import { subjectTexts } from './subject-texts.ts'
 const ROWS = 5
 
 /** The last revisions as they lie in the data file; where a compaction took one, its place. */
-export function Rows({ member }: FigureProps) {
+export function Rows({ member, world }: FigureProps) {
   const t = useT(subjectTexts)
   const space = useKeySpace(member.name, ROWS + 1)
   const rows = space == null ? [] : rowsOf(space)
@@ -24,12 +25,21 @@ export function Rows({ member }: FigureProps) {
       </Heading>
       {space === null && <IsDown member={member} />}
       {space != null && rows.length === 0 && <p className={styles.note}>{t('noKeys')}</p>}
-      <RowList rows={rows} />
+      <RowList rows={rows} meant={meantRow(rows, world)} />
     </>
   )
 }
 
-function RowList({ rows }: { readonly rows: readonly Row[] }) {
+/** The place of the row that the last request has read, where it asked for an old value; else of the newest. */
+function meantRow(rows: readonly Row[], { clients }: World): number {
+  const last = clients.flatMap(({ requests }) => requests).toSorted((a, b) => a.sentAt - b.sentAt).at(-1)
+  const { what } = last ?? {}
+  if (last?.state !== 'ok' || what?.verb !== 'get' || what.revision === undefined) return rows.length - 1
+  const asked = what.revision
+  return rows.findLastIndex(({ revision, changes }) => revision <= asked && changes.some(({ key }) => key === what.key))
+}
+
+function RowList({ rows, meant }: { readonly rows: readonly Row[]; readonly meant: number }) {
   const t = useT(subjectTexts)
   return (
     <ol className={styles.rows}>
@@ -37,7 +47,7 @@ function RowList({ rows }: { readonly rows: readonly Row[] }) {
         <li
           key={revision}
           data-gone={changes.length === 0 || undefined}
-          data-new={i === rows.length - 1 || undefined}
+          data-new={i === meant || undefined}
         >
           <b>{revision}</b>
           {changes.length === 0 ? <i>{t('compacted')}</i> : <Written changes={changes} />}
@@ -60,7 +70,7 @@ const PITCH = 42
 const GAP = 48
 
 /** The index beside the rows: every key with its revisions, and a line from each to its row. */
-export function Index({ member }: FigureProps) {
+export function Index({ member, world }: FigureProps) {
   const t = useT(subjectTexts)
   const space = useKeySpace(member.name, ROWS)
   if (space === null) return <IsDown member={member} />
@@ -68,6 +78,7 @@ export function Index({ member }: FigureProps) {
   const pointers = rows
     .flatMap(({ revision, changes }, row) => changes.map(({ key }) => ({ key, revision, row })))
     .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : a.row - b.row))
+  const meant = meantRow(rows, world)
   const y = (place: number): number => place * PITCH + 18
   return (
     <div className={styles.index}>
@@ -80,7 +91,7 @@ export function Index({ member }: FigureProps) {
             key={`${key} ${revision}`}
             data-first={pointers[i - 1]?.key !== key || undefined}
             data-last={pointers[i + 1]?.key !== key || undefined}
-            data-new={row === rows.length - 1 || undefined}
+            data-new={row === meant || undefined}
           >
             <code>{pointers[i - 1]?.key === key ? '' : keyName(key)}</code>
             <b>{revision}</b>
@@ -91,12 +102,12 @@ export function Index({ member }: FigureProps) {
         {pointers.map(({ key, row }, i) => (
           <path
             key={`${key} ${row}`}
-            data-new={row === rows.length - 1 || undefined}
+            data-new={row === meant || undefined}
             d={`M0 ${y(i)}C${GAP / 2} ${y(i)} ${GAP / 2} ${y(row)} ${GAP} ${y(row)}`}
           />
         ))}
       </svg>
-      <RowList rows={rows} />
+      <RowList rows={rows} meant={meant} />
     </div>
   )
 }

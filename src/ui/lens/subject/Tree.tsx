@@ -1,5 +1,5 @@
 import { useT } from '../../../i18n/use-t.ts'
-import { keyName, readable, shortened } from '../key-text.ts'
+import { keyName } from '../key-text.ts'
 import own from './DataFile.module.css'
 import { Heading, useAnswer, type FigureProps } from './parts.tsx'
 import styles from './Subject.module.css'
@@ -55,10 +55,10 @@ export function Tree({ member: { name } }: FigureProps) {
               <i>{t('page', { n: page })}</i>
             </li>
             {count > ROWS && <li>⋮</li>}
-            {rows.slice(-ROWS).map(({ main, sub, tombstone, key, value }) => (
+            {rows.slice(-ROWS).map(({ main, sub, tombstone, key }) => (
               <li key={`${main} ${sub}`}>
                 <b>{`${main}_${sub}${tombstone ? ' t' : ''}`}</b>{' '}
-                <code>{tombstone ? keyName(key) : `${keyName(key)}=${shortened(readable(value), 4)}`}</code>
+                <code>{keyName(key)}</code>
               </li>
             ))}
           </ol>
