@@ -47,7 +47,13 @@ export function cableMarks({ links }: World, layout: StageLayout): readonly Mark
     const [before = '', from = to] = all[i] ?? []
     const isCut = links.groups?.some((group) => group.includes(name) !== group.includes(before)) === true
     const d = linePath({ x1: from.x, y1: from.y, x2: to.x, y2: to.y })
-    return shape(`cable:${name}`, d, { z: 5, stroke: 'l3', width: 2.5, round: true, dash: isCut ? [0.1, 8] : [] })
+    return shape(`cable:${name}`, d, {
+      z: 5,
+      stroke: 'l3',
+      width: 2.5,
+      round: true,
+      dash: isCut ? [0.1, 8] : [],
+    })
   })
 }
 

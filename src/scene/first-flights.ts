@@ -147,8 +147,8 @@ function flightOf(
   input: FirstFlights,
 ): { readonly point: Point; readonly box: Box; readonly marks: readonly Mark[] } {
   const id = `message:${flight.id}`
-  // A word may be the name of a colour, and a pre-vote is of a term that nobody is in.
-  const hue = said.kind === 'word' || flight.type.startsWith('MsgPre') ? 'i1' : hueIn(input.shown.signs, flight.term)
+  // A word may be the name of a colour, and a vote may be of a term that nobody is in.
+  const hue = said.kind === 'heartbeat' ? hueIn(input.shown.signs, flight.term) : 'i1'
   const { marks, extent } = signOf(said, id, hue, input)
   const point = glyphPoint(flight, track, input, extent)
   const line = (part: string, way: Line, paint: { stroke: 'l2' | typeof hue; z: number }): Mark =>

@@ -52,7 +52,9 @@ export function meaningMarks(
   }
   if (isWhole(shown) || !signs.includes('disk')) return marks
   // Names stand at those that run, if they can.
-  const slots = members.toSorted((a, b) => Number(a.status === 'down') - Number(b.status === 'down')).flatMap((member) => writesOf(member, entryAt).map((write) => ({ ...write, member })))
+  const slots = members
+    .toSorted((a, b) => Number(a.status === 'down') - Number(b.status === 'down'))
+    .flatMap((member) => writesOf(member, entryAt).map((write) => ({ ...write, member })))
   const ids = slots.map(({ index, term }) => `${index}:${term}`)
   for (const id of [...new Set(ids)].slice(-NAMED)) {
     const own = slots.filter((_, i) => ids[i] === id)

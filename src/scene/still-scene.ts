@@ -23,7 +23,10 @@ export function stillScene(
 ): readonly Mark[] {
   const told = new Map(entries.map((entry) => [`${entry.index}:${entry.term}`, entry]))
   return stageScene({
-    world: { ...asLessonsShow(world, shown), clients: world.clients.filter(({ requests }) => requests.length > 0) },
+    world: {
+      ...asLessonsShow(world, shown),
+      clients: world.clients.filter(({ requests }) => requests.length > 0),
+    },
     flights,
     at,
     electionMicros: electionMs * 1000,

@@ -32,11 +32,16 @@ export function Rows({ member, world }: FigureProps) {
 
 /** The place of the row that the last request has read, where it asked for an old value; else of the newest. */
 function meantRow(rows: readonly Row[], { clients }: World): number {
-  const last = clients.flatMap(({ requests }) => requests).toSorted((a, b) => a.sentAt - b.sentAt).at(-1)
+  const last = clients
+    .flatMap(({ requests }) => requests)
+    .toSorted((a, b) => a.sentAt - b.sentAt)
+    .at(-1)
   const { what } = last ?? {}
   if (last?.state !== 'ok' || what?.verb !== 'get' || what.revision === undefined) return rows.length - 1
   const asked = what.revision
-  return rows.findLastIndex(({ revision, changes }) => revision <= asked && changes.some(({ key }) => key === what.key))
+  return rows.findLastIndex(
+    ({ revision, changes }) => revision <= asked && changes.some(({ key }) => key === what.key),
+  )
 }
 
 function RowList({ rows, meant }: { readonly rows: readonly Row[]; readonly meant: number }) {
@@ -44,11 +49,7 @@ function RowList({ rows, meant }: { readonly rows: readonly Row[]; readonly mean
   return (
     <ol className={styles.rows}>
       {rows.map(({ revision, changes }, i) => (
-        <li
-          key={revision}
-          data-gone={changes.length === 0 || undefined}
-          data-new={i === meant || undefined}
-        >
+        <li key={revision} data-gone={changes.length === 0 || undefined} data-new={i === meant || undefined}>
           <b>{revision}</b>
           {changes.length === 0 ? <i>{t('compacted')}</i> : <Written changes={changes} />}
         </li>

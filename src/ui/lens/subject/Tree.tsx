@@ -57,8 +57,7 @@ export function Tree({ member: { name } }: FigureProps) {
             {count > ROWS && <li>⋮</li>}
             {rows.slice(-ROWS).map(({ main, sub, tombstone, key }) => (
               <li key={`${main} ${sub}`}>
-                <b>{`${main}_${sub}${tombstone ? ' t' : ''}`}</b>{' '}
-                <code>{keyName(key)}</code>
+                <b>{`${main}_${sub}${tombstone ? ' t' : ''}`}</b> <code>{keyName(key)}</code>
               </li>
             ))}
           </ol>
