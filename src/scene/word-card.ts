@@ -202,7 +202,7 @@ export function wordMarks(
   const [left, right] = [box.x + edge, box.x + box.width - edge]
   const [high, low] = slim ? [box.y + 16, box.y + 35] : [box.y + 24 * scale, box.y + 58 * scale]
   const size = slim ? 14 : Math.max(14.5, 19 * scale)
-  const small = slim ? 12.5 : Math.max(14, 15 * scale)
+  const small = slim ? 13.6 : Math.max(14, 15 * scale)
   const answer = request === undefined ? '' : texts.answer(request)
   const fits = (words: string): boolean => textWidth(words, size, 600, true) <= right - left
   const word = request === undefined ? '' : wordOf(request, signs, texts, fits)
