@@ -57,7 +57,8 @@ export function entryStands(world: World, index: number, term: number): EntrySta
       return ['rivalled', { leader: top.name, term: top.term }]
     if (leader === null) return ['leaderless', null]
     if (leader.term > term) return ['old-term', null]
-    const isOutrun = leader.progress?.some(({ match }) => match > leader.last.index) === true
+    // Its log may have grown so far since: it counts anew only when that is on its disk.
+    const isOutrun = leader.progress?.some(({ match }) => match > leader.durable) === true
     const isEnough = ({ names, quorum: needed }: { names: readonly Name[]; quorum: number }): boolean =>
       counted.filter((name) => names.includes(name)).length >= needed
     if (isOutrun && halvesOf(world).every(isEnough)) return ['outrun', null]

@@ -233,7 +233,14 @@ function entryHolds(claim: EntryStands, seen: Seen): boolean {
           known?.term === term && (joint !== null || (stored.length >= quorum && counted.length < quorum))
         )
       case 'outrun':
-        return known?.term === term && known.progress.some(({ match }) => match > known.lastIndex)
+        return (
+          known?.term === term &&
+          known.progress.some(
+            ({ id, match }) =>
+              match > known.lastIndex ||
+              termAt(sim, sim.nameOf(id), match) !== termAt(sim, sim.nameOf(known.id), match),
+          )
+        )
       case 'old-term':
         return known !== null && known.term > term
       case 'rivalled':

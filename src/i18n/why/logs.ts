@@ -72,7 +72,7 @@ export const logQuestions = {
           case 'unheard':
             return p`${disks} Stored is not enough: ${leader} must know.`
           case 'outrun':
-            return p`${disks} A follower has committed more than ${leader} has in its log, and confirms that much. ${leader} cannot commit up to an entry that it does not have.`
+            return p`${disks} A follower had committed further than ${leader}’s log reached, and confirmed that much. ${leader} could not commit up to an entry that it did not have.`
           case 'old-term':
             return p`${disks} It can still be struck by a leader whose last entry is of a later term (Figure 8). It is committed together with the first entry of ${term(s.leaderTerm, 'en')} that a majority has.`
           case 'rivalled':
