@@ -40,7 +40,7 @@ const LATE: Readonly<Record<string, readonly string[]>> = {
   offline: ['etcdctl/etcdutl', ...within('engine/etcdserver/offline', 'db-file migrate restore')],
   refusals: ['run/recording/refusal-text'],
   restarts: [
-    ...within('engine/sim', 'found-log process-end stopping'),
+    ...within('engine/sim', 'faults/process found-log process-end stopping'),
     ...within('engine/etcdserver', 'rpc/retry-relays snapshot-log start/stand-alone storage/v2-store'),
   ],
   table: ['etcdctl/table'],
@@ -54,7 +54,7 @@ function within(folder: string, names: string): readonly string[] {
 }
 
 /** Several topics need these, and each is smaller than the request that would fetch it. */
-const SHARED = /[/\\](?:base64|base64url|from-base64|go-json)\.ts$/
+const SHARED = /[/\\](?:base64|from-base64)\.ts$/
 
 /** Nobody asks a page's cluster for the hash of its run. */
 const LEFT_OUT = new Map([[source('engine/sim/trace-hash.ts'), 'export class TraceHash { add() {} }']])
