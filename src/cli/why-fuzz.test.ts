@@ -13,6 +13,7 @@ test.each([
   ['31015 --off majority-quorum', 'a member dies in the step in which its read is confirmed'],
   ['31053 --off majority-quorum', 'a write is struck, and committed after all'],
   ['31169 --off majority-quorum', 'a leader’s log has just grown to what its followers confirmed'],
+  ['31241 --off majority-quorum', 'a leader knows a voter that has no machine'],
   ['8428 --off read-index-confirmation', 'a fast clock ages a connection'],
   ['8469 --off fsync-before-answer', 'a member dies in the step in which it refuses a vote'],
   ['30428', 'the voters change between two commits of one step'],

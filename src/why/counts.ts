@@ -7,13 +7,14 @@ import type { Around } from './around.ts'
 
 type Pip = Count['pips'][number]
 
-/** One count for each half whose majority decides, as the member knows them whose count it is. */
+/** One count for each half whose majority decides, as the member knows them whose count it is; none where not all can be shown. */
 function countEach(
   world: World,
   facts: Pick<Count, 'of' | 'by' | 'term' | 'index'>,
   state: (name: Name) => Pip['state'],
 ): readonly Count[] {
   const own = world.members.find(({ name }) => name === facts.by)?.halves ?? []
+  if (own.some(({ isPart }: Half) => isPart === true)) return []
   return (own.length > 0 ? own : halvesOf(world)).flatMap(({ names, quorum }: Half): readonly Count[] =>
     names.length === 0
       ? []

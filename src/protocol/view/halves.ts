@@ -6,6 +6,8 @@ import type { MemberView, World } from './world.ts'
 export interface Half {
   readonly names: readonly Name[]
   readonly quorum: number
+  /** It has more voters than `names`: one that only a forked history added has no machine. */
+  readonly isPart?: true
 }
 
 /** Whose majorities decide: the voters', or in a joint configuration the incoming voters' and the outgoing ones'. */

@@ -38,7 +38,11 @@ export interface MemberView {
   /** As its server says of itself: a stuck one still does when raft below it has long stepped down. */
   readonly believesItLeads: boolean
   /** Whose majorities decide, as it knows: others may have applied a later change already. Empty while it is down. */
-  readonly halves: readonly { readonly names: readonly Name[]; readonly quorum: number }[]
+  readonly halves: readonly {
+    readonly names: readonly Name[]
+    readonly quorum: number
+    readonly isPart?: true
+  }[]
   /** The log, complete, as runs of equal term: by log matching (index, term) names an entry. Ascending index. */
   readonly runs: readonly TermRun[]
   readonly firstIndex: number

@@ -42,7 +42,14 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
     believesItLeads: server.isLeader,
     halves: [status.voters, status.votersOutgoing]
       .filter((ids) => ids.length > 0)
-      .map((ids) => ({ names: sorted(sim, ids), quorum: quorumIn(sim.config, ids.length) })),
+      .map((ids) => {
+        const names = sorted(sim, ids)
+        return {
+          names,
+          quorum: quorumIn(sim.config, ids.length),
+          ...(names.length < ids.length && { isPart: true as const }),
+        }
+      }),
     runs: termRuns(first, status.lastIndex, (index) => node.term(index)),
     firstIndex: first,
     last: { index: status.lastIndex, term: status.lastTerm },
