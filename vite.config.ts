@@ -64,7 +64,12 @@ export default defineConfig({
     maxWorkers: 2,
     // Test files share the modules that they import: loading them anew for each costs as much as the tests.
     isolate: false,
-    execArgv: ['--import', new URL('tests/load-typescript.mjs', import.meta.url).href],
+    // A simulation makes much that dies young: with more room for it the tests take a tenth less.
+    execArgv: [
+      '--max-semi-space-size=64',
+      '--import',
+      new URL('tests/load-typescript.mjs', import.meta.url).href,
+    ],
     server: { deps: { external: [LEFT_TO_NODE] } },
   },
 })

@@ -48,10 +48,14 @@ async function expectAgreement(root: string, members: readonly string[]): Promis
 
 const SAMPLES: readonly (readonly [string, readonly string[]])[] = [
   ['a-single', ['solo']],
-  ['b-three', ['m1', 'm2', 'm3']],
-  ['c-snapshots', ['snappy']],
-  // 64 MB of records take python a minute and a half.
-  ...(process.env.LONG === '1' ? ([['c2-two-segments', ['segments']]] as const) : []),
+  // Python takes its time: a minute and a half for the 64 MB of the last one.
+  ...(process.env.LONG === '1'
+    ? ([
+        ['b-three', ['m1', 'm2', 'm3']],
+        ['c-snapshots', ['snappy']],
+        ['c2-two-segments', ['segments']],
+      ] as const)
+    : []),
 ]
 
 test.skipIf(why !== null).each(SAMPLES)(
