@@ -28,7 +28,8 @@ const VOTES: readonly Sign[] = ['name', 'timer', 'votes', 'crown']
  */
 export const SIGN_TABLE: Readonly<Record<string, readonly Row[]>> = {
   'lesson-why-a-majority': [
-    { stop: 1, draws: LISTS, brings: 'list' },
+    { stop: 1, draws: ['list', 'value', 'name'], brings: 'list' },
+    { stop: 2, draws: LISTS },
     { stop: 5, draws: [...LISTS, 'brace'], brings: 'brace' },
     // A brace would answer the question.
     { stop: 6, draws: LISTS },
