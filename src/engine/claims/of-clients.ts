@@ -1,4 +1,5 @@
 import { ID_NONE } from '../../base/id64.ts'
+import { missingFor } from '../../run/claims/card.ts'
 import type { ClientRequest } from '../../run/input/client-request.ts'
 import type { Name } from '../../run/input/input.ts'
 import type { SimRequest } from '../sim/client.ts'
@@ -47,7 +48,8 @@ export const ofClients = {
         ? index === 0
         : isUnasked === (unasked === true) &&
           isByHalf === (byHalf === true) &&
-          (isUnasked || isByHalf || index >= least) &&
+          // The words name the leader's commit index. That it is fresh is said by the rule, where the run has all that the rule needs.
+          (missingFor('read-index', seen.sim.config).length > 0 || index >= least) &&
           (settledTerm(seen, index) > 0 || (index > 0 && index <= seen.everCommitted)))
     )
   },
