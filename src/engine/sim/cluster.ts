@@ -1,4 +1,4 @@
-import { defined } from '../../base/assert.ts'
+import { assert, defined } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
 import type { ClusterConfig } from '../../run/recording/config.ts'
@@ -240,6 +240,7 @@ export class Cluster {
   }
 
   schedule(at: SimMicros, cause: number, facts: TaskFacts): void {
+    assert(at >= this.at, 'nothing is due in the past')
     this.queue.push({ at, rank: RANKS[facts.kind], order: this.order++, cause, ...facts })
   }
 

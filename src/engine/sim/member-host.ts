@@ -190,7 +190,8 @@ class MemberHost implements ServerHost {
 
   wake(at: SimMicros, timer: ServerTimer): void {
     const { cluster, member } = this
-    const due = member.clock.whenShows(at)
+    // A slow clock has shown the same for some microseconds already.
+    const due = Math.max(cluster.at, member.clock.whenShows(at))
     cluster.schedule(due, cluster.cause, { kind: 'server-timer', member: member.name, timer })
   }
 
