@@ -1,6 +1,6 @@
 import { isBehind } from '../../run/events/is-behind.ts'
 import { ID_NONE } from '../../base/id64.ts'
-import { missingFor, type Rule } from '../../run/claims/card.ts'
+import { bugsAgainst, missingFor, type Rule } from '../../run/claims/card.ts'
 import type { Name } from '../../run/input/input.ts'
 import type { TraceEvent, TraceKind, TraceOf } from '../../run/events/trace.ts'
 import { factsOf } from '../../run/releases/releases.ts'
@@ -238,7 +238,10 @@ export class RuleWatch {
     )
     const refuted = new Set([...broken, ...events.flatMap((event) => refutedBy(event, seen))])
     // Of these the page says itself that they may not hold.
-    return [...refuted].filter((rule) => missingFor(rule, seen.sim.config).length === 0)
+    const { config } = seen.sim
+    return [...refuted].filter(
+      (rule) => missingFor(rule, config).length + bugsAgainst(rule, config).length === 0,
+    )
   }
 }
 

@@ -19,6 +19,7 @@ export const why = {
   rule: 'rule',
   source: 'source',
   departs: 'etcd differs',
+  bugsHere: 'This release of etcd can break it, by a bug that a later one mends:',
   offHere: 'Not in this run, where this is off:',
   answer: 'etcd says',
   newer: 'newer etcd',

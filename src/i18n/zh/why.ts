@@ -22,6 +22,7 @@ export const why: Catalogue<typeof en> = {
   rule: '规则',
   source: '出处',
   departs: 'etcd 不一样',
+  bugsHere: '这个版本的 etcd 有缺陷，可能违反这条规则，后来的版本已修复：',
   offHere: '这次运行不一定，因为关掉了：',
   answer: 'etcd 的原话',
   newer: '新版 etcd',

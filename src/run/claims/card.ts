@@ -1,4 +1,5 @@
 import type { ClusterConfig, RuleName } from '../recording/config.ts'
+import { BUGS, bugsOf, type Bug } from '../releases/bugs.ts'
 import type { Claim, Count, Fact } from './claim.ts'
 
 /** The answer to *why?*: nothing but claims. */
@@ -25,6 +26,8 @@ interface Sources {
   readonly code: string
   /** In a run without one of these it may not hold. */
   readonly needs?: readonly RuleName[]
+  /** Nor may it in a release with a bug that breaks one of these. */
+  readonly promises?: readonly Bug['breaks'][]
 }
 
 /** Without these a term may have two leaders. */
@@ -74,6 +77,7 @@ export const RULES = {
   'leader-appends': { raft: '§5.1, §8', code: 'raft/raft.go stepFollower (MsgProp)' },
   'read-index': {
     needs: [...NOTHING_LOST, 'read-index-confirmation'],
+    promises: ['linearizability', 'durability-of-acknowledged-writes'],
     raft: '§8',
     thesis: '§6.4',
     code: 'raft/read_only.go; etcdserver/v3_server.go linearizableReadLoop',
@@ -109,6 +113,14 @@ export const RULES = {
   'hard-state': { raft: '§5.3', code: 'raft/raft.go loadState' },
   'torn-end': { raft: '§5', code: 'wal/decoder.go, wal/repair.go' },
 } as const satisfies Readonly<Record<string, Sources>>
+
+/** The bugs of a run's release with which this rule may not hold, by the numbers of etcd's issues. */
+export function bugsAgainst(rule: Rule, { release }: ClusterConfig): readonly number[] {
+  const { promises = [] }: Sources = RULES[rule]
+  return [...bugsOf(release)]
+    .map((name): Bug => BUGS[name])
+    .flatMap(({ breaks, issue }) => (issue !== null && promises.includes(breaks) ? [issue] : []))
+}
 
 /** Which of the rules that a run goes without this one would need. */
 export function missingFor(rule: Rule, config: ClusterConfig): readonly RuleName[] {

@@ -6,7 +6,7 @@ import { playbackOf } from '../../session/machines/modes.ts'
 import { useApp, useMode, useSession } from '../../session/session-context.tsx'
 import { RULE_WORDS, sourceText } from '../../i18n/why/rules.ts'
 import { sayCard } from '../../i18n/why/say.ts'
-import { missingFor, RULES, type Card } from '../../run/claims/card.ts'
+import { bugsAgainst, missingFor, RULES, type Card } from '../../run/claims/card.ts'
 import type { Claim, ClaimOf, Count } from '../../run/claims/claim.ts'
 import { REFUSAL_TEXTS } from '../../run/events/member-refusal.ts'
 import controls from '../kit/controls.module.css'
@@ -119,6 +119,7 @@ function Sources({ why }: { readonly why: Card }) {
   const answer = answerOf(why.of)
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : missingFor(why.rule, config)
+  const bugs = config === null ? [] : bugsAgainst(why.rule, config)
   return (
     <dl className={styles.sources}>
       {answer !== null && (
@@ -135,6 +136,11 @@ function Sources({ why }: { readonly why: Card }) {
         {off.length > 0 && (
           <strong className={styles.off}>
             {t('why.offHere')} {off.map((one) => t(`rules.${one}`)).join(t.lang === 'zh' ? '；' : '; ')}
+          </strong>
+        )}
+        {bugs.length > 0 && (
+          <strong className={styles.off}>
+            {t('why.bugsHere')} {bugs.map((issue) => `#${issue}`).join(', ')}
           </strong>
         )}
       </dd>
