@@ -125,7 +125,8 @@ export function timeOut(cluster: Cluster, request: number): void {
   const hasLeader = cluster.member(to).server?.nodeLead !== ID_NONE
   const byServer = accepted && endedByServer(what) && deadline < patientUntil
   const { release } = cluster.config
-  if (byServer && !hasLeader && factsOf(release).asksUnproposedAgain)
+  // A client that stood still may have no time left to ask again.
+  if (byServer && !hasLeader && cluster.at < patientUntil && factsOf(release).asksUnproposedAgain)
     return askAgain(cluster, open.client, open.opened)
   const isTired = deadline - sentAt === ASKED_MOST * requestTimeoutOf(cluster.config)
   endRequest(cluster, open.client, open.opened, {
