@@ -20,6 +20,7 @@ export function showsLog({ story, step }: Pick<StoryContext, 'story' | 'step'>):
   if (story === null || here === undefined || viewBeside(here.shown).lens !== 'log') return false
   // Two pictures need the whole width.
   if (here.beside !== null) return false
+  if (here.shown.what === 'nothing') return false
   return story.runs[here.run]?.lines.some(({ text }) => WRITES.test(text)) === true
 }
 
