@@ -155,8 +155,9 @@ async function byRealServers(order: readonly number[]): Promise<readonly (readon
   const bash = (line: string) => spawnSync('bash', ['--norc', '-c', line], { cwd, env, encoding: 'utf8' })
   const outputs: Output[][] = PAGE.map(() => [])
   try {
+    // A page's cluster has settled; a real one tells older versions of cluster and storage for its first seconds.
     const isUp =
-      'etcdctl endpoint health --cluster && ! curl -s localhost:22379/version | grep -E "not_decided|unknown|3.0.0"'
+      'etcdctl endpoint health --cluster && ! curl -s localhost:22379/version | grep -E "not_decided|unknown|3.0.0|storage...3.5"'
     for (let tries = 0; bash(isUp).status !== 0; tries++) {
       if (tries === 60) throw new Error('The real servers did not start.')
       await sleep(500)
