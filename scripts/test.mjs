@@ -17,7 +17,15 @@ const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-test-'))
 const bin = (name) => join(root, 'node_modules', '.bin', name)
 
 /** Too dear for the eight minutes of `npm test`. */
-const ONLY_LONG = ['src/engine/sim/power-cut.test.ts', 'tests/replay-in-lab.test.ts']
+const ONLY_LONG = [
+  'src/cli/why-fuzz.test.ts',
+  'src/engine/sim/power-cut.test.ts',
+  'src/engine/sim/faults/disk-faults.test.ts',
+  'src/ui/opening/telling.test.ts',
+  'src/worker/lens/disk.test.ts',
+  'tests/pacing-view.test.ts',
+  'tests/replay-in-lab.test.ts',
+]
 
 const STAGES = {
   build: check(bin('vite'), ['build', '--logLevel', 'warn']),
