@@ -14,6 +14,8 @@ test.each([
   ['31053 --off majority-quorum', 'a write is struck, and committed after all'],
   ['31169 --off majority-quorum', 'a leader’s log has just grown to what its followers confirmed'],
   ['31241 --off majority-quorum', 'a leader knows a voter that has no machine'],
+  ['50018 --off majority-quorum', 'two leaders commit side by side, and one has compacted its log'],
+  ['50022 --off majority-quorum', 'a snapshot comes from the second of two histories'],
   ['8428 --off read-index-confirmation', 'a fast clock ages a connection'],
   ['8469 --off fsync-before-answer', 'a member dies in the step in which it refuses a vote'],
   ['50609 --off stale-log-vote-check', 'a leader lacks what was committed, and confirms a read'],

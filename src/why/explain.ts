@@ -155,9 +155,12 @@ function ofStepDown(event: TraceOf<'role'>, around: Around): Card {
 
 /** What it appended in its last term as the leader, and nobody has committed. */
 function leftOpen(member: string, { world }: Around): Fact | null {
-  const { last, runs } = world.members.find(({ name }) => name === member) ?? { last: null, runs: [] }
+  const own = world.members.find(({ name }) => name === member)
+  if (own === undefined) return null
+  const { last, runs, commit } = own
   const from = Math.max(world.cluster.committed.last + 1, runs.at(-1)?.index ?? 1)
-  if (last === null || last.index < from) return null
+  // Where two leaders commit side by side, it may have committed some of them itself.
+  if (last.index < from || commit >= from) return null
   return { kind: 'left-open', member, from, to: last.index, term: last.term }
 }
 

@@ -46,7 +46,7 @@ export const ofDisks = {
     return (
       server !== null &&
       // The db that came with it may be ahead of it.
-      (seen.revisionOf(Math.max(index, holds)) ?? revision) === revision &&
+      seen.stoodAt(Math.max(index, holds), revision) &&
       server.node.storage.firstIndex() === index + 1 &&
       termAt(sim, member, index) === term
     )

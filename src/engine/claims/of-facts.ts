@@ -99,7 +99,7 @@ export const ofFacts: FactHolds = {
   },
   'left-open': ({ member, from, to, term }, { sim, committed }) =>
     // All of its last term that nobody has committed.
-    from > committed.known &&
+    from > Math.max(committed.known, raftOf(sim, member)?.committed ?? 0) &&
     (from - 1 === committed.known || termAt(sim, member, from - 1) !== term) &&
     raftOf(sim, member)?.lastIndex === to &&
     termAt(sim, member, from) === term &&

@@ -34,6 +34,8 @@ export interface Seen {
   leaderOf(term: number): Name | null
   /** The revision at which the members stood when they had applied an entry. */
   revisionOf(index: number): number | undefined
+  /** False when members have applied an entry, and none stood at this revision then. Where histories have forked they differ. */
+  stoodAt(index: number, revision: number): boolean
   /** Of an entry that was committed, before something else was without it: who committed that. null for any other. */
   lostTo(index: number, term: number): By | null
   /** The run when it was over: for what is said of later. */
@@ -83,7 +85,9 @@ export class Witness implements Seen {
   private readonly entries = new Map<string, EntryFacts>()
   private readonly writes = new Map<number, LogPoint>()
   private readonly leaders = new Map<number, Name>()
-  private readonly revisions = new Map<number, number>()
+  private readonly revisions = new Map<number, readonly number[]>()
+  /** The term of what a member has applied, by index and member: its log forgets that. */
+  private readonly appliedTerms = new Map<string, number>()
   private readonly lost = new Map<string, By>()
   private readonly deadlines = new Map<number, SimMicros>()
   private readonly dropped = new Map<number, TraceOf<'proposal-dropped'>>()
@@ -112,7 +116,7 @@ export class Witness implements Seen {
         event.kind === 'committed' && event.leads && mayForget ? this.contradicted(event) : undefined
       if (anew !== undefined && event.kind === 'committed')
         this.forgetFrom(anew, { leader: event.member, term: event.term })
-      this.committed.learn(event, sim)
+      this.committed.learn(event, sim, (member, index) => this.appliedTerms.get(`${index} ${member}`) ?? 0)
       this.remember(event)
     }
     if (each === undefined) return
@@ -172,7 +176,11 @@ export class Witness implements Seen {
   }
 
   revisionOf(index: number): number | undefined {
-    return this.revisions.get(index)
+    return this.revisions.get(index)?.[0]
+  }
+
+  stoodAt(index: number, revision: number): boolean {
+    return this.revisions.get(index)?.includes(revision) ?? true
   }
 
   /** Where a leader commits another entry than the one that was committed there. */
@@ -194,8 +202,11 @@ export class Witness implements Seen {
     if (event.kind === 'read-index' && event.stage === 'asked')
       this.reads.set(event.request, this.committed.known)
     if (event.kind === 'role' && event.to === 'leader') this.leaders.set(event.term, event.member)
-    if (event.kind === 'applied' && !this.revisions.has(event.index))
-      this.revisions.set(event.index, event.revision)
+    if (event.kind === 'applied') {
+      const { member, index, term, revision } = event
+      this.revisions.set(index, [...(this.revisions.get(index) ?? []), revision])
+      this.appliedTerms.set(`${index} ${member}`, term)
+    }
     if (event.kind === 'applied' && event.entry === 'conf-change')
       for (const id of this.sim.member(event.member).server?.membership.removed ?? []) this.removed.add(id)
     if (event.kind !== 'appended') return

@@ -1,4 +1,5 @@
 import type { TraceEvent } from '../../../run/events/trace.ts'
+import type { Name } from '../../../run/input/input.ts'
 import type { Simulation } from '../simulation.ts'
 import { isCovered, storedTerm } from './log-terms.ts'
 
@@ -25,9 +26,9 @@ export class CommittedLog {
 
   /**
    * Takes in what `event` says is committed, from the log of the leader that says so. What that has compacted in the same step is
-   * learnt from whoever applies it.
+   * learnt from whoever applies it; `compacted` knows the term of what it has compacted earlier, or says 0.
    */
-  learn(event: TraceEvent, sim: Simulation): void {
+  learn(event: TraceEvent, sim: Simulation, compacted?: (member: Name, index: number) => number): void {
     if (event.kind === 'applied' && this.terms[event.index] === 0) this.terms[event.index] = event.term
     if (event.kind !== 'committed' || !event.leads) return
     const member = sim.member(event.member)
@@ -35,7 +36,7 @@ export class CommittedLog {
       // A leader may commit what the others have stored before its own disk has it.
       const term = member.server?.node.term(index) ?? storedTerm(member, index)
       if (term === 0 && !isCovered(member, index)) return
-      this.terms.push(term)
+      this.terms.push(term || (compacted?.(event.member, index) ?? 0))
       this.committers.push(event.term)
     }
   }
