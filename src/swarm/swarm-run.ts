@@ -108,12 +108,13 @@ export function swarmRun(seed: number, options: SwarmOptions): SwarmOutcome {
     if (tampering === null || !starts || !sim.member(input.member).untrue) run.apply(input)
   }
   for (const input of healingInputs(sim)) mend(input)
-  const comeTogether = (): string => {
+  /** `among`: those who may be started. */
+  const comeTogether = (among: (member: SimMember) => boolean = () => true): string => {
     const healedBy = sim.pos.at + CONVERGE_WITHIN
     let apart = apartness(sim)
     while (apart !== '' && sim.pos.at < healedBy && !(stopsAtViolation && watch.violations.length > 0)) {
       run.to(sim.pos.at + LOOK_EVERY)
-      for (const input of followUps(sim, apart)) mend(input)
+      for (const input of followUps(sim, apart, among)) mend(input)
       const input =
         tampering !== null && sim.members.some(({ untrue }) => untrue) ? tampering.next(sim) : null
       if (input !== null) run.apply(input)
@@ -129,8 +130,10 @@ export function swarmRun(seed: number, options: SwarmOptions): SwarmOutcome {
     tampering === null &&
     rng.chance(1, 6) &&
     restoreDrill(run, rng)
-  )
-    apart = comeTogether() || notRestored(sim)
+  ) {
+    // Who got no backup still has the old cluster's log, and nobody starts that beside the new one.
+    apart = comeTogether(({ standing }) => standing !== 'removed') || notRestored(sim)
+  }
   const unexplained = history.violation()
   const violations = [...watch.violations, ...(unexplained === null ? [] : [unexplained])]
   const recording: Recording = { version: RECORDING_VERSION, seed, config, inputs: run.inputs }
@@ -191,10 +194,10 @@ class SwarmSteps {
 }
 
 /** What whoever heals a cluster still has to do while it comes together. */
-function followUps(sim: Simulation, apart: string): readonly Input[] {
+function followUps(sim: Simulation, apart: string, among: (member: SimMember) => boolean): readonly Input[] {
   const inputs: Input[] = []
   const leader = sim.leader()
-  for (const one of sim.members) {
+  for (const one of sim.members.filter(among)) {
     const { name, unstarted, standing, status } = one
     // The list was changed, the process was not: no snapshot reaches it until it listens where it is looked for.
     if (status === 'running' && standing !== 'removed' && isLookedForElsewhere(leader, one))
