@@ -164,9 +164,11 @@ export class Tree {
 
   /** The pages that a node becomes, as its parent names them. */
   private written(node: Node): Item[] {
-    const items = node.items.flatMap((item) =>
-      item.value instanceof Node ? this.written(item.value) : [item as Item],
-    )
+    const items: Item[] = []
+    for (const item of node.items) {
+      if (item.value instanceof Node) items.push(...this.written(item.value))
+      else items.push(item as Item)
+    }
     if (node.page !== null) this.pager.free(node.page)
     return split(items, this.pager.pageBytes, this.fill).map((part) => {
       const key = part[0]?.key ?? ''

@@ -1,3 +1,5 @@
+import { be64 } from '../../base/be64.ts'
+
 /** When a key changed: `main` counts write transactions, `sub` the changes within one. */
 export interface Revision {
   readonly main: number
@@ -16,10 +18,9 @@ export function revisionText({ main, sub }: Revision): string {
 /** The row's key in etcd's `key` bucket: main, `_` and sub, big-endian; a tombstone's ends in `t`. */
 export function revisionBytes({ main, sub }: Revision, tombstone: boolean): Uint8Array {
   const bytes = new Uint8Array(tombstone ? 18 : 17)
-  const view = new DataView(bytes.buffer)
-  view.setBigUint64(0, BigInt(main))
+  bytes.set(be64(main))
   bytes[8] = 0x5f
-  view.setBigUint64(9, BigInt(sub))
+  bytes.set(be64(sub), 9)
   if (tombstone) bytes[17] = 0x74
   return bytes
 }

@@ -20,6 +20,7 @@ export function makeReady(r: Raft, context: ReadyContext): Ready {
   const hardState = r.hardState()
   const { prevSoftState, prevHardState, asyncStorageWrites } = context
   const entries = r.log.nextUnstableEntries()
+  const messages = r.msgs.slice()
   const rd: Ready = {
     softState: sameSoftState(softState, prevSoftState) ? null : softState,
     hardState: sameHardState(hardState, prevHardState) ? null : hardState,
@@ -27,19 +28,19 @@ export function makeReady(r: Raft, context: ReadyContext): Ready {
     entries,
     snapshot: r.log.unstable.nextSnapshot(),
     committedEntries: r.log.nextCommittedEntries(!asyncStorageWrites),
-    messages: r.msgs,
+    messages,
     mustSync:
       entries.length > 0 || hardState.vote !== prevHardState.vote || hardState.term !== prevHardState.term,
   }
   if (!asyncStorageWrites) {
     // The node's messages to itself are stepped in `advance`.
-    return { ...rd, messages: [...r.msgs, ...r.msgsAfterAppend.filter((m) => m.to !== r.id)] }
+    for (const m of r.msgsAfterAppend) if (m.to !== r.id) messages.push(m)
+    return rd
   }
-  const messages = [...r.msgs]
   const append = storageAppendMessage(r, rd)
   if (append !== null) messages.push(append)
   if (rd.committedEntries.length > 0) messages.push(storageApplyMessage(r, rd))
-  return { ...rd, messages }
+  return rd
 }
 
 export function hasReady(r: Raft, context: ReadyContext): boolean {

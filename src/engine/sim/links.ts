@@ -28,8 +28,8 @@ export class SimLinks {
   private readonly cutSince = new Map<string, SimMicros>()
   /** The last cut of a direction that outlived its connections; absent when none ever did. */
   private readonly mended = new Map<string, { readonly cutAt: SimMicros; readonly at: SimMicros }>()
-  /** When the last message of a direction arrives: the next may not overtake it. */
-  private readonly lastArrival = new Map<string, SimMicros>()
+  /** When the last message of a direction arrives: the next may not overtake it. By sender and receiver, since every message asks. */
+  private readonly lastArrival = new Map<Name, Map<Name, SimMicros>>()
 
   constructor(baseMicros: SimMicros, jitterMicros: SimMicros, lossPermille: number) {
     this.baseMicros = baseMicros
@@ -102,9 +102,10 @@ export class SimLinks {
 
   /** When a message that leaves now arrives: a direction is a stream, nothing overtakes. */
   arrival(from: Name, to: Name, now: SimMicros, jitter: SimMicros): SimMicros {
-    const key = `${from}>${to}`
-    const at = Math.max(now + this.latencyMicros(from, to) + jitter, this.lastArrival.get(key) ?? 0)
-    this.lastArrival.set(key, at)
+    let last = this.lastArrival.get(from)
+    if (last === undefined) this.lastArrival.set(from, (last = new Map<Name, SimMicros>()))
+    const at = Math.max(now + this.latencyMicros(from, to) + jitter, last.get(to) ?? 0)
+    last.set(to, at)
     return at
   }
 
@@ -127,7 +128,7 @@ export class SimLinks {
     for (const [key, value] of this.slow) copy.slow.set(key, value)
     for (const [key, value] of this.cutSince) copy.cutSince.set(key, value)
     for (const [key, value] of this.mended) copy.mended.set(key, value)
-    for (const [key, value] of this.lastArrival) copy.lastArrival.set(key, value)
+    for (const [from, last] of this.lastArrival) copy.lastArrival.set(from, new Map(last))
     return copy
   }
 }

@@ -17,8 +17,7 @@ export function encodeFrame(record: WalRecord): Uint8Array {
   const data = encodeWalRecord(record)
   const padBytes = (8 - (data.length % 8)) % 8
   const frame = new Uint8Array(LENGTH_BYTES + data.length + padBytes)
-  const view = new DataView(frame.buffer)
-  view.setUint32(0, data.length, true)
+  for (let i = 0; i < 4; i++) frame[i] = data.length >>> (8 * i)
   if (padBytes > 0) frame[7] = 0x80 | padBytes
   frame.set(data, LENGTH_BYTES)
   return frame

@@ -5,7 +5,7 @@ import { decode, encode, type ReadRecord, type WriteRecord } from '../../../pb/w
 import type { BoltTxn } from '../../backend/bolt-db.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
 import { type AuthStore, NO_AUTH } from '../auth/auth-store.ts'
-import { be64, readBe64 } from './be64.ts'
+import { be64, readBe64 } from '../../../base/be64.ts'
 
 /** Of the bucket `auth`; users and roles are in buckets of their own, by name. */
 const ENABLED = 'authEnabled'

@@ -10,7 +10,7 @@ import type { RevisionRow } from '../../mvcc/row.ts'
 import { compareRevisions, type Revision } from '../../mvcc/revision.ts'
 import { alarmOfRow, type ApiRows, leaseOfRow } from './api-rows.ts'
 import { authOf } from './auth-rows.ts'
-import { readBe64 } from './be64.ts'
+import { readBe64 } from '../../../base/be64.ts'
 import { type ClusterRows, clusterRows } from './cluster-rows.ts'
 
 /** The file `db` as one commit leaves it. `consistentIndex`: the last entry that is in it. */
