@@ -27,3 +27,26 @@ wait 2s
   expect(said.filter((text) => text === 'A\n')).toHaveLength(1)
   expect(said.find((text) => text.includes('keepalived'))).toMatch(/expired or revoked\.\n$/)
 })
+
+test('a client that stalls past its own limit gives up when it goes on, and does not ask again', () => {
+  const lines = parseLabScript(`wait until leader
+crash n2
+crash n3
+wait 5s
+etcdctl put a 1 --command-timeout=10s &
+wait 1s
+stall c1
+wait 20s
+stall c1 off
+wait 1s
+`)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabRunner(Simulation.create(1, defaultConfig(3, '3.7')))
+  runner.runScript(lines.value)
+  expect(
+    runner
+      .results()
+      .map(({ stderr }) => stderr)
+      .join(''),
+  ).toContain('context deadline exceeded')
+})
