@@ -16,6 +16,7 @@ test.each([
   ['31241 --off majority-quorum', 'a leader knows a voter that has no machine'],
   ['50018 --off majority-quorum', 'two leaders commit side by side, and one has compacted its log'],
   ['50022 --off majority-quorum', 'a snapshot comes from the second of two histories'],
+  ['60515 --off majority-quorum', 'an entry is struck by that of one of two leaders of a term'],
   ['8428 --off read-index-confirmation', 'a fast clock ages a connection'],
   ['8469 --off fsync-before-answer', 'a member dies in the step in which it refuses a vote'],
   ['50609 --off stale-log-vote-check', 'a leader lacks what was committed, and confirms a read'],

@@ -93,10 +93,7 @@ export class Outcomes {
     const place = countBefore(this.revisions, (one) => one.index < index)
     const made = this.revisions[place]
     if (run === null || made?.index !== index || made.id >= until) return null
-    // In a term with two leaders, an index and a term do not name one entry.
-    const isTwin = (one: number): boolean =>
-      this.elected.filter((win) => win.term === one && win.id < until).length > 1
-    if (isTwin(term) || isTwin(run.term)) return null
+    if (this.hadTwoLeaders(term, until) || this.hadTwoLeaders(run.term, until)) return null
     // Revisions are known of the entries that were applied first at each index.
     const isOfAnother = (one: LogPoint | undefined): boolean =>
       one !== undefined && one.term !== (runAt(committed, one.index)?.term ?? one.term)
@@ -113,6 +110,11 @@ export class Outcomes {
     }
   }
 
+  /** In such a term an index does not name one entry. */
+  private hadTwoLeaders(term: number, until: number): boolean {
+    return this.elected.filter((win) => win.term === term && win.id < until).length > 1
+  }
+
   /** A new leader commits again what it had not heard of; only what nobody committed before is new. */
   private commit({ id, leads, member, term, to, runs }: TraceOf<'committed'>): void {
     if (!leads) return
@@ -124,14 +126,18 @@ export class Outcomes {
     const kept = forgotten === undefined ? known : known.filter(({ index }) => index < forgotten.index)
     const from = forgotten === undefined ? last : forgotten.index - 1
     if (to <= from) return
+    const makerOf = (made: number): Name | null => {
+      if (made === term) return member
+      return this.hadTwoLeaders(made, id) ? null : (this.leaders.get(made) ?? null)
+    }
     const fresh = [...foundAgain(lost, from + 1, runs[0]?.index ?? 0, term), ...runs]
       .filter((_, i, all) => (all[i + 1]?.index ?? to + 1) > from + 1)
       .map(({ index, term }) => ({
         index: Math.max(index, from + 1),
         term,
-        leader: this.leaders.get(term) ?? null,
+        leader: makerOf(term),
       }))
-      .filter((run, i) => i > 0 || run.term !== kept.at(-1)?.term)
+      .filter((run, i) => i > 0 || run.term !== kept.at(-1)?.term || run.leader !== kept.at(-1)?.leader)
     this.commits.push({
       id,
       last: to,

@@ -221,7 +221,10 @@ function entryHolds(claim: EntryStands, seen: Seen): boolean {
       return fate === 'lost' && other?.leader === lostTo?.leader && other?.term === lostTo?.term
     if (fate === 'committed' || fate === 'struck') {
       if (!isSettled || (fate === 'committed') !== (settled === term)) return false
-      return fate === 'committed' || (other?.term === settled && seen.leaderOf(settled) === other.leader)
+      return (
+        fate === 'committed' ||
+        (other?.term === settled && seen.isMaker(other.leader, { index, term: settled }))
+      )
     }
     if (isSettled) return false
     const top = sim.leader()

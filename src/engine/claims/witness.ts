@@ -32,6 +32,8 @@ export interface Seen {
   droppedBy(request: number): TraceOf<'proposal-dropped'> | undefined
   /** Who led a term; null for a term before the run. */
   leaderOf(term: number): Name | null
+  /** Whether that leader made an entry. null stands for one before the run, or for either of two that led its term. */
+  isMaker(leader: Name | null, entry: LogPoint): boolean
   /** The revision at which the members stood when they had applied an entry. */
   revisionOf(index: number): number | undefined
   /** False when members have applied an entry, and none stood at this revision then. Where histories have forked they differ. */
@@ -84,7 +86,7 @@ export class Witness implements Seen {
   private readonly holders = new Map<number, Name>()
   private readonly entries = new Map<string, EntryFacts>()
   private readonly writes = new Map<number, LogPoint>()
-  private readonly leaders = new Map<number, Name>()
+  private readonly leaders = new Map<number, readonly Name[]>()
   private readonly revisions = new Map<number, readonly number[]>()
   /** The term of what a member has applied, by index and member: its log forgets that. */
   private readonly appliedTerms = new Map<string, number>()
@@ -172,7 +174,12 @@ export class Witness implements Seen {
   }
 
   leaderOf(term: number): Name | null {
-    return this.leaders.get(term) ?? null
+    return this.leaders.get(term)?.at(-1) ?? null
+  }
+
+  isMaker(leader: Name | null, { index, term }: LogPoint): boolean {
+    if ((this.leaders.get(term)?.length ?? 0) < 2) return leader === this.leaderOf(term)
+    return leader === null || this.entries.has(`${index} ${term} ${leader}`)
   }
 
   revisionOf(index: number): number | undefined {
@@ -201,7 +208,8 @@ export class Witness implements Seen {
     if (event.kind === 'proposal-dropped') this.dropped.set(event.request, event)
     if (event.kind === 'read-index' && event.stage === 'asked')
       this.reads.set(event.request, this.committed.known)
-    if (event.kind === 'role' && event.to === 'leader') this.leaders.set(event.term, event.member)
+    if (event.kind === 'role' && event.to === 'leader')
+      this.leaders.set(event.term, [...(this.leaders.get(event.term) ?? []), event.member])
     if (event.kind === 'applied') {
       const { member, index, term, revision } = event
       this.revisions.set(index, [...(this.revisions.get(index) ?? []), revision])
