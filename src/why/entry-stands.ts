@@ -1,4 +1,4 @@
-import { halvesOf } from '../protocol/view/halves.ts'
+import { halvesOf, ownHalves } from '../protocol/view/halves.ts'
 import type { MemberView, World } from '../protocol/view/world.ts'
 import type { EntryFate, EntryStands, HalfHeld } from '../run/claims/claim.ts'
 import type { Name } from '../run/input/input.ts'
@@ -7,26 +7,37 @@ import { termAt } from './term-at.ts'
 
 /** How an entry stands now; null when nobody has such an entry. */
 export function entryStands(world: World, index: number, term: number): EntryStands | null {
-  const { voters, quorum, committed } = world.cluster
+  const { committed } = world.cluster
   const having = world.members.filter((member) => termAt(member, index) === term)
   if (having.length === 0) return null
   const settled = runAt(committed, index)
   // Whose log begins later has it in a snapshot.
   const covers = (member: MemberView): boolean => settled?.term === term && index < member.firstIndex
   const knowing = world.members.filter((member) => having.includes(member) || covers(member))
-  const voting = knowing.filter(({ isVoter }) => isVoter)
-  const holders = voting.filter((member) => member.durable >= index)
   const leaders = world.members
     .filter((member) => member.status === 'running' && member.role === 'leader')
     .sort((a, b) => b.term - a.term)
   const leader = leaders.find((member) => having.includes(member)) ?? null
-  const halves = halvesOf(world).map(({ names, quorum: needed }): HalfHeld => ({
+  // While it is open, its leader counts, and goes by the voters that it knows itself.
+  const isOpen = settled === null && lostAt(committed, index, term) === null
+  const own = isOpen && leader !== null ? ownHalves(leader, world) : null
+  const deciding = own === null || own.some(({ isPart }) => isPart === true) ? halvesOf(world) : own
+  const all = world.members.filter(({ name }) => deciding.some(({ names }) => names.includes(name)))
+  const voting = knowing.filter((member) => all.includes(member))
+  const holders = voting.filter((member) => member.durable >= index)
+  const [
+    {
+      names: { length: voters },
+      quorum,
+    },
+  ] = deciding
+  const halves = deciding.map(({ names, quorum: needed }): HalfHeld => ({
     held: holders.filter(({ name }) => names.includes(name)).length,
     voters: names.length,
     quorum: needed,
   }))
   const [now, old] = halves
-  const counted = leader === null ? [] : countedBy(leader, index, world)
+  const counted = leader === null ? [] : countedBy(leader, index, all)
   const [fate, other] = fateOf()
   return {
     kind: 'entry',
@@ -43,7 +54,7 @@ export function entryStands(world: World, index: number, term: number): EntrySta
     leader: leader?.name ?? null,
     leaderTerm: leader?.term ?? 0,
     counted,
-    reach: leader === null ? 0 : reachOf(leader.name, world),
+    reach: leader === null ? 0 : reachOf(leader.name, all, world),
     joint: now === undefined || old === undefined ? null : { now, old },
   }
 
@@ -61,30 +72,26 @@ export function entryStands(world: World, index: number, term: number): EntrySta
     const isOutrun = leader.progress?.some(({ match }) => match > leader.durable) === true
     const isEnough = ({ names, quorum: needed }: { names: readonly Name[]; quorum: number }): boolean =>
       counted.filter((name) => names.includes(name)).length >= needed
-    if (isOutrun && halvesOf(world).every(isEnough)) return ['outrun', null]
+    if (isOutrun && deciding.every(isEnough)) return ['outrun', null]
     return [halves.every(({ held, quorum: needed }) => held >= needed) ? 'unheard' : 'counting', null]
   }
 }
 
 /** In member order. */
-function countedBy(leader: MemberView, index: number, world: World): readonly Name[] {
+function countedBy(leader: MemberView, index: number, voters: readonly MemberView[]): readonly Name[] {
   const heard = (name: Name): number => leader.progress?.find(({ peer }) => peer === name)?.match ?? 0
-  return world.members
-    .filter((one) => one.isVoter && (one === leader ? one.durable : heard(one.name)) >= index)
-    .map(nameOf)
+  return voters.filter((one) => (one === leader ? one.durable : heard(one.name)) >= index).map(nameOf)
 }
 
-function reachOf(leader: Name, world: World): number {
+function reachOf(leader: Name, voters: readonly MemberView[], world: World): number {
   const { groups, cuts } = world.links
   const side = groups?.find((group) => group.includes(leader)) ?? null
   const cut = new Set(
     cuts.filter((one) => one.from === leader || one.to === leader).flatMap((one) => [one.from, one.to]),
   )
-  return world.members.filter(
-    ({ name, status, isVoter }) =>
-      status === 'running' &&
-      isVoter &&
-      (name === leader || ((side === null || side.includes(name)) && !cut.has(name))),
+  return voters.filter(
+    ({ name, status }) =>
+      status === 'running' && (name === leader || ((side === null || side.includes(name)) && !cut.has(name))),
   ).length
 }
 

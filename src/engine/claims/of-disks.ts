@@ -4,12 +4,15 @@ import { snapDbPath } from '../etcdserver/storage/snap-dir.ts'
 import { snapName } from '../snap/snap-file.ts'
 import type { SimFlight } from '../sim/flight.ts'
 import type { Holds } from './check.ts'
-import { hasEntry, messageBehind, stepOf, termAt } from './raft-of.ts'
+import { hasEntry, isCovered, isDbReplaced, messageBehind, stepOf, termAt } from './raft-of.ts'
 
 /** Snapshots, files, and the key space that lies in them. */
 export const ofDisks = {
   'snapshot-taken': ({ member, index, term, since, applied }, seen) =>
-    termAt(seen.sim, member, index) === term &&
+    // A snapshot that it has just received may have replaced its log.
+    (isCovered(seen.sim, member, index)
+      ? seen.written(index, term) !== undefined
+      : termAt(seen.sim, member, index) === term) &&
     (seen.sim.member(member).server?.applied ?? 0) >= index &&
     // The one before it may be of the same step.
     seen.before(member).snapshot <= since &&
@@ -90,7 +93,7 @@ export const ofDisks = {
     )
     return (
       (server?.api.defrag != null) === (stage === 'begun') &&
-      (total === after || (isFollowed && total > after)) &&
+      (total === after || (isFollowed && total > after) || isDbReplaced({ id, member, ...pos }, seen.sim)) &&
       before === (stage === 'begun' ? after : seen.before(member).db)
     )
   },

@@ -21,7 +21,7 @@ export const ofFacts: FactHolds = {
           (names) =>
             names.length === claim.voters &&
             quorumIn(sim.config, names.length) === claim.quorum &&
-            names.filter((name) => sim.member(name).status === 'running').length === claim.running &&
+            names.filter((name) => runs(sim, name)).length === claim.running &&
             claim.running < claim.quorum,
         )
       case 'apart':
@@ -110,9 +110,7 @@ export const ofFacts: FactHolds = {
   },
   running: ({ running, voters }, { sim }) =>
     halvesOf(sim).some(
-      (names) =>
-        names.length === voters &&
-        names.filter((name) => sim.member(name).status === 'running').length === running,
+      (names) => names.length === voters && names.filter((name) => runs(sim, name)).length === running,
     ),
   handover: ({ to, match, last }, { sim }) => {
     const raft = raftOf(sim, sim.leader()?.name ?? '')
@@ -185,7 +183,10 @@ function entryHolds(claim: EntryStands, seen: Seen): boolean {
   } = claim
   const { sim } = seen
   const settled = settledTerm(seen, index)
-  const all = votersOf(sim)
+  const known = leader === null ? null : raftOf(sim, leader)
+  const isOpen = settled === 0 && seen.lostTo(index, term) === null
+  const halves = (isOpen && known !== null ? ownHalvesOf(sim, known) : null) ?? halvesOf(sim)
+  const all = sim.members.map(({ name }) => name).filter((name) => halves.flat().includes(name))
   const having = all.filter((name) => hasIt(sim, name, index, term, settled))
   const stored = having.filter((name) => stores(sim, name, index, term))
   const havingApplied = sim.members
@@ -193,7 +194,6 @@ function entryHolds(claim: EntryStands, seen: Seen): boolean {
     .filter(
       (name) => hasIt(sim, name, index, term, settled) && (sim.member(name).server?.applied ?? 0) >= index,
     )
-  const known = leader === null ? null : raftOf(sim, leader)
   const heard = (name: Name): boolean =>
     name === leader
       ? (sim.member(name).server?.durable ?? 0) >= index
@@ -207,7 +207,7 @@ function entryHolds(claim: EntryStands, seen: Seen): boolean {
       ? all.length === voters &&
         quorumIn(sim.config, voters) === quorum &&
         lacks === Math.max(0, quorum - stored.length)
-      : jointHolds(joint, stored, sim)) &&
+      : jointHolds(joint, stored, halves, sim)) &&
     (leader === null ||
       (known?.role === 'leader' && known.term === leaderTerm && termAt(sim, leader, index) === term)) &&
     counted.join() === (leader === null ? '' : all.filter(heard).join()) &&
@@ -261,9 +261,9 @@ function entryHolds(claim: EntryStands, seen: Seen): boolean {
 function jointHolds(
   { now, old }: NonNullable<EntryStands['joint']>,
   stored: readonly Name[],
+  halves: readonly (readonly Name[])[],
   sim: Simulation,
 ): boolean {
-  const halves = halvesOf(sim)
   return [now, old].every(({ held, voters, quorum }, i) => {
     const names = halves[i] ?? []
     return (
@@ -323,7 +323,7 @@ function believersOf(sim: Simulation): readonly Name[] {
 function followersOf(sim: Simulation, leader: Name, names: readonly Name[]): number {
   const term = raftOf(sim, leader)?.term
   return names.filter((name) => {
-    const raft = sim.member(name).status === 'running' ? raftOf(sim, name) : null
+    const raft = runs(sim, name) ? raftOf(sim, name) : null
     return raft?.term === term && nameOf(sim, raft?.lead ?? ID_NONE) === leader
   }).length
 }
@@ -331,7 +331,7 @@ function followersOf(sim: Simulation, leader: Name, names: readonly Name[]): num
 /** The most of `names` that one running voter exchanges messages with, itself included. */
 function mostTogether(sim: Simulation, names: readonly Name[], voters: readonly Name[]): number {
   const counts = voters
-    .filter((by) => sim.member(by).status === 'running')
+    .filter((by) => runs(sim, by))
     .map((by) => names.filter((name) => name === by || meets(sim, by, name)).length)
   return Math.max(0, ...counts)
 }
@@ -344,7 +344,7 @@ function meets(sim: Simulation, one: Name, other: Name): boolean {
 
 function isReached(sim: Simulation, from: Name, to: Name): boolean {
   const isCut = sim.links.isCut(from, to) || sim.links.isCut(to, from)
-  return sim.member(to).status === 'running' && !isCut
+  return runs(sim, to) && !isCut
 }
 
 /** Whose majorities decide, as the leader or whoever runs has it. */
@@ -353,6 +353,17 @@ function halvesOf(sim: Simulation): readonly (readonly Name[])[] {
   const { voters = [], votersOutgoing = [] } = knowing?.server?.node.status() ?? {}
   if (votersOutgoing.length === 0) return [votersOf(sim)]
   return [voters, votersOutgoing].map((ids) => ids.map((id) => sim.nameOf(id)))
+}
+
+/** Whose majorities a member goes by; null when one of them has no machine. */
+function ownHalvesOf(
+  sim: Simulation,
+  { voters, votersOutgoing }: RaftStatus,
+): readonly (readonly Name[])[] | null {
+  const halves = (votersOutgoing.length === 0 ? [voters] : [voters, votersOutgoing]).map((ids) =>
+    ids.map((id) => sim.nameOf(id)),
+  )
+  return halves.flat().every((name) => sim.members.some((one) => one.name === name)) ? halves : null
 }
 
 function votersOf(sim: Simulation): readonly Name[] {
@@ -370,4 +381,9 @@ function stores(sim: Simulation, name: Name, index: number, term: number): boole
 function storedTo(sim: Simulation, name: Name): number {
   const { server, kept } = sim.member(name)
   return server?.durable ?? kept?.entries.at(-1)?.index ?? kept?.snapshot.index ?? 0
+}
+
+/** False, too, for a voter that has no machine: only a forked history has added it. */
+function runs(sim: Simulation, member: Name): boolean {
+  return sim.members.some(({ name, status }) => name === member && status === 'running')
 }

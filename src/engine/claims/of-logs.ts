@@ -29,7 +29,10 @@ export const ofLogs = {
       areTold &&
       entries.length === last - from + 1 &&
       termAt(sim, member, from) === newTerm &&
-      entries.every(({ index, term, committed: was }) => (committed.term(index) === term) === (was === true))
+      entries.every(
+        ({ index, term, committed: was }) =>
+          (committed.term(index) === term || seen.lostTo(index, term) !== null) === (was === true),
+      )
     )
   },
   'append-refused': ({ member, leader, prev, ownTerm, hint, ...event }, { sim }) => {

@@ -64,3 +64,13 @@ export function earlierOf<K extends TraceKind>(event: TraceOf<K>, sim: Simulatio
     (one): one is TraceOf<K> => one.id < event.id && one.kind === event.kind && about(one) === about(event),
   )
 }
+
+/** Later in the same step the member took the db of a received snapshot: the one that the event speaks of is gone. */
+export function isDbReplaced(
+  event: Pos & { readonly id: number; readonly member: Name },
+  sim: Simulation,
+): boolean {
+  return stepOf(event, sim).some(
+    (one) => one.kind === 'snapshot-restored' && one.member === event.member && one.id > event.id,
+  )
+}

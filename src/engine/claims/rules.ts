@@ -13,7 +13,7 @@ import { linearizability } from '../sim/checkers/linearizability.ts'
 import { logMatching } from '../sim/checkers/log-matching.ts'
 import { whileDisksAreTrusted } from '../sim/checkers/trusted-disks.ts'
 import { revisionMadeBy } from './of-facts.ts'
-import { nameOf, raftOf, stepOf, termAt } from './raft-of.ts'
+import { isDbReplaced, nameOf, raftOf, stepOf, termAt } from './raft-of.ts'
 import type { Seen } from './witness.ts'
 
 /** True of each event of a kind, in every run. */
@@ -131,7 +131,12 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
         sim.member(member).server?.options.etcd.has('saves-index-before-rows') === true &&
         stepOf(pos, sim).some((event) => event.kind === 'applied' && event.id > id)
       const { total, inUse } = sim.member(member).server?.backend.size ?? { total: 0, inUse: 0 }
-      return stage === 'begun' || isFollowed || total - inUse <= 3 * 4096
+      return (
+        stage === 'begun' ||
+        isFollowed ||
+        isDbReplaced({ id, member, ...pos }, sim) ||
+        total - inUse <= 3 * 4096
+      )
     },
   },
   quota: {

@@ -203,9 +203,14 @@ function mixedOf(standings: readonly StandingView[]): MixedView | null {
 function jointOf(sim: Simulation, status: RaftStatus | undefined): JointView | null {
   if (status === undefined || status.votersOutgoing.length === 0) return null
   const { voters, votersOutgoing, autoLeave } = status
+  // A voter that only a forked history added has no machine, and counts all the same.
+  const all = (ids: RaftStatus['voters']) => [
+    ...sorted(sim, ids),
+    ...ids.filter((id) => sim.memberById(id) === undefined).map((id) => sim.nameOf(id)),
+  ]
   return {
-    incoming: sorted(sim, voters),
-    outgoing: sorted(sim, votersOutgoing),
+    incoming: all(voters),
+    outgoing: all(votersOutgoing),
     outgoingQuorum: quorumIn(sim.config, votersOutgoing.length),
     autoLeave,
   }
