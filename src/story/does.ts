@@ -197,6 +197,7 @@ export const DOES: readonly Does[] = [
         one.status === 'running' &&
         leader !== null &&
         one.last.index === leader.last.index &&
+        one.last.term === leader.last.term &&
         one.applied >= leader.commit,
   },
   {
