@@ -107,7 +107,16 @@ export function ToolButtons({
     <>
       {/* First: the others stand at the right and do not move when it comes and goes. */}
       {broken && (
-        <button type="button" className={styles.tool} onClick={() => void session.act({ kind: 'heal' })}>
+        <button
+          type="button"
+          className={styles.tool}
+          onClick={({ currentTarget }) => {
+            // The button goes with what it did; the keys stay among the tools.
+            if (currentTarget.matches(':focus-visible'))
+              (currentTarget.nextElementSibling as HTMLElement | null)?.focus()
+            void session.act({ kind: 'heal' })
+          }}
+        >
           {t('stage.heal')}
         </button>
       )}

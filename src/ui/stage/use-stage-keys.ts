@@ -34,8 +34,8 @@ export function useStageKeys(
       return
     if (event.key === 'Enter' && keepsEnter(event.target)) return
     // What can be done to a member stands far behind it among the tab stops.
-    if (event.key === 'Enter' && armed === null && focusedMember(event.target) !== null)
-      setTimeout(() => document.querySelector<HTMLElement>('[data-actions] button')?.focus(), 50)
+    if (event.key === 'Enter' && armed === null && !locked && focusedMember(event.target) !== null)
+      focusActions(event.target)
     if (take(event.key, event.target)) event.preventDefault()
   })
 
@@ -92,6 +92,17 @@ export function useStageKeys(
       removeEventListener('focusin', moved)
     }
   }, [])
+}
+
+/** Their row is loaded when it is first needed, so this waits for it, as long as the reader stays on the chosen member. */
+function focusActions(member: EventTarget | null): void {
+  setTimeout(() => {
+    const { activeElement } = document
+    if (activeElement !== member || activeElement?.ariaPressed !== 'true') return
+    const first = document.querySelector<HTMLElement>('[data-actions] button')
+    if (first === null) focusActions(member)
+    else first.focus()
+  }, 50)
 }
 
 /** Its button, where what is selected and what has the focus agree. */
