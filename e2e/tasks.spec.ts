@@ -78,7 +78,9 @@ test(
     )
     const before = await traceHashOf(page)
     await button(page, 'Ada').click()
-    await expect(page.locator('.own-note')).toHaveText('Ada, in the picture: restart n2')
+    await expect(page.locator('.own-note')).toContainText('Ada, in the picture: restart n2')
+    await page.getByLabel('Find a name').fill('ada')
+    await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
     await expect.poll(() => traceHashOf(page)).not.toBe(before)
   },
 )
@@ -220,16 +222,21 @@ test(
     await expect(button(student, 'Begin')).toBeFocused(PLAYED)
     await student.keyboard.press('Enter')
     await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
+    // On a slow line the row of actions comes late.
+    await student.route(/ActionRow/, (route) => void setTimeout(() => void route.continue(), 500))
     await student.keyboard.press('Enter')
     await expect(button(student, 'Restart')).toBeFocused()
     await student.keyboard.press('Enter')
     await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
     await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
     await student.keyboard.type('Ada Müller')
-    expect(await tabTo(student, button(student, 'Send mine back'))).toBe(2)
     await student.keyboard.press('Enter')
+    await expect(button(student, 'Copied')).toBeVisible()
     const back = await clipboard(student)
     await student.close()
+    const again = await opened(context, back)
+    await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'], PLAYED)
+    await again.close()
 
     await press(page, button(page, 'Create'))
     await press(page, button(page, 'Grade the links of a class'))
@@ -238,7 +245,9 @@ test(
     await press(page, button(page, 'Grade'))
     await expect(said(page)).toHaveText('1 of 1 solved it.', PLAYED)
     await press(page, button(page, 'Ada Müller'))
-    await expect(page.locator('.own-note')).toHaveText('Ada Müller, in the picture: restart n1')
+    await expect(page.locator('.own-note')).toHaveText(
+      /^Ada Müller, in the picture: restart n1 \(\d+\.\d s\)$/,
+    )
   },
 )
 

@@ -49,6 +49,6 @@ test('a link that names no exercise is told of, and a table has a row for it', a
   const { out, exit } = await grade('Bo #v=1&seed=4', '--csv')
   expect(exit).toBe(1)
   expect(out).toBe(
-    'name,task,solved,seconds,actions,not counted because,task id,link\nBo,,false,,0,the link names no exercise,,#v=1&seed=4\n',
+    'name,task,solved,seconds,actions,not counted because,same run as,task id,link\nBo,,false,,0,the link names no exercise,,,#v=1&seed=4\n',
   )
 })

@@ -117,7 +117,7 @@ export function secondsTaken({ at, begins }: Grade): number | null {
 }
 
 const BROKEN_RULES: Readonly<Record<string, string>> = {
-  start: 'it acts before the task begins',
+  start: 'it does not begin as the task does',
   cover: 'it needs more than a terminal',
   after: 'what others do was left out',
 }
@@ -128,12 +128,40 @@ export function whyUncounted(grade: Result<Grade>): string {
   return grade.value.differs.map((key) => BROKEN_RULES[key] ?? `${printable(key)} was changed`).join(', ')
 }
 
+/**
+ * For each run that an earlier line has sent already, down to the microsecond of every action: the place of that line. Two people hardly
+ * do that by chance, unless both act while time stands still.
+ */
+export function sameRuns(all: readonly Graded[]): ReadonlyMap<Graded, number> {
+  const first = new Map<string, number>()
+  const same = new Map<Graded, number>()
+  for (const [place, one] of all.entries()) {
+    const {
+      attempt: { task, run },
+      grade,
+    } = one
+    if (!run.ok || !grade.ok || grade.value.actions === 0) continue
+    const { given, actions } = grade.value
+    const key = JSON.stringify([task, run.value?.recording.inputs.slice(given, given + actions)])
+    const earlier = first.get(key)
+    if (earlier === undefined) first.set(key, place)
+    else same.set(one, earlier)
+  }
+  return same
+}
+
 /** A row for each, in their order, and a column for each condition of their goals. */
 export function gradesCsv(all: readonly Graded[]): string {
   const conditions = [
     ...new Set(all.flatMap(({ grade }) => (grade.ok ? grade.value.goals.map(({ text }) => text) : []))),
   ]
-  const rows = all.map(({ attempt: { who, link, task }, grade: result }) => {
+  const same = sameRuns(all)
+  const rows = all.map((row) => {
+    const {
+      attempt: { who, link, task },
+      grade: result,
+    } = row
+    const earlier = same.get(row)
     const grade = result.ok ? result.value : null
     const met = (condition: string): boolean | undefined =>
       grade?.closest?.parts[grade.goals.findIndex(({ text }) => text === condition)]
@@ -145,6 +173,7 @@ export function gradesCsv(all: readonly Graded[]): string {
       grade?.actions ?? 0,
       ...conditions.map((condition) => met(condition) ?? ''),
       whyUncounted(result),
+      earlier === undefined ? '' : all[earlier]?.attempt.who || `line ${earlier + 1}`,
       task,
       link,
     ]
@@ -157,6 +186,7 @@ export function gradesCsv(all: readonly Graded[]): string {
     'actions',
     ...conditions,
     'not counted because',
+    'same run as',
     'task id',
     'link',
   ]

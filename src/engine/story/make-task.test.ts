@@ -184,6 +184,35 @@ test('a class is graded with a column for each condition, and another seed does 
   })
 })
 
+test('a run that was sent before is marked with its first sender', () => {
+  const text = classTask()
+  const [, one = '', other = ''] = classLinks(text, 3)
+  const graded = [one, other, one.replace('student 2', 'Bo')].map((line) => {
+    const attempt = readAttempt(line)
+    return { attempt, grade: attempt.run.ok ? gradeAttempt(text, null, attempt.run.value) : refuse('') }
+  })
+  const rows = gradesCsv(graded).trim().split('\n')
+  expect(rows.map((row) => row.split(',')[8])).toEqual(['same run as', '', '', 'student 2'])
+})
+
+test('a log that is as long as the leader’s, but ends in another term, is not up to date', () => {
+  const page = `# A
+
+~~~lab
+set members=3
+campaign n1
+wait until n1 leads
+wait 2s
+partition n1 | n2 n3
+etcdctl put a 1 &
+wait until n2 leads or n3 leads
+check not n1 is up to date
+~~~
+
+B.`
+  expect(playStory(page, { seed: 1 })).toMatchObject({ ok: true })
+})
+
 test('a stranger’s run is judged within a budget', () => {
   const never = { look: () => undefined, areReached: false, parts: [] }
   const watch = new GoalWatch(

@@ -1,5 +1,5 @@
 import { Check, Copy, X } from 'lucide-react'
-import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode, type RefObject } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { encodeText } from '../../run/recording/text-link.ts'
@@ -81,17 +81,20 @@ export function Ink({
   leads = false,
   onClick,
   children,
+  ref,
 }: {
+  readonly ref?: RefObject<HTMLButtonElement | null> | undefined
   readonly hint?: string
   readonly leads?: boolean
   readonly onClick: (() => void) | null
   readonly children: ReactNode
 }) {
-  const button = useRef<HTMLButtonElement>(null)
+  const own = useRef<HTMLButtonElement>(null)
+  const button = ref ?? own
   const takesFocus = leads && onClick !== null
   useEffect(() => {
     if (takesFocus && hasKeys()) button.current?.focus()
-  }, [takesFocus])
+  }, [takesFocus, button])
   return (
     <p className="own-ink">
       <button
@@ -114,7 +117,9 @@ export function CopyLink({
   label,
   hint,
   onCopied,
+  ref,
 }: {
+  readonly ref?: RefObject<HTMLButtonElement | null>
   readonly link: string | null
   readonly label?: string
   readonly hint?: string
@@ -132,7 +137,7 @@ export function CopyLink({
     setTimeout(() => setCopied(false), COPIED_MS)
   }
   return (
-    <Ink hint={hint ?? t('inTheLink')} onClick={link === null ? null : () => void copy(link)}>
+    <Ink ref={ref} hint={hint ?? t('inTheLink')} onClick={link === null ? null : () => void copy(link)}>
       {copied ? <Check size={20} aria-hidden /> : <Copy size={20} aria-hidden />}
       <span aria-live="polite">{copied ? t('copied') : (label ?? t('copyLink'))}</span>
     </Ink>

@@ -1,10 +1,10 @@
 import { Check, Download } from 'lucide-react'
-import { useState, type KeyboardEvent } from 'react'
+import { useMemo, useState, type KeyboardEvent } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { inputText } from '../../run/input/input-text.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { gradesCsv, type Graded } from '../../story/attempts.ts'
+import { gradesCsv, sameRuns, type Graded } from '../../story/attempts.ts'
 import controls from '../kit/controls.module.css'
 import { gradeAll, outcomeOf, OUTCOMES, useClassGrades, type Outcome } from './class-grades.ts'
 import { Ink, Panel, saveText, Strip } from './Frame.tsx'
@@ -12,6 +12,8 @@ import { OWN, secondsOf } from './own-texts.ts'
 
 const change = useClassGrades.setState
 const NAMED = 8
+/** Rows that are seen without scrolling. */
+const AT_A_GLANCE = 12
 /** Without this mark it does not read the file as UTF-8. */
 const FOR_EXCEL = '\ufeff'
 
@@ -51,6 +53,12 @@ function titleOf(rows: readonly Graded[]): string | undefined {
 function Class({ isCopy, rows }: { readonly isCopy: boolean; readonly rows: readonly Graded[] }) {
   const t = useT(OWN)
   const [only, setOnly] = useState<Outcome | null>(null)
+  const [sought, setSought] = useState('')
+  const graded = useClassGrades((now) => now.graded)
+  const same = useMemo(() => sameRuns(graded), [graded])
+  const isListed = (row: Graded): boolean =>
+    (only ?? outcomeOf(row)) === outcomeOf(row) &&
+    row.attempt.who.toLowerCase().includes(sought.trim().toLowerCase())
   const { title = t('unread'), goals = [] } =
     rows.flatMap(({ grade }) => (grade.ok && !grade.value.firstEdition ? [grade.value] : []))[0] ?? {}
   return (
@@ -85,7 +93,20 @@ function Class({ isCopy, rows }: { readonly isCopy: boolean; readonly rows: read
       <table className="own-grades">
         <thead>
           <tr>
-            <th>{t('who')}</th>
+            <th>
+              {rows.length > AT_A_GLANCE ? (
+                <input
+                  type="search"
+                  className="own-field"
+                  aria-label={t('findName')}
+                  placeholder={t('findName')}
+                  value={sought}
+                  onChange={({ target }) => setSought(target.value)}
+                />
+              ) : (
+                t('who')
+              )}
+            </th>
             {goals.map(({ text, zh }, place) => (
               <th key={place}>{t.lang === 'zh' ? zh : text}</th>
             ))}
@@ -96,8 +117,13 @@ function Class({ isCopy, rows }: { readonly isCopy: boolean; readonly rows: read
         <tbody>
           {rows.map(
             (row, place) =>
-              (only ?? outcomeOf(row)) === outcomeOf(row) && (
-                <Row key={place} row={row} goals={goals.length} />
+              isListed(row) && (
+                <Row
+                  key={place}
+                  row={row}
+                  sameAs={graded[same.get(row) ?? -1] ?? null}
+                  goals={goals.length}
+                />
               ),
           )}
         </tbody>
@@ -112,11 +138,20 @@ function useName(row: Graded | null): string {
   return row === null || row.attempt.who === '' ? t('row', { n }) : row.attempt.who
 }
 
-function Row({ row, goals }: { readonly row: Graded; readonly goals: number }) {
+function Row({
+  row,
+  sameAs,
+  goals,
+}: {
+  readonly row: Graded
+  readonly sameAs: Graded | null
+  readonly goals: number
+}) {
   const t = useT(OWN)
   const session = useSession()
   const isShown = useClassGrades(({ shown }) => shown === row)
   const name = useName(row)
+  const other = useName(sameAs)
   const { grade, attempt } = row
   const run = attempt.run.ok && grade.ok ? attempt.run.value : null
   const why = (key: string): string =>
@@ -143,6 +178,7 @@ function Row({ row, goals }: { readonly row: Graded; readonly goals: number }) {
             {name}
           </button>
         )}
+        {sameAs !== null && <small className="own-why"> {t('sameAs', { who: other })}</small>}
       </th>
       {!grade.ok || grade.value.closest === null ? (
         <td colSpan={goals + 2} className="own-why">
@@ -196,7 +232,12 @@ export function GradesStrip() {
     )
   const isDone = graded.length === lines.length
   const solved = graded.filter((row) => outcomeOf(row) === 'solvedIt').length
-  const done = shown === null ? [] : actionsOf(shown)
+  const done = shown === null ? [] : actionsOf(shown).map((one) => t('actionAt', one))
+  const watch = async ({ attempt: { run }, grade }: Graded): Promise<void> => {
+    if (!run.ok || run.value === null || !grade.ok) return
+    await session.load(run.value.recording, grade.value.begins)
+    session.play(1)
+  }
   const actions =
     [...done.slice(0, NAMED), ...(done.length > NAMED ? ['…'] : [])].join(', ') || t('didNothing')
   return (
@@ -205,9 +246,16 @@ export function GradesStrip() {
       said={!isDone && <span aria-hidden>{t('grading', { n: graded.length, of: lines.length })}</span>}
       note={shown === null ? t('clickRow') : t('onStage', { who, actions })}
       links={
-        <button type="button" className={controls.link} onClick={() => change({ lines: null })}>
-          {t('pasteMore')}
-        </button>
+        <>
+          {shown !== null && (
+            <button type="button" className={controls.link} onClick={() => void watch(shown)}>
+              {t('fromStart')}
+            </button>
+          )}
+          <button type="button" className={controls.link} onClick={() => change({ lines: null })}>
+            {t('pasteMore')}
+          </button>
+        </>
       }
     >
       <Ink
@@ -220,7 +268,11 @@ export function GradesStrip() {
   )
 }
 
-function actionsOf({ attempt: { run }, grade }: Graded): readonly string[] {
+function actionsOf({ attempt: { run }, grade }: Graded): readonly { what: string; s: string }[] {
   if (!run.ok || !grade.ok) return []
-  return run.value?.recording.inputs.slice(grade.value.given).map(({ input }) => inputText(input)) ?? []
+  const { given, begins } = grade.value
+  return (run.value?.recording.inputs.slice(given) ?? []).map(({ input, pos }) => ({
+    what: inputText(input),
+    s: secondsOf(Math.max(0, pos.at - begins.at)),
+  }))
 }

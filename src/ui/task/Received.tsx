@@ -49,6 +49,11 @@ function useMine() {
   return { isAway, recording, until, way }
 }
 
+/** The name in a link that was sent back. */
+function sender(): string | null {
+  return new URLSearchParams(location.hash.slice(1)).get('by')?.slice(0, MOST_NAME) ?? null
+}
+
 /** What the sender has written. */
 function Words({
   prose,
@@ -131,7 +136,9 @@ export function ReceivedPanel() {
   const his = authors?.way ?? null
   const figures = authorsFigures(text) ?? (his && figuresOf(his))
   const solutions = [
-    ...(way === null ? [] : [{ name: t(resumes ? 'thisRun' : 'mine'), figures: figuresOf(way), way }]),
+    ...(way === null
+      ? []
+      : [{ name: resumes ? (sender() ?? t('thisRun')) : t('mine'), figures: figuresOf(way), way }]),
     ...(figures === null || (way === null && !isAway) ? [] : [{ name: t('author'), figures, way: his }]),
   ]
   return (
@@ -170,9 +177,10 @@ export function ReceivedStrip({ children, around }: StripPlace) {
   const { source, lifted } = useStory((now) => now.context)
   const { isAway, recording, until, way } = useMine()
   const isOver = way !== null && (way.solved !== null || lifted !== null)
-  const [name, setName] = useState(() => remembered('name') ?? '')
+  const [name, setName] = useState(() => sender() ?? remembered('name') ?? '')
   const [isCopied, setCopied] = useState(false)
   const field = useRef<HTMLInputElement>(null)
+  const send = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (!isOver) return
     session.show({ lens: 'guide' })
@@ -223,6 +231,9 @@ export function ReceivedStrip({ children, around }: StripPlace) {
             maxLength={MOST_NAME}
             value={name}
             onChange={({ target }) => setName(target.value)}
+            onKeyDown={({ key, nativeEvent }) => {
+              if (key === 'Enter' && !nativeEvent.isComposing) send.current?.click()
+            }}
           />
           <button type="button" className={controls.link} onClick={again}>
             {t('again')}
@@ -231,6 +242,7 @@ export function ReceivedStrip({ children, around }: StripPlace) {
       }
     >
       <CopyLink
+        ref={send}
         link={addressOf(
           name.trim() === '' ? hash : hash.replace('&', `&by=${encodeURIComponent(name.trim())}&`),
         )}
