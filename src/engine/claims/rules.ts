@@ -174,11 +174,13 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   },
   joint: { committed: isStoredByMajorities },
   handover: {
-    sent: ({ type, from, to }, { sim }) => {
+    sent: ({ type, from, to, term }, { sim }) => {
       if (type !== 'MsgTimeoutNow') return true
       const raft = raftOf(sim, from)
-      const match = raft?.progress.find(({ id }) => nameOf(sim, id) === to)?.match
-      return match === undefined || match === raft?.lastIndex
+      // A loop that was stuck sends it late, when the log of then is gone with the leadership.
+      if (raft?.term !== term) return true
+      const match = raft.progress.find(({ id }) => nameOf(sim, id) === to)?.match
+      return match === undefined || match === raft.lastIndex
     },
   },
   'told-to-campaign': {
