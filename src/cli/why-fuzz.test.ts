@@ -22,6 +22,8 @@ test.each([
   ['62147 --off majority-quorum', 'a leader counts other voters than the cluster has'],
   ['62346 --off majority-quorum', 'a joint configuration has a voter without a machine'],
   ['63144 --off majority-quorum', 'a stuck leader hands over when it has been replaced'],
+  ['63660 --off majority-quorum', 'a voter that lags is promoted once more'],
+  ['63709 --off majority-quorum', 'an entry is struck whose twin was committed'],
   ['8428 --off read-index-confirmation', 'a fast clock ages a connection'],
   ['8469 --off fsync-before-answer', 'a member dies in the step in which it refuses a vote'],
   ['50609 --off stale-log-vote-check', 'a leader lacks what was committed, and confirms a read'],

@@ -31,7 +31,9 @@ export const ofLogs = {
       termAt(sim, member, from) === newTerm &&
       entries.every(
         ({ index, term, committed: was }) =>
-          (committed.term(index) === term || seen.lostTo(index, term) !== null) === (was === true),
+          (committed.term(index) === term || seen.lostTo(index, term) !== null) === (was === true) ||
+          // What was committed there may be the other leader's entry.
+          (was !== true && seen.hadTwoLeaders(term)),
       )
     )
   },

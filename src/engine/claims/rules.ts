@@ -166,6 +166,7 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
     'member-refused': ({ reason, what, percent }) =>
       what.verb !== 'member-promote' ||
       reason === 'not-found' ||
+      reason === 'not-a-learner' ||
       (reason === 'learner-not-ready') === percent < 90,
   },
   'valid-change': {

@@ -32,6 +32,8 @@ export interface Seen {
   droppedBy(request: number): TraceOf<'proposal-dropped'> | undefined
   /** Who led a term; null for a term before the run. */
   leaderOf(term: number): Name | null
+  /** In such a term an index does not name one entry. */
+  hadTwoLeaders(term: number): boolean
   /** Whether that leader made an entry. null stands for one before the run, or for either of two that led its term. */
   isMaker(leader: Name | null, entry: LogPoint): boolean
   /** The revision at which the members stood when they had applied an entry. */
@@ -177,8 +179,12 @@ export class Witness implements Seen {
     return this.leaders.get(term)?.at(-1) ?? null
   }
 
+  hadTwoLeaders(term: number): boolean {
+    return (this.leaders.get(term)?.length ?? 0) > 1
+  }
+
   isMaker(leader: Name | null, { index, term }: LogPoint): boolean {
-    if ((this.leaders.get(term)?.length ?? 0) < 2) return leader === this.leaderOf(term)
+    if (!this.hadTwoLeaders(term)) return leader === this.leaderOf(term)
     return leader === null || this.entries.has(`${index} ${term} ${leader}`)
   }
 
