@@ -28,6 +28,7 @@ test.each([
   ['8469 --off fsync-before-answer', 'a member dies in the step in which it refuses a vote'],
   ['50609 --off stale-log-vote-check', 'a leader lacks what was committed, and confirms a read'],
   ['50277 --release 3.5.2', 'a bug of the release breaks the rule of reads'],
+  ['71813 --release 3.4.0', 'a snapshot leaves after its sender has stepped down'],
   ['50422', 'a timer that is due at once runs by a slow clock'],
   ['30428', 'the voters change between two commits of one step'],
 ])('why-fuzz --seeds %s says nothing false: %s', async (seeds) => {

@@ -192,7 +192,10 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   replicate: { progress: ({ inflight }, { sim }) => inflight <= sim.config.maxInflightMsgs },
   snapshot: {
     'snapshot-sent': ({ member, to, first, ahead }, { sim }) => {
-      const known = raftOf(sim, member)?.progress.find(({ id }) => nameOf(sim, id) === to)
+      const raft = raftOf(sim, member)
+      // It leaves when the loop is free. Who has stepped down by then has forgotten what it knew of the follower.
+      if (raft?.role !== 'leader') return true
+      const known = raft.progress.find(({ id }) => nameOf(sim, id) === to)
       // Who is ahead gets one for another reason, which its sentence names.
       if (known === undefined || ahead === true) return true
       // An answer that was under way may show that the follower has caught up in the meantime.
