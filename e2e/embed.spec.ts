@@ -42,7 +42,10 @@ test('a lesson in a frame is walked through, keeps the frame’s address, and te
     etcdscope.on('lessonStep', (e) => heard.push(e))
   })
   const said = (await page.locator('[data-said]').textContent()) ?? ''
-  await story.getByRole('button', { name: 'Next' }).click()
+  // Next is the first thing that the keyboard finds.
+  await page.keyboard.press('Tab')
+  await expect(story.getByRole('button', { name: 'Next' })).toBeFocused()
+  await page.keyboard.press('Enter')
   await expect(page.locator('[data-said]')).not.toHaveText(said)
   await expect
     .poll(() => page.evaluate(() => (window as unknown as { heard: unknown }).heard))

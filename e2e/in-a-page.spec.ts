@@ -101,14 +101,21 @@ test(
   async ({ page }) => {
     const docs = await docsOf(
       pageOf(
-        '<etcd-scope scene="two-leaders" step="3" parts="stage+narration+tape" load="now"></etcd-scope>',
+        '<etcd-scope scene="two-leaders" step="3" parts="stage+narration+tape" load="now"></etcd-scope>' +
+          '<etcd-scope scene="write-path" step="3" parts="stage+narration+tape" load="now"></etcd-scope>',
         'body{width:640px}',
       ),
     )
     await page.goto(docs.url)
-    const frame = page.frameLocator('iframe')
+    const frame = page.frameLocator('iframe').first()
     await expect(frame.locator('[data-story=here]')).toBeVisible()
-    const messages = frame.getByRole('group', { name: /messages/i }).getByRole('button')
+    // Only the second sentence speaks of messages.
+    await page.locator('etcd-scope').last().scrollIntoViewIfNeeded()
+    const messages = page
+      .frameLocator('iframe')
+      .last()
+      .getByRole('group', { name: /messages/i })
+      .getByRole('button')
     await expect.soft(messages.first()).toHaveAttribute('tabindex', '-1')
     await expect
       .poll(async () => (await frame.locator('[data-member=n1]').boundingBox())?.width)

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-import { expect, test, traceHashOf } from './site.ts'
+import { expect, LONG, test, traceHashOf } from './site.ts'
 
 /** What has room, and what a click leaves behind: things that no single part of the page can know. */
 
@@ -33,6 +33,18 @@ test('after a click on a tab Space plays, and popovers stay on the screen', asyn
 test.describe('in a lecture hall', () => {
   test.use({ viewport: { width: 1366, height: 768 } })
   const words = (page: Page) => page.locator('[data-room] [data-said]')
+
+  for (const name of ['learner', 'later-term', 'quorum-lost'])
+    test(`the picture of ${name} is as wide at every stop`, LONG, async ({ page, site }) => {
+      const widths = new Set<number | undefined>()
+      for (const step of [1, 2, 3, 4]) {
+        await page.goto('about:blank')
+        await page.goto(`${site}#scene=${name}&step=${step}&present=1&motion=reduced`)
+        await expect(page.locator('[data-story=here]')).toBeVisible()
+        widths.add((await page.getByTestId('stage').boundingBox())?.width)
+      }
+      expect(widths.size).toBe(1)
+    })
 
   test('a scene goes on by a remote control, and nothing that is read is small', async ({ page, site }) => {
     await page.goto(`${site}#scene=later-term&step=3&motion=reduced`)

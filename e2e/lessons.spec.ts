@@ -75,7 +75,7 @@ test(
   'a question is asked of other runs until three answers in a row are right',
   LONG,
   async ({ page, site }) => {
-    await page.goto(`${site}#lesson=the-life-of-a-write&step=9&motion=reduced`)
+    await page.goto(`${site}#lesson=the-life-of-a-write&step=11&motion=reduced`)
     await told(page)
     await page.getByRole('button', { name: 'Ask me another' }).click()
     for (let right = 1; right <= 3; right += 1) {
@@ -90,6 +90,6 @@ test(
       await expect(page.getByRole('banner')).toContainText(`${right} of 3 in a row`)
       await next(page).click()
     }
-    await expect(page.getByRole('banner')).toContainText('9 of 9')
+    await expect(page.getByRole('banner')).toContainText('11 of 11')
   },
 )

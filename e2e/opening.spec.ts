@@ -34,7 +34,7 @@ test('a newcomer writes a word, crashes who answered, and is led to the whole in
   await page.keyboard.press('Enter')
   await expect(servers(page).first()).toHaveAccessibleName('Crash n1, which has milk, eggs, jam')
   // What nobody presses in time is done by itself.
-  const button = said(page).getByRole('button')
+  const button = said(page).locator('[type=submit]')
   while ((await page.getByRole('tab').count()) === 0)
     await button.click({ timeout: 300 }).catch(() => undefined)
   const sentences = await page.evaluate(() =>
@@ -52,6 +52,7 @@ test('a newcomer writes a word, crashes who answered, and is led to the whole in
   ])
     expect(sentences).toContain(sentence)
   await expect(said(page)).toContainText('Can you make them forget jam?')
+  await expect(said(page).getByRole('button', { name: /^(Lessons|Make a task)$/ })).toHaveCount(2)
   await expect(members(page)).toHaveCount(5)
   await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible()
   await page.goto('about:blank')
@@ -75,6 +76,21 @@ test(
     await expect(servers(page)).toHaveCount(5)
   },
 )
+
+test('the first screen leads a beginner to the first lesson', LONG, async ({ page, site }) => {
+  await page.goto(site)
+  await page.getByRole('button', { name: 'Lessons' }).click()
+  await expect(page.locator('[data-story=here]')).toContainText('One server')
+  await expect(page).toHaveURL(/#lesson=why-a-majority/)
+  await expect(page.getByRole('tab')).toHaveCount(0)
+})
+
+test('the first screen leads a teacher to a task of his own', LONG, async ({ page, site }) => {
+  await page.goto(site)
+  await page.getByRole('button', { name: 'Make a task' }).click()
+  await expect(page.getByRole('heading', { name: 'What shall they find out?' })).toBeVisible()
+  await expect(members(page)).toHaveCount(5)
+})
 
 test.describe('without motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })

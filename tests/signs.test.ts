@@ -2,9 +2,10 @@ import { expect, test } from 'vitest'
 
 import { loadTexts, texts } from '../src/i18n/texts.ts'
 import type { Still } from '../src/protocol/view/guide.ts'
-import { EVERYTHING, type Sign } from '../src/protocol/view/signs.ts'
-import { overlap } from '../src/scene/geometry.ts'
+import { EVERYTHING, SIGNS, type Sign } from '../src/protocol/view/signs.ts'
+import { grown, overlap } from '../src/scene/geometry.ts'
 import type { Mark } from '../src/scene/mark.ts'
+import { detailsOf } from '../src/scene/meanings.ts'
 import { isCutOff } from '../src/scene/stage-scene.ts'
 import { stillScene } from '../src/scene/still-scene.ts'
 import { textWidth } from '../src/scene/text-width.ts'
@@ -12,7 +13,7 @@ import { entryKey, EntryTexts } from '../src/session/store/entry-texts.ts'
 import { parseShown, SHOWN_WORDS } from '../src/story/shown.ts'
 import type { PlayedStory } from '../src/story/story.ts'
 import { lightOf } from '../src/ui/kit/light-of.ts'
-import { calmAt, SIGN_TABLE, wholeAt } from '../src/ui/kit/sign-table.ts'
+import { calmAt, explainedAt, SIGN_TABLE } from '../src/ui/kit/sign-table.ts'
 import { FIGURES } from '../src/ui/lens/subject/Subject.tsx'
 import { sceneTexts } from '../src/ui/stage/scene-words.ts'
 import { stillsOf } from '../src/worker/guide/stills.ts'
@@ -22,6 +23,9 @@ const STAGES = [
   { width: 1366, height: 531 },
   { width: 390, height: 399 },
 ]
+
+/** The smallest phone: under a sentence, a long one, and a question. */
+const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
 
 const PLAYED = new Map<string, { story: PlayedStory; stills: readonly Still[] }>()
 
@@ -35,9 +39,9 @@ function played(page: string) {
 test('where the table brings a sign, the picture has its word, on a desk and on a phone', async () => {
   await loadTexts('zh')
   for (const [page, all] of Object.entries(SIGN_TABLE)) {
-    // The line of time is no mark of the picture, and a heartbeat has its word where there is room.
+    // The line of time is no mark of the picture, and what flies has its word with it where there is room.
     const rows = all.filter(
-      ({ brings }) => brings !== undefined && brings !== 'time' && brings !== 'heartbeat',
+      ({ brings }) => brings !== undefined && !['time', 'heartbeat', 'ballot'].includes(brings),
     )
     if (rows.length === 0) continue
     const stills = played(page).stills
@@ -61,11 +65,13 @@ test('in a calm story no word lies on another, and nothing is marked without a w
       const { story, stills } = played(page)
       return stills.flatMap((still, step) => {
         const [shown, light] = [calmAt(page, step)!, lightOf(story.stops[step]!.lit, [])]
-        return STAGES.flatMap((size) =>
+        return [...STAGES, ...TINY].flatMap((size) =>
           (['en', 'zh'] as const).flatMap((lang) => {
             const marks = stillScene(still, light, size, sceneTexts(texts(lang), [], shown), shown)
             const found = [...wordsThatMeet(marks), ...wordless(marks)]
-            return found.map((problem) => `${page} ${step + 1}, ${size.width}, ${lang}: ${problem}`)
+            return found.map(
+              (problem) => `${page} ${step + 1}, ${size.width}x${size.height}, ${lang}: ${problem}`,
+            )
           }),
         )
       })
@@ -79,7 +85,9 @@ function wordsThatMeet(marks: readonly Mark[]): readonly string[] {
     const size = mark.size * mark.scale
     const width = textWidth(mark.text, size, mark.weight, mark.mono)
     const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor]
-    return [{ text: mark.text, box: { x, y: mark.y - 0.7 * size, width, height: 0.7 * size } }]
+    const box = { x, y: mark.y - 0.7 * size, width, height: 0.7 * size }
+    // What flies has a tag round its word, which hides what lies under it.
+    return [{ text: mark.text, box: /^message:\d+:word$/.test(mark.id) ? grown(box, 0.3 * size) : box }]
   })
   return words.flatMap((one, i) =>
     words
@@ -100,26 +108,77 @@ function wordless(marks: readonly Mark[]): readonly string[] {
 }
 
 test('the lessons draw no sign that they have not brought', () => {
-  // These are words themselves. `disk` is a way of drawing the log, and is explained once an entry is on one.
+  // These are words themselves.
   const known = new Set<Sign>(['name', 'value', 'client'])
-  for (const rows of Object.values(SIGN_TABLE))
-    for (const [i, { draws, brings }] of rows.entries()) {
-      if (brings !== undefined) known.add(brings)
-      const early = rows[i + 1]?.brings === 'disk' ? 'disk' : null
-      expect(draws.filter((sign) => !known.has(sign) && sign !== early)).toEqual([])
-    }
+  for (const { draws, brings } of Object.values(SIGN_TABLE).flat()) {
+    if (brings !== undefined) known.add(brings)
+    expect(draws.filter((sign) => !known.has(sign))).toEqual([])
+  }
 })
 
+/** What a newcomer has to learn to read, by the marks that draw it. */
+const LOOKS: Readonly<Record<string, (mark: Mark) => boolean>> = {
+  list: ({ id }) => id.includes(':list'),
+  crown: ({ id }) => id.endsWith(':crown'),
+  brace: ({ id }) => id.startsWith('brace:'),
+  log: ({ id }) => id.endsWith(':slots'),
+  hatched: ({ id }) => id.endsWith(':hatch'),
+  outlined: (mark) =>
+    /:write:\d+$/.test(mark.id) && mark.kind !== 'text' && mark.width > 1 && mark.stroke !== null,
+  filled: ({ id, fill }) => /:write:\d+$/.test(id) && fill !== 'bg1',
+  'flying word': ({ id, fill }) => /^message:\d+$/.test(id) && fill === 'i1',
+  'flying question or answer': (mark) =>
+    /^message:\d+:word$/.test(mark.id) && mark.kind === 'text' && mark.text === 'vote?',
+  timer: ({ id }) => id.endsWith(':timer'),
+  votes: ({ id }) => id.includes(':ballot:'),
+  colour: ({ fill }) => /^[tf]\d$/.test(fill ?? ''),
+}
+
+test('no stop of the first lessons draws two things that are new, whatever the table says', () => {
+  const seen = new Set<string>()
+  const crowded = Object.keys(SIGN_TABLE)
+    .filter((page) => page.startsWith('lesson-'))
+    .flatMap((page) =>
+      played(page).stills.flatMap((still, step) => {
+        const shown = calmAt(page, step)!
+        const marks = stillScene(still, null, STAGES[0]!, sceneTexts(texts('en'), [], shown), shown)
+        const fresh = Object.keys(LOOKS).filter((look) => !seen.has(look) && marks.some(LOOKS[look]!))
+        for (const look of fresh) seen.add(look)
+        return fresh.length > 1 ? `${page} ${step + 1}: ${fresh.join(', ')}` : []
+      }),
+    )
+  expect(crowded).toEqual([])
+  expect([...seen].sort()).toEqual(Object.keys(LOOKS).sort())
+})
+
+/** What a reader is told at each stop, who has `met` some signs before. */
+function explained(page: string, met: readonly string[]): readonly string[] {
+  const { story, stills } = played(page)
+  const told: string[] = []
+  for (const [step, { world, at, flights }] of stills.entries()) {
+    const explains = explainedAt(story.stops[step]!, detailsOf(world, at, flights), [...met, ...told])
+    if (explains === undefined) continue
+    const shown = { ...EVERYTHING, explains }
+    const marks = stillScene(stills[step]!, null, { width: 872, height: 480 }, sceneTexts(texts('en')), shown)
+    if (marks.some(({ id }) => id === 'meaning:word')) told.push(explains)
+  }
+  return told
+}
+
 test('a later story explains each sign once, and none to whoever knows them', () => {
-  const { stops } = ourStory('lesson-the-life-of-a-write')
-  const signs = wholeAt(stops, []).flatMap(({ explains }) => explains ?? [])
-  expect(signs).toEqual(['log', 'disk', 'commit'])
-  expect(wholeAt(stops, signs)).toEqual(stops.map(() => EVERYTHING))
+  const signs = explained('lesson-the-life-of-a-write', [])
+  expect(signs).toEqual(['log', 'founding', 'disk', 'commit'])
+  expect(explained('lesson-the-life-of-a-write', signs)).toEqual([])
+})
+
+test('the arc of a lonely leader and the band of a snapshot get their words; a snapshot that arrives always does', () => {
+  expect(explained('later-term', SIGNS)).toEqual(['check'])
+  expect(explained('away-too-long', [...SIGNS, 'founding'])).toEqual(['snapshot', 'snapshot'])
 })
 
 test('all that a story may show has a figure, or is a lens', () => {
   const without = SHOWN_WORDS.filter((words) => !(parseShown(words.split(' '))!.what in FIGURES))
-  expect(without).toEqual(['runs', 'console', 'logs n1', 'nothing'])
+  expect(without).toEqual(['runs', 'logs n1', 'nothing'])
 })
 
 test('a leader with a majority of its own list of members is not called cut off', () => {

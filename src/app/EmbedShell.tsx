@@ -34,8 +34,18 @@ export function EmbedShell({ embed }: { readonly embed: EmbedSettings }) {
   return (
     <div className={styles.frame}>
       <div className={`${styles.embed} ${lens ? styles.withLens : ''}`}>
+        {/* The keyboard meets the way on before all that the picture has to press. */}
+        {embed.parts.includes('narration') ? (
+          <div className={styles.narration}>
+            <Words armed={false} />
+          </div>
+        ) : (
+          <div className={styles.notices}>
+            <Notices />
+          </div>
+        )}
         <main className={styles.stage} aria-label={t('shell.stage')}>
-          <h1 className={styles.unseen}>etcdscope</h1>
+          <h1 className={kit.unseen}>etcdscope</h1>
           <StageBody />
           {embed.controls !== 'none' && (
             <a
@@ -51,15 +61,6 @@ export function EmbedShell({ embed }: { readonly embed: EmbedSettings }) {
             </a>
           )}
         </main>
-        {embed.parts.includes('narration') ? (
-          <div className={styles.narration}>
-            <Words armed={false} />
-          </div>
-        ) : (
-          <div className={styles.notices}>
-            <Notices />
-          </div>
-        )}
         {why.target !== null && (
           <div className={styles.answer}>
             <WhyCard />

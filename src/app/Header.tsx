@@ -66,9 +66,9 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
   const free = !phone && !covered && !isCalm
   return (
     <header className={styles.header}>
-      <h1 className={`${styles.name} ${bare ? styles.hidden : ''}`}>
+      <h1 className={`${styles.name} ${bare ? kit.unseen : ''}`}>
         <Logo />
-        <span className={phone ? styles.hidden : ''}>etcdscope</span>
+        <span className={phone ? kit.unseen : ''}>etcdscope</span>
       </h1>
       {told !== undefined ? (
         <StoryTitle phone={phone} />
@@ -105,7 +105,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
         {!bare && !covered && !isCalm && (
           <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
             <Share {...ICON} />
-            <span className={phone ? styles.hidden : ''}>{t('shell.share')}</span>
+            <span className={phone ? kit.unseen : ''}>{t('shell.share')}</span>
           </button>
         )}
         {free && <EmbedButton />}
@@ -203,7 +203,7 @@ function ClusterFacts({ phone }: { readonly phone: boolean }) {
       <li className={styles.term}>
         <i style={{ background: termLine(cluster.term) }} />
         <b>{t('shell.term', { term: cluster.term })}</b>
-        <span className={phone ? styles.hidden : ''}>{leader}</span>
+        <span className={phone ? kit.unseen : ''}>{leader}</span>
       </li>
       {off.length > 0 && <RulesOff rules={off} brief={phone} />}
       {phone && <li>{alone ? t('shell.leaderAloneShort', { name: cluster.leader ?? '' }) : leader}</li>}

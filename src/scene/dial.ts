@@ -106,7 +106,12 @@ function bandMarks(input: DialInput, id: string): readonly Mark[] {
     shape(`${id}:origin`, spokePath(band.inner, band.outer + 3, 0), { z: 22, stroke: 'l3', width: 1.5 }),
   ]
   if (input.rush) return [...marks, ...rushMarks(input, band, id)]
-  for (let index = from; index <= Math.min(hi, member.last.index); index++) {
+  const dropped = droppedSlots(member, hi, from)
+  if (dropped !== null) {
+    const path = sectorPath(band.inner + 1.5, band.outer - 1.5, dropped.from + 1.6, dropped.to - 1.6)
+    marks.push(shape(`${id}:snapshot`, path, { z: 23, fill: 'i3' }))
+  }
+  for (let index = Math.max(from, member.firstIndex); index <= Math.min(hi, member.last.index); index++) {
     marks.push(...entryMarks(member, index, band, id))
   }
   // Of an empty log the plate tells.
@@ -126,6 +131,16 @@ function bandMarks(input: DialInput, id: string): readonly Mark[] {
     )
   }
   return marks
+}
+
+/** From where to where, in degrees, a snapshot stands for the entries of the window that a member has dropped; null for none. */
+export function droppedSlots(
+  { firstIndex }: Pick<MemberView, 'firstIndex'>,
+  hi: number,
+  oldest = Math.max(1, hi - WINDOW + 1),
+): { readonly from: number; readonly to: number } | null {
+  const slots = Math.min(hi + 1, firstIndex) - oldest
+  return slots > 0 ? { from: slotAngle(oldest), to: slotAngle(oldest) + slots * SLOT_DEGREES } : null
 }
 
 /** Over 30 new entries a viewer's second nobody can tell slots apart: a ring in the last entry's hue, and its index. */

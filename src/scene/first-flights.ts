@@ -27,6 +27,8 @@ const LETTERS = 9
 const APART = 36
 /** So many px² of one may lie under another. */
 const COVERED = 40
+/** And so many of a request over the edge of its client's card. */
+const ON_ITS_CARD = 480
 
 /** What a message is for whoever has met only some signs. */
 type Said =
@@ -43,6 +45,7 @@ export interface FirstFlights extends FlightInput {
   /** Who still counts votes. */
   readonly candidates: readonly Name[]
   readonly entryAt: EntryAt
+  readonly wallLabel: Box | null
 }
 
 /** Messages as what they say: a word, a vote, a heartbeat. All others come with the whole instrument. */
@@ -56,6 +59,7 @@ export function firstFlights(flights: readonly Flight[], input: FirstFlights): r
       {
         id: flight.id,
         way: `${flight.from} ${flight.to}`,
+        from: flight.from,
         said,
         length,
         ...flightOf(flight, said, track, input),
@@ -63,11 +67,13 @@ export function firstFlights(flights: readonly Flight[], input: FirstFlights): r
     ]
   })
   // Of two that lie on one another neither could be read.
-  const drawn = all.filter(({ way, point, box }, i) =>
-    all.slice(i + 1).every((next) => {
-      const far = Math.hypot(next.point.x - point.x, next.point.y - point.y)
-      return overlap(box, next.box) < COVERED && (next.way !== way || far >= APART)
-    }),
+  const drawn = all.filter(
+    ({ way, from, point, box }, i) =>
+      !coversWords(from, box, input) &&
+      all.slice(i + 1).every((next) => {
+        const far = Math.hypot(next.point.x - point.x, next.point.y - point.y)
+        return overlap(box, next.box) < COVERED && (next.way !== way || far >= APART)
+      }),
   )
   const isNamed = input.shown.named === 'heartbeat' && input.size.width >= ROOMY
   // On the longest way the word is far from everything else that it could mean.
@@ -78,6 +84,17 @@ export function firstFlights(flights: readonly Flight[], input: FirstFlights): r
   return [...drawn.flatMap(({ marks }) => marks), ...names.slice(0, 1)]
 }
 
+/** In a lesson, where time stands for long: it would lie on a client's card, or on the name of a server or of the wall. A request may begin on the right edge of its own card, where nothing stands. */
+function coversWords(from: Name, box: Box, { shown, ports, spots, wallLabel }: FirstFlights): boolean {
+  if (shown.stand === undefined) return false
+  const onCard = [...ports].some(
+    ([client, card]) =>
+      overlap(box, card) >= (client === from && box.x > card.x + card.width / 2 ? ON_ITS_CARD : COVERED),
+  )
+  const onName = [...spots.values()].some((spot) => discDepth(box, spot, 9) > 0)
+  return onCard || onName || (wallLabel !== null && overlap(box, wallLabel) > 0)
+}
+
 function isUnderWay({ sent, arrivesAt, died }: Flight, { at }: FirstFlights): boolean {
   return sent.at <= at && at < Math.min(arrivesAt, died?.at ?? Infinity)
 }
@@ -85,6 +102,7 @@ function isUnderWay({ sent, arrivesAt, died }: Flight, { at }: FirstFlights): bo
 function saidBy(flight: Flight, { shown, clients, down, candidates, entryAt }: FirstFlights): Said | null {
   const { signs, named } = shown
   if (down.includes(flight.to) || (down.includes(flight.from) && signs.includes('value'))) return null
+  const votes = signs.includes('votes') || signs.includes('ballot')
   const wordOf = ({ key, value }: { readonly key: string; readonly value: string }): string =>
     signs.includes('value') && value !== '' ? value : key
   switch (flight.type) {
@@ -123,14 +141,12 @@ function saidBy(flight: Flight, { shown, clients, down, candidates, entryAt }: F
     }
     case 'MsgPreVote':
     case 'MsgVote':
-      return signs.includes('votes') && candidates.includes(flight.from)
-        ? { kind: 'vote', answer: null }
-        : null
+      return votes && candidates.includes(flight.from) ? { kind: 'vote', answer: null } : null
     case 'MsgPreVoteResp':
     case 'MsgVoteResp':
       // One that comes after the election would be taken for the next sign.
       if (!candidates.includes(flight.to)) return null
-      return signs.includes('votes') ? { kind: 'vote', answer: flight.reject ? 'no' : 'yes' } : null
+      return votes ? { kind: 'vote', answer: flight.reject ? 'no' : 'yes' } : null
     case 'MsgHeartbeat':
       // They would fly through the names of the entries.
       if (named === 'log' || named === 'term') return null

@@ -7,7 +7,7 @@ import type { StageSize } from './free-space.ts'
 import { placed, shape, text, type Mark } from './mark.ts'
 import type { MovingTexts } from './scene-texts.ts'
 import { textWidth } from './text-width.ts'
-import { glyphPoint, glyphScale, isHidden, laneOf, openPath, trackOf } from './tracks.ts'
+import { flightPoint, glyphPoint, glyphScale, isHidden, laneOf, openPath, trackOf } from './tracks.ts'
 
 /** A message that lived a shorter time than this before the viewer is no glyph: its track lights up. */
 const SHORT_MS = 120
@@ -20,6 +20,8 @@ const LIE_MS = 900
 /** Viewer's ms after its end at which nothing of any message is left on the stage. */
 export const GONE_MS = 1100
 const FALL_PX = 28
+/** Among so many messages there are labels, as a rule. */
+const LABELLED = 12
 
 /** What flights are drawn in. */
 export interface FlightInput {
@@ -56,6 +58,12 @@ export function flightMarks(flights: readonly Flight[], input: FlightInput): rea
   const seen = flights.filter((flight) => isSeen(flight, input))
   const talk = seen.filter((flight) => input.texts.flight(flight) !== '').length
   const crowd: Crowd = { talk, taken: [...input.taken], glyphs: new Map() }
+  // A label of one message covers no other one.
+  for (const flight of talk > 0 && seen.length <= LABELLED ? seen : []) {
+    const point = isFlying(flight, input) ? flightPoint(flight, input) : null
+    const [{ x, y }, scale] = [glyphExtent(flight), glyphScale(input.k)]
+    if (point !== null) crowd.taken.push(boxAround(point, 2 * x * scale, 2 * y * scale))
+  }
   return [
     ...tints.values(),
     ...seen.flatMap((flight) => {

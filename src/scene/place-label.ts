@@ -17,12 +17,13 @@ import type { StageLayout } from './layout.ts'
 import { OVER, shape, text, type Mark } from './mark.ts'
 import { textWidth } from './text-width.ts'
 
-/** A place on a member's dial, at k = 1. `angle` null: anywhere on that circle. `mirrors`: it has a twin on the other side. */
+/** A place on a member's dial, at k = 1. `angle` null: anywhere on that circle. `mirrors`: it has a twin on the other side. `spread`: so many degrees to either side will do, too. */
 export interface Root {
   readonly member: Name
   readonly r: number
   readonly angle: number | null
   readonly mirrors?: true
+  readonly spread?: number
 }
 
 /** A label covers no dial and nothing that is `taken`; it keeps off `lines`, where messages fly, if it can. */
@@ -36,6 +37,8 @@ export interface Label {
   readonly marks: readonly Mark[]
   readonly box: Box
   readonly line: Line
+  /** Messages may fly through it. */
+  readonly isInTheWay: boolean
 }
 
 /** Where a line may end: in degrees round its dial, and how far from its middle at k = 1. */
@@ -45,7 +48,9 @@ const REACHES = [92, 108, 130, 160, 200]
 const TURN = 60
 /** What it costs, as px of line: to stand at a later root, and in the way of messages. */
 const LATER = { meaning: 70, name: 40 }
-const IN_THE_WAY = 160
+const IN_THE_WAY = 400
+/** On a narrower stage no label lies across their way, and one that is near it has its word alone. */
+const NARROW = 360
 
 /** A word, and a smaller line under it if there is room, with a line to one of the roots: the earlier the better. null: there is no room. */
 export function placeLabel(
@@ -70,7 +75,10 @@ export function placeLabel(
           room,
           mono ? LATER.name : LATER.meaning,
         )
-  if (found === null) return more === '' ? null : placeLabel(id, [word, ''], roots, room, mono)
+  const short =
+    more !== '' && found?.isInTheWay !== false ? placeLabel(id, [word, ''], roots, room, mono) : null
+  if (found === null || (short !== null && (!short.isInTheWay || room.layout.size.width < NARROW)))
+    return short
   const { box, line } = found
   const isRight = box.x >= line.x2
   const x = isRight ? box.x : box.x + box.width
@@ -87,7 +95,7 @@ export function placeLabel(
       }),
     ),
   ]
-  return { marks, box, line }
+  return { ...found, marks }
 }
 
 /** `head`: the height of the word, at whose middle the line ends; `rest`: of what stands under it. */
@@ -98,10 +106,10 @@ function bestPlace(
   roots: readonly Root[],
   room: LabelRoom,
   later: number,
-): Pick<Label, 'box' | 'line'> | null {
-  const { spots, k } = room.layout
-  let [best, least]: [Pick<Label, 'box' | 'line'> | null, number] = [null, Infinity]
-  for (const [place, { member, r, angle: own, mirrors }] of roots.entries()) {
+): Omit<Label, 'marks'> | null {
+  const { spots, k, size } = room.layout
+  let [best, least]: [Omit<Label, 'marks'> | null, number] = [null, Infinity]
+  for (const [place, { member, r, angle: own, mirrors, spread = 0 }] of roots.entries()) {
     const spot = spots.get(member)
     if (spot === undefined) continue
     const at = (radius: number, angle: number): Point => {
@@ -109,8 +117,9 @@ function bestPlace(
       return { x: spot.x + x, y: spot.y + y }
     }
     for (const angle of ANGLES) {
-      const from = own === null ? angle : mirrors === true && angle > 180 ? 360 - own : own
-      if (Math.abs(((angle - from + 540) % 360) - 180) > TURN) continue
+      const isOn = own === null || apart(angle, own) <= spread
+      const from = isOn ? angle : mirrors === true && angle > 180 ? 360 - own : own
+      if (apart(angle, from) > TURN) continue
       for (const reach of REACHES) {
         const [root, end] = [at(r, from), at(reach, angle)]
         const line = { x1: root.x, y1: root.y, x2: end.x, y2: end.y }
@@ -119,15 +128,21 @@ function bestPlace(
         // Level lines read best.
         const long = Math.abs(end.x - root.x) + 1.3 * Math.abs(end.y - root.y) + place * later
         if (long >= least || !isFree(box, line, member, room)) continue
+        if (size.width < NARROW && room.lines.some((way) => lineInBox(way, grown(box, 8)) > 0)) continue
         const hit = room.lines.some(
           (way) => lineInBox(way, grown(box, 20)) > 0 || crossing(way, line) !== null,
         )
         const cost = long + (hit ? IN_THE_WAY : 0)
-        if (cost < least) [best, least] = [{ box, line }, cost]
+        if (cost < least) [best, least] = [{ box, line, isInTheWay: hit }, cost]
       }
     }
   }
   return best
+}
+
+/** Degrees between two angles. */
+function apart(a: number, b: number): number {
+  return Math.abs(((a - b + 900) % 360) - 180)
 }
 
 function isFree(box: Box, line: Line, member: Name, { layout, taken }: LabelRoom): boolean {

@@ -3,11 +3,13 @@ import { BACKGROUND_CLIENT, READER } from '../run/input/client-name.ts'
 import type { Name } from '../run/input/input.ts'
 import type { SimMicros } from '../run/position.ts'
 import {
+  boxAround,
   boxPath,
   crossing,
   discDepth,
   distanceToLine,
   grown,
+  inside,
   lineInBox,
   overlap,
   within,
@@ -19,7 +21,7 @@ import { shape, text, type Mark } from './mark.ts'
 import type { MovingTexts, SceneTexts } from './scene-texts.ts'
 import { SIGNS, type Sign } from '../protocol/view/signs.ts'
 import { textWidth } from './text-width.ts'
-import { dockWords, SLIM_CARD, wordMarks } from './word-card.ts'
+import { dockWords, LOW_CARD, nearestFree, SLIM_CARD, wordMarks } from './word-card.ts'
 
 /** A request takes a row, and a line more once it is known what became of it after all. */
 const CARD = { width: 150, head: 28, row: 40, line: 17 }
@@ -63,9 +65,9 @@ export function dockPorts(layout: StageLayout, clients: readonly ClientView[]): 
     }
     // What a script's client asked and heard stands nowhere else on a phone.
     const isScripted = asked !== null && client.name !== READER && client.name !== BACKGROUND_CLIENT
-    const slim = isScripted ? best(layout, ports, SLIM_CARD.width, SLIM_CARD.height, asked) : null
-    if (slim !== null && slim.hard < 1) {
-      ports.push({ client: client.name, box: slim.box, card: false, room: 0, word: true })
+    const said = isScripted ? wordPlace(layout, ports, asked) : undefined
+    if (said !== undefined) {
+      ports.push({ client: client.name, box: said, card: false, room: 0, word: true })
     } else {
       const { box, hard } = best(layout, ports, CHIP.width, CHIP.height, asked)
       ports.push({
@@ -78,6 +80,19 @@ export function dockPorts(layout: StageLayout, clients: readonly ClientView[]): 
     }
   }
   return ports
+}
+
+/** The largest card with word and answer that covers nothing, on the side of the member that was asked: at an edge, else near that member. */
+function wordPlace(layout: StageLayout, ports: readonly Port[], asked: Point): Box | undefined {
+  const cost = (box: Box): number =>
+    !inside(box, layout.size, 2) || isBehindWall(box, asked, layout)
+      ? Infinity
+      : Math.floor(hardCost(box, layout, ports))
+  const sizes = [SLIM_CARD, LOW_CARD]
+  const docked = sizes.map(({ width, height }) => best(layout, ports, width, height, asked).box)
+  const anywhere = ({ width, height }: typeof LOW_CARD): Box | undefined =>
+    nearestFree(asked, (at) => boxAround(at, width, height), layout.size, cost, 4)
+  return docked.find((box) => cost(box) === 0) ?? anywhere(LOW_CARD)
 }
 
 /** Whom a client asked last. */

@@ -285,6 +285,12 @@ function beadMarks(id: string, degrees: number, hue: ColourToken, opacity: numbe
   return [shape(`${id}:bead`, circlePath(4.5), paint)]
 }
 
+/** A leader that has heard no majority for a while: an arc shows how long it may still lead. */
+export function isUnheard({ quorumCheck: check }: TimedMember, at: SimMicros): boolean {
+  if (check === null) return false
+  return check.active.length < check.quorum && at - check.startedAt > (check.checksAt - check.startedAt) / 4
+}
+
 function checkMarks(
   member: TimedMember,
   at: SimMicros,
@@ -293,9 +299,7 @@ function checkMarks(
 ): readonly Mark[] {
   const check = member.quorumCheck
   if (check === null) return []
-  const span = check.checksAt - check.startedAt
-  const unheard = check.active.length < check.quorum && at - check.startedAt > span / 4
-  if (!unheard) {
+  if (!isUnheard(member, at)) {
     return [
       shape(id, circlePath(65.5), {
         layer: 'moving',

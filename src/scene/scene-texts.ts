@@ -1,7 +1,7 @@
 import type { WriteCame } from '../run/claims/claim.ts'
 import type { Name } from '../run/input/input.ts'
 import type { ClusterView, Flight, MemberView, RequestView } from '../protocol/view/world.ts'
-import type { Sign } from '../protocol/view/signs.ts'
+import type { Explained, Sign } from '../protocol/view/signs.ts'
 
 /** The words of the picture, in the reader's language. The scene knows facts and places; the page brings these. */
 export interface SceneTexts {
@@ -46,7 +46,7 @@ export interface SceneTexts {
   /** The word of a sign beside the member that shows it, and a line of facts: `votes`, `1 of 5, needs 3`; '' for none. */
   sign(sign: Sign, member: MemberView): readonly [word: string, facts: string]
   /** What a sign means, for a story that brings it: a word, and a line or two under it; '' for none. */
-  meaning(sign: Sign): readonly [word: string, more: string]
+  meaning(sign: Explained): readonly [word: string, more: string]
   /** What became of a write that had no answer, in two lines: `it was committed,` `revision 9`. */
   fate(came: WriteCame): readonly [string, string]
 }

@@ -31,7 +31,7 @@ import { NO_ENTRIES, type EntryAt } from './entry-at.ts'
 import { isWhole, type Shown } from '../protocol/view/signs.ts'
 import { flightPoint, glyphScale } from './tracks.ts'
 import { askedLine, askedMark, spokenClients } from './word-card.ts'
-import { wallLabel, wallLabelSpot, wallMarks, weakGround } from './walls.ts'
+import { wallLabel, wallLabelSpot, wallMarks, weakGround, type WallLabel } from './walls.ts'
 
 /** What the still half of the stage is drawn from. */
 export interface StillInput {
@@ -85,7 +85,7 @@ export interface StagePlan {
   readonly plates: readonly Plate[]
   /** Leaders: nothing is written over a crown. */
   readonly crowned: readonly Name[]
-  readonly label: { readonly at: Point; readonly rotate: number; readonly box: Box } | null
+  readonly label: WallLabel | null
   readonly note: RuleNote | null
   readonly shown: Shown
 }
@@ -236,11 +236,11 @@ export function groundScene(input: StillInput, plan: StagePlan): readonly Mark[]
   const { world, texts, planned } = input
   const whole = isWhole(plan.shown)
   // Among few signs the grey ground comes with the words that say what it means.
-  const isBraced = !whole && plan.shown.signs.includes('brace')
+  const braces = !whole && plan.shown.signs.includes('brace') ? braceMarks(world, plan.layout, texts) : []
   const marks: Mark[] = [
-    ...(whole || isBraced ? weakGround(plan.layout, weakSides(world, plan, planned)) : []),
+    ...(whole || braces.length > 0 ? weakGround(plan.layout, weakSides(world, plan, planned)) : []),
     ...(plan.shown.stand === 'abreast' ? cableMarks(world, plan.layout) : []),
-    ...(isBraced ? braceMarks(world, plan.layout, texts) : []),
+    ...braces,
   ]
   const gone = new Set(world.members.filter(isRemoved).map(({ name }) => name))
   for (const link of whole ? plan.links : [])
@@ -299,13 +299,16 @@ export function overScene(input: StillInput, plan: StagePlan): readonly Mark[] {
 }
 
 /** What a label has to keep clear of. */
-function roomOf(plan: StagePlan, { clients }: World): LabelRoom {
+function roomOf(plan: StagePlan, { clients, members }: World): LabelRoom {
   const { layout, ports, links } = plan
   const asked = ports.flatMap(({ client, box }) => {
     const spot = layout.spots.get(clients.find(({ name }) => name === client)?.requests.at(-1)?.to ?? '')
     return (spot === undefined ? null : askedLine(box, spot, layout.k)) ?? []
   })
-  return { layout, taken: takenBoxes(plan), lines: [...links.map(({ line }) => line), ...asked] }
+  // Followers send nothing to each other.
+  const talk = members.filter(({ role }) => role !== 'follower').map(({ name }) => name)
+  const ways = links.filter(({ a, b }) => talk.includes(a) || talk.includes(b)).map(({ line }) => line)
+  return { layout, taken: takenBoxes(plan), lines: [...ways, ...asked] }
 }
 
 function takenBoxes({ plates, ports, crowned, layout, label }: StagePlan): readonly Box[] {
@@ -314,7 +317,7 @@ function takenBoxes({ plates, ports, crowned, layout, label }: StagePlan): reado
     ...ports.map((port) => port.box),
     ...crownBoxes(crowned, layout),
     ...layout.reserved,
-    ...(label === null ? [] : [grown(label.box, 10)]),
+    ...(label === null ? [] : [label.covers]),
   ]
 }
 
@@ -339,6 +342,7 @@ export function movingScene(input: MovingInput, plan: StagePlan): readonly Mark[
       down,
       candidates: world.members.filter(({ role }) => role.endsWith('candidate')).map(({ name }) => name),
       entryAt: input.entryAt ?? NO_ENTRIES,
+      wallLabel: plan.label?.covers ?? null,
     }
     marks.push(...firstFlights(input.flights, first))
   }
@@ -427,7 +431,10 @@ function plateWords(world: World, layout: StageLayout, texts: SceneTexts): reado
     }
     const plain = member.role === 'follower' && member.status === 'running' && !member.isLearner
     const stands = member.ballots !== null && facts !== ''
-    return plain ? [] : [{ member: member.name, role: stands ? `${role} · ${facts}` : role, facts: '', tall }]
+    if (plain) return []
+    // On a phone one long line would reach across the ways of the messages that it speaks of.
+    if (stands && layout.size.hall !== true) return [{ member: member.name, role, facts, tall }]
+    return [{ member: member.name, role: stands ? `${role} · ${facts}` : role, facts: '', tall }]
   })
 }
 

@@ -56,12 +56,16 @@ function halfPath(wall: Line, inside: Point, size: StageLayout['size']): string 
   return ring === null ? '' : `M${ring.map(([x, y]) => `${Math.round(x)} ${Math.round(y)}`).join('L')}Z`
 }
 
+/** `box`: where it is marked and pressed; `covers`: all of its letters. */
+export interface WallLabel {
+  readonly at: Point
+  readonly rotate: number
+  readonly box: Box
+  readonly covers: Box
+}
+
 /** Where a wall is named: along it, beside it, clear of everything; null when nowhere is. */
-export function wallLabelSpot(
-  words: string,
-  layout: StageLayout,
-  taken: readonly Box[],
-): { readonly at: Point; readonly rotate: number; readonly box: Box } | null {
+export function wallLabelSpot(words: string, layout: StageLayout, taken: readonly Box[]): WallLabel | null {
   const width = textWidth(words, 14, 560)
   for (const wall of layout.walls) {
     const d = Math.hypot(wall.x2 - wall.x1, wall.y2 - wall.y1)
@@ -78,7 +82,12 @@ export function wallLabelSpot(
         }
         if (isClear(at, u, width, layout, taken)) {
           const [w, h] = isUpright(words, rotate) ? [24, words.length * LETTER + 4] : [24, 24]
-          return { at, rotate, box: boxAround(at, w, h) }
+          return {
+            at,
+            rotate,
+            box: boxAround(at, w, h),
+            covers: boxAround(at, Math.abs(u.x) * width + 14, Math.abs(u.y) * width + 14),
+          }
         }
       }
     }

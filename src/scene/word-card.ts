@@ -26,6 +26,8 @@ import type { Shown, Sign } from '../protocol/view/signs.ts'
 /** On a narrower stage the card is a small one, in the middle of the servers. */
 const SLIM = 560
 export const SLIM_CARD = { width: 90, height: 60 }
+/** Where even that has no room: name and word share a line. */
+export const LOW_CARD = { width: 78, height: 38 }
 /** So many px of a card's corner may lie under a disc. */
 const GRAZE = 8
 
@@ -138,18 +140,17 @@ function costOf(
   return walls.some((wall) => crossing(way, wall) !== null) ? cost + 5 : cost
 }
 
-const STEP = 12
-
 /** Of all places where a card covers nothing the one nearest to a point. */
-function nearestFree(
+export function nearestFree(
   to: Point,
   boxAt: (centre: Point) => Box,
   { width, height }: StageLayout['size'],
   cost: (box: Box) => number,
+  step = 12,
 ): Box | undefined {
   let [found, least]: [Box | undefined, number] = [undefined, Infinity]
-  for (let x = STEP; x < width; x += STEP)
-    for (let y = STEP; y < height; y += STEP) {
+  for (let x = step; x < width; x += step)
+    for (let y = step; y < height; y += step) {
       const far = Math.hypot(x - to.x, y - to.y)
       if (far >= least) continue
       const box = boxAt({ x, y })
@@ -172,8 +173,9 @@ function wordOf(
   const { what } = request
   if (what.verb !== 'put') {
     const whole = texts.request(request)
-    // Its first words say more than half of the next one.
-    return [whole, ...[2, 1].map((words) => whole.split(' ', words).join(' '))].find(fits) ?? whole
+    // Its first words say more than half of the next one; `member` alone says nothing.
+    const telling = whole.replace(/^member (?!list)/, '')
+    return [whole, ...[2, 1].map((words) => telling.split(' ', words).join(' '))].find(fits) ?? whole
   }
   if (!signs.includes('value') || what.value === '') return what.key
   const both = `${what.key} ${what.value}`
@@ -196,6 +198,8 @@ export function wordMarks(
 ): readonly Mark[] {
   const id = `client:${client.name}`
   const request = client.requests.at(-1)
+  if (box.height <= LOW_CARD.height && request !== undefined)
+    return lowMarks(box, client.name, request, texts)
   const slim = box.width < 100
   const scale = box.width / 184
   const edge = slim ? 7 : 14 * scale
@@ -224,6 +228,29 @@ export function wordMarks(
       ...(slim ? { ...start, y: box.y + 53 } : { x: right, y: over ? high : low, anchor: 'end', z: 16 }),
       size: slim || over ? 14 : size,
       weight: request?.state === 'ok' ? 700 : 440,
+    }),
+  ]
+}
+
+function lowMarks(box: Box, client: Name, request: RequestView, texts: SceneTexts): readonly Mark[] {
+  const id = `client:${client}`
+  const name = texts.clientName(client)
+  const room = box.width - 13 - textWidth(name, 13.6)
+  const word = wordOf(request, ['value'], texts, (words) => textWidth(words, 13.6, 600, true) <= room)
+  const look = { x: box.x + 4, y: box.y + 15, anchor: 'start', size: 13.6, z: 16 } as const
+  return [
+    shape(id, boxPath(box, 6), { z: 15, fill: 'bg2', stroke: 'l2' }),
+    text(`${id}:name`, name, { ...look, fill: 'i3' }),
+    text(`${id}:word`, cut(word, room, 13.6), {
+      ...look,
+      x: box.x + box.width - 4 - room,
+      mono: true,
+      weight: 600,
+    }),
+    text(`${id}:answer`, texts.answer(request), {
+      ...look,
+      y: box.y + 32,
+      weight: request.state === 'ok' ? 700 : 440,
     }),
   ]
 }

@@ -19,14 +19,14 @@ export interface Write {
   readonly value: string
 }
 
-type Log = Pick<MemberView, 'firstIndex' | 'last' | 'runs'>
+type Log = Pick<MemberView, 'name' | 'firstIndex' | 'last' | 'runs'>
 
 /** The writes of a member's log, in order. */
-export function writesOf({ firstIndex, last, runs }: Log, entryAt: EntryAt): readonly Write[] {
+export function writesOf({ name, firstIndex, last, runs }: Log, entryAt: EntryAt): readonly Write[] {
   const writes: Write[] = []
   for (let index = firstIndex; index <= last.index; index++) {
     const term = termAt(runs, index)
-    const entry = entryAt(index, term)
+    const entry = entryAt(index, term, name)
     if (entry !== undefined && WRITES.has(entry.kind))
       writes.push({
         place: writes.length,
@@ -62,7 +62,8 @@ export function writeMarks(member: MemberView, signs: readonly Sign[], entryAt: 
         const hue = hueIn(signs, term)
         const isKnown = index <= member.commit
         const stands = signs.includes('disk') ? isKnown && signs.includes('commit') : isKnown || down
-        const isHatched = signs.includes('disk') && !stands && index > member.durable
+        const isHatched =
+          (signs.includes('memory') || signs.includes('disk')) && !stands && index > member.durable
         const mark = shape(`${id}:${index}`, slot(place), {
           z: 23,
           opacity: down ? 0.5 : 1,

@@ -1,5 +1,5 @@
 import { minorNameOf } from '../run/releases/release-name.ts'
-import type { Lit } from './lit.ts'
+import { logEnds, votes, type Lit } from './lit.ts'
 import type { MemberNow } from './moment.ts'
 import { happened, type StoryNow } from './now.ts'
 import type { Slots } from './pattern.ts'
@@ -30,6 +30,13 @@ function entryOn(write: string | undefined, { m }: StoryNow, member: MemberNow):
 
 function diskOf(slots: Slots, now: StoryNow, member: MemberNow): readonly Lit[] {
   return [{ kind: 'disk', member: member.name }, ...entryOn(slots[0], now, member)]
+}
+
+/** A member's answer to whoever has asked for its vote, while that is on its way. */
+function answerOf({ m }: StoryNow, { name }: MemberNow, candidate: string | undefined): readonly Lit[] {
+  return m.underway
+    .filter(({ type, from, to }) => type.endsWith('VoteResp') && from === name && to === candidate)
+    .map(({ msg }) => ({ kind: 'message', id: msg }))
 }
 
 /** What members do, in the order in which it is offered. */
@@ -79,7 +86,7 @@ export const DOES: readonly Does[] = [
       ([whom]) =>
       (now, one) =>
         happened(now, 'vote', (vote) => vote.member === one.name && vote.candidate === whom && vote.granted),
-    lit: ([whom = '']) => [{ kind: 'votes', member: whom }],
+    lit: ([whom = ''], now, voter) => [...votes(whom), ...answerOf(now, voter, whom)],
   },
   {
     one: 'refuses an older log',
@@ -91,12 +98,12 @@ export const DOES: readonly Does[] = [
     instant: true,
     test: () => (now, one) =>
       happened(now, 'vote', (vote) => vote.member === one.name && vote.reason === 'stale-log'),
-    lit: (_, { m }, { name }) => {
-      const vote = m.told('vote').findLast((one) => one.member === name && one.reason === 'stale-log')
-      return [name, ...(vote === undefined ? [] : [vote.candidate])].map((member) => ({
-        kind: 'log-end',
-        member,
-      }))
+    lit: (_, now, voter) => {
+      const vote = now.m
+        .told('vote')
+        .findLast((one) => one.member === voter.name && one.reason === 'stale-log')
+      const compared = [voter.name, ...(vote === undefined ? [] : [vote.candidate])]
+      return [...logEnds(...compared), ...answerOf(now, voter, vote?.candidate)]
     },
   },
   {
@@ -111,7 +118,7 @@ export const DOES: readonly Does[] = [
       ([whom]) =>
       (now, one) =>
         happened(now, 'vote', (vote) => vote.member === one.name && vote.candidate === whom && !vote.granted),
-    lit: ([whom = '']) => [{ kind: 'votes', member: whom }],
+    lit: ([whom = ''], now, voter) => [...votes(whom), ...answerOf(now, voter, whom)],
   },
   {
     one: 'is up',

@@ -33,7 +33,7 @@ export const TERMS = {
   version: scene('three-numbers'),
   'raft-index': scene('three-numbers'),
   log: scene('write-path'),
-  entry: lesson('the-life-of-a-write', 2),
+  entry: lesson('the-life-of-a-write', 4),
   committed: scene('on-three-disks'),
   applied: scene('write-path'),
   truncated: scene('struck-out'),
@@ -65,7 +65,7 @@ export const TERMS = {
   delta: lesson('keys-have-a-history', 1),
   'main-sub-type': scene('two-trees'),
   'tree-index': scene('two-trees'),
-  ok: lesson('the-life-of-a-write', 6),
+  ok: lesson('the-life-of-a-write', 8),
 } as const satisfies Readonly<Record<string, StoryPlace | null>>
 
 export type TermId = keyof typeof TERMS

@@ -41,7 +41,7 @@ export class FrameWriter {
     this.told = run.sim.pos
     this.traced = run.sim.trace.length
     this.marks = run.history.marks.length
-    this.entries = run.history.entries.length
+    this.entries = run.history.entries.all.length
     this.segments = run.closedSegments
     for (const flight of run.sim.flights.values()) this.live.set(flight.id, flightNow(run.sim, flight))
   }
@@ -86,7 +86,7 @@ export class FrameWriter {
       epoch: this.epoch,
       frames: this.frames,
       flights: [...this.flights.values()],
-      entries: history.entries.slice(this.entries).map(({ entry }) => entry),
+      entries: history.entries.all.slice(this.entries),
       marks: history.marks.slice(this.marks),
       chronicle: this.chronicle,
       segments: segments.slice(this.segments),
@@ -96,7 +96,7 @@ export class FrameWriter {
     this.chronicle = []
     this.flights.clear()
     this.marks = Math.max(this.marks, history.marks.length)
-    this.entries = Math.max(this.entries, history.entries.length)
+    this.entries = Math.max(this.entries, history.entries.all.length)
     this.segments = segments.length - 1
     return report
   }

@@ -179,9 +179,7 @@ export class Host {
         return this.return(run, branches, message)
       case 'entries': {
         const { from, to } = message
-        const entries = run.history.entries
-          .map(({ entry }) => entry)
-          .filter(({ index }) => index >= from && index < to)
+        const entries = run.history.entries.all.filter(({ index }) => index >= from && index < to)
         return ok({ kind: 'entries', entries })
       }
       case 'lens': {

@@ -206,7 +206,7 @@ export class SeekableRun {
 
   private watchStep(sim: Simulation): void {
     if (comparePos(sim.pos, this.watch.pos) <= 0) return
-    for (const event of sim.trace.since(this.watch.traced)) this.history.observe(event)
+    for (const event of sim.trace.since(this.watch.traced)) this.history.observe(event, sim)
     this.judge(sim)
   }
 

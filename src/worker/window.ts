@@ -34,7 +34,7 @@ export function windowOf(
     traced: sim.trace.length,
     world: projectWorld(sim, run.knownAt(sim.pos)),
     flights: flightsOfWindow(sim),
-    entries: history.entries.map(({ entry }) => entry),
+    entries: [...history.entries.all],
     recent: recentOf(run),
     marks: [...history.marks],
     chronicle: chronicleUpTo(history.chronicle, sim.pos),

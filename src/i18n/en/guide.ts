@@ -50,6 +50,7 @@ export const guide = {
   replay: 'Play it again',
   countDisks: (p: { write: string | null; n: number }) =>
     `${p.n === 0 ? 'Not on disk yet' : 'On disk'}${p.write === null ? '' : `: ${p.write}`}`,
+  countKnown: (p: { name: string }) => `. Filled: ${p.name} knows it.`,
   countVotes: (p: { name: string }) => `Votes for ${p.name}`,
   countRunning: 'Running',
   countEnds: 'Last entry: term · index',

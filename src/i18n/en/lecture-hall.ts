@@ -15,5 +15,5 @@ export const lectureHall = {
   places: 'Stories',
   answers: 'Answers',
   log: 'The end of every log',
-  dropped: 'dropped',
+  snapshot: 'snapshot',
 } as const

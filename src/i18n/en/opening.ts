@@ -42,6 +42,7 @@ export const opening = {
   enough: 'Is that enough?',
   doesItWrite: (p: { name: string }) => `Does ${p.name} write, too?`,
   theRest: 'And the rest?',
+  orElse: 'Or go on:',
   example: 'For example',
   write: 'Write',
   crashIt: 'Crash it',

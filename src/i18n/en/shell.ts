@@ -34,6 +34,7 @@ export const shell = {
   lecture: 'Full screen',
   lectureHint: 'For a whole room: large picture, large words ( l )',
   compare: 'Compare',
+  lessons: 'Lessons',
   showAll: 'Show everything',
   showAllHint: 'All of the instrument, now and at every visit',
   showLess: 'Show less',

@@ -49,6 +49,7 @@ export const guide: Catalogue<typeof en> = {
   answerIs: '答案：',
   replay: '再放一遍',
   countDisks: (p) => `${p.n === 0 ? '还没落盘' : '已落盘'}${p.write === null ? '' : `：${p.write}`}`,
+  countKnown: (p) => `。实心：${p.name} 已知道`,
   countVotes: (p) => `投给 ${p.name}`,
   countRunning: '在运行',
   countEnds: '最后一条：任期 · 索引',

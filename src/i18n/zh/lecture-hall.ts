@@ -18,5 +18,5 @@ export const lectureHall: Catalogue<typeof en> = {
   places: '故事',
   answers: '选项',
   log: '各成员日志的末尾',
-  dropped: '已丢弃',
+  snapshot: '快照',
 }

@@ -43,6 +43,7 @@ export const opening: Catalogue<typeof enOpening> = {
   enough: '这样够了吗？',
   doesItWrite: (p) => `${p.name} 也能写吗？`,
   theRest: '还有别的吗？',
+  orElse: '或者接着看：',
   example: '比如',
   write: '写入',
   crashIt: '让它宕机',

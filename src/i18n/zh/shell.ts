@@ -31,6 +31,7 @@ export const shell: Catalogue<typeof en> = {
   lecture: '全屏',
   lectureHint: '给整个教室看：图大，字也大（ l ）',
   compare: '对比',
+  lessons: '入门课',
   showAll: '显示全部',
   showAllHint: '现在就看完整的页面，以后也是',
   showLess: '简单点',

@@ -5,9 +5,10 @@
  * - `list`: the words that it has applied, and words on their way
  * - `value`: the words are keys, and stand with their values
  * - `client`: who wrote a word, and what was answered
- * - `name`, `timer`, `votes`, `crown`, `heartbeat`
+ * - `ballot`: who asks for a vote, and the answer; `votes`: these, and a ring that counts them
+ * - `name`, `timer`, `crown`, `heartbeat`
  * - `log`: the list as a ring of entries round its server
- * - `disk`: an entry is hatched until it is on disk; `commit`: and filled once it is committed
+ * - `memory`: an entry is hatched; `disk`: until it is on disk; `commit`: and filled once it is committed
  * - `brace`: how many are on each side of a broken cable, and who of them goes on; `time`: a line of who led when
  * - `term`: colours, and the number that they stand for
  * - `instrument`: all the rest: links, disks, ticks, plates, every message
@@ -18,10 +19,12 @@ export const SIGNS = [
   'client',
   'name',
   'timer',
+  'ballot',
   'votes',
   'crown',
   'heartbeat',
   'log',
+  'memory',
   'disk',
   'commit',
   'brace',
@@ -31,12 +34,21 @@ export const SIGNS = [
 ] as const
 export type Sign = (typeof SIGNS)[number]
 
+/**
+ * Parts of the whole dial that only some moments have, and that no sentence asks for: a story explains each where it is first seen.
+ * `snapshot`: the grey band in the place of dropped entries; `check`: the arc of a leader that hears no majority; `founding`: the entries of term 1.
+ */
+export const DETAILS = ['snapshot', 'check', 'founding'] as const
+
+/** What can have a line to it, and words that say what it means. */
+export type Explained = Sign | (typeof DETAILS)[number]
+
 /** What a picture shows. `named`: the newest sign, which has its word beside it; null for none. */
 export interface Shown {
   readonly signs: readonly Sign[]
   readonly named: Sign | null
   /** In a story: the sign that has a line to it, and words that say what it means. */
-  readonly explains?: Sign
+  readonly explains?: Explained
   /** How a lesson sets its discs. Without it they are as large as they go. */
   readonly stand?: Stand
 }

@@ -155,6 +155,8 @@ export interface RequestView {
   readonly request: number
   readonly what: ClientRequest
   readonly to: Name
+  /** The member that it names by its id, while there is such a one. */
+  readonly about?: Name
   readonly byReader: boolean
   readonly sentAt: SimMicros
   readonly deadline: SimMicros
@@ -280,4 +282,6 @@ export interface Flight {
 export interface EntryView extends EntryFacts {
   /** Who appended it: where a term had two leaders, index and term do not tell two entries apart. */
   readonly member?: Name
+  /** Trace id of the event by which it came into that log. */
+  readonly told?: number
 }

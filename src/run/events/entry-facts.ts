@@ -33,3 +33,8 @@ export interface EntryFacts {
   /** Of an entry that is struck although a leader had committed it: without a rule, or with a damaged disk. */
   readonly committed?: true
 }
+
+/** Whether two entries say the same. Index and term do not tell, once a term had two leaders or a cluster was made anew. */
+export function isSameEntry(a: EntryFacts, b: EntryFacts): boolean {
+  return a.kind === b.kind && a.key === b.key && a.value === b.value && a.subject === b.subject
+}

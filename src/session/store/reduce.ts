@@ -48,7 +48,9 @@ export function applyWindow(state: AppState, window: Window): AppState {
       ...window.flights.map((flight) => [flight.id, flight] as const),
     ]),
     // A future that was left had other entries at the same index and term: they would pass for those of a second leader.
-    entries: (window.reason === 'seek' ? before.entries : EntryTexts.NONE).with(window.entries),
+    entries: (window.reason === 'seek' ? before.entries : EntryTexts.NONE)
+      .with(window.entries)
+      .at(window.traced),
     marks: window.marks,
     chronicle: window.chronicle,
     segments: window.segments,
@@ -82,7 +84,7 @@ export function applyFrames(state: AppState, report: Frames): AppState {
     ...state.run,
     frames,
     flights: withFlights(state.run.flights, report.flights),
-    entries: state.run.entries.with(report.entries),
+    entries: state.run.entries.with(report.entries).at(state.moment?.traced ?? Infinity),
     marks: report.marks.length === 0 ? state.run.marks : [...state.run.marks, ...report.marks],
     chronicle: withChronicle(state.run.chronicle, report.chronicle),
     segments: withSegments(state.run.segments, report.segments),
@@ -103,7 +105,8 @@ export function showMoment(state: AppState, pos: Pos): AppState {
   if (!crossed) return { ...state, run: { ...state.run, seenTo: seen } }
   const moment = momentOf(frame, toldSince(state, index) ?? toldUpTo(frames, index))
   const pruned = index > 2 * FRAMES_KEPT ? folded(frames, index - FRAMES_KEPT) : frames
-  return { ...state, run: { ...state.run, frames: pruned, seenTo: seen }, moment }
+  const entries = state.run.entries.at(moment.traced ?? Infinity)
+  return { ...state, run: { ...state.run, frames: pruned, seenTo: seen, entries }, moment }
 }
 
 function momentOf(frame: ShownFrame, events: ShownMoment['events']): ShownMoment {

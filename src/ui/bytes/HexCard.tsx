@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { CARD_BYTES_MOST, type FieldView, type RecordCard } from '../../protocol/view/bytes.ts'
 import { termStyle } from '../kit/term-paint.ts'
+import controls from '../kit/controls.module.css'
 import { recordTitle, bytesTexts, type BytesT } from './bytes-texts.ts'
 import styles from './HexCard.module.css'
 
@@ -33,7 +34,7 @@ export function HexCard({ card }: { readonly card: RecordCard }) {
           {item.bytes > CARD_BYTES_MOST && <span>{t('moreBytes', { n: item.bytes - CARD_BYTES_MOST })}</span>}
         </p>
         <table className={styles.fields}>
-          <caption className={styles.caption}>{t('fields')}</caption>
+          <caption className={controls.unseen}>{t('fields')}</caption>
           <tbody onMouseLeave={() => setPointed(null)}>
             {fields.map((field, i) => (
               <tr key={field.from} data-lit={pointed === i || undefined} onMouseEnter={() => setPointed(i)}>

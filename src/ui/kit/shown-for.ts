@@ -33,6 +33,7 @@ const BY_TERM: Partial<Record<TermId, readonly Sign[]>> = {
 const BY_MESSAGE: Partial<Record<Flight['type'], readonly Sign[]>> = {
   MsgVote: ['name', 'votes'],
   MsgVoteResp: ['name', 'votes'],
+  MsgPreVoteResp: ['name', 'votes'],
   MsgHeartbeat: ['crown', 'heartbeat'],
   MsgHeartbeatResp: ['crown', 'heartbeat'],
   MsgApp: [],

@@ -1,6 +1,6 @@
-import { EVERYTHING, SIGNS, type Shown, type Sign, type Stand } from '../../protocol/view/signs.ts'
+import { SIGNS, type Explained, type Shown, type Sign, type Stand } from '../../protocol/view/signs.ts'
 import type { ClientFormFields } from '../../session/store/app-state.ts'
-import type { PlayedSaid } from '../../story/story.ts'
+import type { PlayedStop } from '../../story/story.ts'
 
 /** From this stop on, counted from 1, a lesson draws these signs. `brings`: the one that is new, and is explained there. */
 interface Row {
@@ -38,9 +38,11 @@ export const SIGN_TABLE: Readonly<Record<string, readonly Row[]>> = {
   'exercise-as-many-as-you-can': [{ stop: 1, draws: LISTS, asks: [WRITE] }],
   'lesson-the-life-of-a-write': [
     { stop: 1, draws: LED, brings: 'crown' },
-    { stop: 2, draws: LOGS, brings: 'log' },
-    { stop: 3, draws: LOGS, brings: 'disk' },
-    { stop: 5, draws: COMMITS, brings: 'commit' },
+    { stop: 2, draws: [...LED, 'log'], brings: 'log' },
+    // Stop 3 has the first message, and its sentence says so.
+    { stop: 4, draws: [...LED, 'log', 'memory'], brings: 'memory' },
+    { stop: 5, draws: LOGS, brings: 'disk' },
+    { stop: 7, draws: COMMITS, brings: 'commit' },
   ],
   'exercise-three-disks': [{ stop: 1, draws: COMMITS, asks: [WRITE] }],
   'lesson-the-leader-dies': [
@@ -50,9 +52,10 @@ export const SIGN_TABLE: Readonly<Record<string, readonly Row[]>> = {
   'exercise-three-leaders': [{ stop: 1, draws: COMMITS, asks: [READ] }],
   'lesson-who-may-lead': [
     { stop: 1, draws: ['name', 'timer'], brings: 'timer' },
-    { stop: 2, draws: VOTES, brings: 'votes' },
-    { stop: 3, draws: [...VOTES, 'term'], brings: 'term' },
-    { stop: 8, draws: [...COMMITS, 'votes', 'term'] },
+    { stop: 2, draws: ['name', 'timer', 'ballot'], brings: 'ballot' },
+    { stop: 3, draws: VOTES, brings: 'votes' },
+    { stop: 4, draws: [...VOTES, 'term'], brings: 'term' },
+    { stop: 9, draws: [...COMMITS, 'votes', 'term'] },
   ],
   'exercise-refused': [{ stop: 1, draws: [...COMMITS, ...VOTES, 'term'], asks: [WRITE] }],
   // A lecture begins with these, and a class has not done the lessons.
@@ -111,22 +114,21 @@ const MATTERS: readonly (readonly [Sign, RegExp])[] = [
 ]
 
 /**
- * What any other story draws at each stop: the whole dial, and for a reader who does not know a sign its meaning, where it first matters.
- * On a phone that is never where `show` has taken the picture's place.
+ * What any other story explains at a stop, beside the whole dial: the first sign that the reader has not `met`, of the `details`
+ * that the picture has and of those that matter there. A question is not disturbed by details. A snapshot that arrives is always named.
  */
-export function wholeAt(
-  stops: readonly PlayedSaid[],
-  known: readonly string[],
-  isPhone = false,
-): readonly Shown[] {
-  const met = new Set(known)
-  return stops.map(({ lit, checks, facts, shown }) => {
-    if (isPhone && shown.unasked !== true && shown.what !== 'nothing') return EVERYTHING
-    const words = [...lit.map(({ kind }) => kind), ...checks, ...Object.keys(facts)]
-    const [explains] =
-      MATTERS.find(([sign, said]) => !met.has(sign) && words.some((one) => said.test(one))) ?? []
-    if (explains === undefined) return EVERYTHING
-    met.add(explains)
-    return { ...EVERYTHING, explains }
-  })
+export function explainedAt(
+  { lit, checks, facts, answers }: PlayedStop,
+  details: readonly Explained[],
+  met: readonly string[],
+): Explained | undefined {
+  if (checks.some((one) => /^(?!not |nobody ).* gets? a snapshot/.test(one))) return 'snapshot'
+  const words = [...lit.map(({ kind }) => kind), ...checks, ...Object.keys(facts)]
+  const matter = MATTERS.flatMap(([sign, said]) => (words.some((one) => said.test(one)) ? [sign] : []))
+  const seen = answers.length > 0 ? [] : details
+  // The log comes before its parts.
+  const first: readonly Explained[] = seen.some((one) => one !== 'check') ? ['log'] : []
+  return [...first, ...seen.filter((one) => one === 'snapshot'), ...matter, ...seen].find(
+    (sign) => !met.includes(sign),
+  )
 }

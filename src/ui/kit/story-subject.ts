@@ -14,7 +14,7 @@ function shownOf(now: StoryState): ShownBeside | null {
 }
 
 /** Beside the picture of a wide screen their lenses show these well enough. */
-const OF_LENSES = ['runs', 'console', 'logs', 'nothing']
+const OF_LENSES = ['runs', 'logs', 'nothing']
 
 /** The subject that has a tab of its own among the lenses, and whether that is the chosen one. A story that names none has its logs there. */
 export function useSubjectTab(): readonly [subject: ShownBeside | null, isChosen: boolean] {

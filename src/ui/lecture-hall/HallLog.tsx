@@ -7,6 +7,7 @@ import type { EntryFacts } from '../../run/events/trace.ts'
 import { isLitEntry, isPale } from '../../scene/light.ts'
 import { entryKey } from '../../session/store/entry-texts.ts'
 import { termAt } from '../../why/term-at.ts'
+import controls from '../kit/controls.module.css'
 import { termStyle } from '../kit/term-paint.ts'
 import { useLight } from '../kit/use-light.ts'
 import { cellState, type CellState } from '../lens/log/log-shape.ts'
@@ -55,7 +56,9 @@ export function HallLog() {
                       <Entry entry={gone} term={gone.term} onlyKey={entries.onlyKey} state="durable" />
                     </del>
                   )}
-                  {term === 0 && index < member.firstIndex && t('dropped')}
+                  {term === 0 && index < member.firstIndex && (
+                    <span className={controls.snapshot}>{t('snapshot')}</span>
+                  )}
                   {term > 0 && (
                     <Entry
                       entry={entries.get(entryKey(index, term), member.name)}

@@ -5,24 +5,24 @@ import { proseParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { armedTool } from '../../session/machines/modes.ts'
 import { useApp, useMode, useSession, useStillWorld, useStory } from '../../session/session-context.tsx'
-import { asks, besideOf, speaking, type StoryState } from '../../session/machines/story-machine.ts'
-import { mannerOf, nextOf } from '../../session/machines/story-state.ts'
-import { viewBeside } from '../../session/store/shown-beside.ts'
+import { speaking, type StoryState } from '../../session/machines/story-machine.ts'
+import { mannerOf, nextOf, saidAt } from '../../session/machines/story-state.ts'
 import { linksOf, type Guide } from '../../story/guide.ts'
 import { pageName } from '../../story/source.ts'
+import controls from '../kit/controls.module.css'
 import { GUIDE } from '../kit/guide-texts.ts'
 import { later } from '../kit/later.tsx'
-import { useSubjectTab } from '../kit/story-subject.ts'
 import { ArmedSentence } from '../stage/ArmedSentence.tsx'
 import { ToolButtons } from '../stage/StageTools.tsx'
 import { SaidFigure } from '../story/Figure.tsx'
 import { goBack, goOn, isOver } from '../story/go-on.ts'
+import { isCounted } from '../story/is-counted.ts'
 import { placesOf } from '../story/places.ts'
 import { Said } from '../story/Said.tsx'
 import { useOtherStories } from '../story/use-other-stories.ts'
-import { Board, FigureBoard } from './Board.tsx'
+import { boardOf } from './board-of.ts'
+import { Board } from './Board.tsx'
 import { Caption } from './Caption.tsx'
-import { showsLog } from './log-rows.ts'
 import { Places } from './Places.tsx'
 import { ROOM } from './hall-texts.ts'
 import styles from './LectureHall.module.css'
@@ -74,9 +74,12 @@ export function LectureHall({
   const speaks = speaking(now)
   // A calm picture has neither logs nor counts beside it.
   const isCalm = useApp(({ view }) => view.shown.stand !== undefined)
-  const isLogged = !isCalm && mannerOf(now.context) === 'story' && showsLog(now.context)
-  const [subject] = useSubjectTab()
-  const isFigured = subject !== null && viewBeside(subject).lens !== 'log' && besideOf(now) === null
+  const { story } = now.context
+  const said = saidAt(story, now.context)
+  const board =
+    isCalm || story === null || said === null || mannerOf(now.context) !== 'story'
+      ? null
+      : boardOf(story, said)
   const next = (): void => {
     if (breaks) putAway()
     if (now.matches('away')) session.story.send({ type: 'NEXT' })
@@ -133,11 +136,10 @@ export function LectureHall({
             />
           )}
         </main>
-        {isLogged && <Board now={now} />}
-        {isFigured && <FigureBoard shown={subject} />}
+        {board !== null && said !== null && <Board now={now} plan={board} shown={said.shown} />}
       </div>
       {breaks && <Tools onDone={putAway} />}
-      {!isHidden && !breaks && speaks && !isLogged && !isFigured && !isCalm && !asks(now) && (
+      {!isHidden && !breaks && speaks && board === null && !isCalm && isCounted(now) && (
         <div className={styles.row}>
           <SaidFigure context={now.context} />
         </div>
@@ -164,7 +166,7 @@ export function LectureHall({
           {blank === 'qr' ? (
             <QrCode link={session.link().replace(/&present=1/, '')} />
           ) : (
-            <span className={blank === 'end' ? styles.end : styles.unseen}>{t(blank)}</span>
+            <span className={blank === 'end' ? styles.end : controls.unseen}>{t(blank)}</span>
           )}
         </button>
       )}

@@ -1,8 +1,6 @@
-import type { StoryContext } from '../../session/machines/story-state.ts'
 import type { World } from '../../protocol/view/world.ts'
 import type { EntryFacts, TraceEvent } from '../../run/events/trace.ts'
 import { entryKey } from '../../session/store/entry-texts.ts'
-import { viewBeside } from '../../session/store/shown-beside.ts'
 import { termAt } from '../../why/term-at.ts'
 import { logShape, type Entries } from '../lens/log/log-shape.ts'
 import { struckAt } from '../kit/struck.ts'
@@ -13,18 +11,6 @@ export interface LogRow {
   /** What members had there and lost since the last sentence, by their names. */
   readonly struck: ReadonlyMap<string, EntryFacts>
 }
-
-/** The log stands beside the picture in every step of a run in which somebody writes: so nobody moves between two sentences. */
-export function showsLog({ story, step }: Pick<StoryContext, 'story' | 'step'>): boolean {
-  const here = story?.stops[step]
-  if (story === null || here === undefined || viewBeside(here.shown).lens !== 'log') return false
-  // Two pictures need the whole width.
-  if (here.beside !== null) return false
-  if (here.shown.what === 'nothing') return false
-  return story.runs[here.run]?.lines.some(({ text }) => WRITES.test(text)) === true
-}
-
-const WRITES = /\b(put|del|txn|lease grant)\b/
 
 /** The newest indexes, `most` lines of them. A row from which something was struck takes two. */
 export function logRows(
@@ -47,12 +33,19 @@ export function logRows(
   return rows
 }
 
-/** What members write about themselves, and the first entry of a term that everybody has: no lecture speaks of it. */
-function isHousekeeping({ members }: World, entries: Entries, index: number): boolean {
+/** How a cluster began, what members write about themselves, and the first entry of a term that everybody has or had: no lecture speaks of it. */
+function isHousekeeping(world: World, entries: Entries, index: number): boolean {
+  const members = world.members.filter(({ firstIndex }) => firstIndex <= index)
   const terms = members.map((member) => termAt(member, index))
-  const kinds = terms.map((term) => entries.get(entryKey(index, term))?.kind)
+  const kinds = terms.map((term, i) => entries.get(entryKey(index, term), members[i]?.name)?.kind)
   return (
-    terms.every((term, i) => term === 0 || kinds[i] === 'attributes' || kinds[i] === 'version') ||
+    terms.every(
+      (term, i) =>
+        term === 0 ||
+        (term === 1 && kinds[i] === 'conf-change') ||
+        kinds[i] === 'attributes' ||
+        kinds[i] === 'version',
+    ) ||
     (kinds[0] === 'no-op' && terms.every((term) => term === terms[0]))
   )
 }

@@ -87,7 +87,7 @@ export function Narration() {
                 aria-expanded={isOpen}
                 onClick={() => toggle(ask)}
               >
-                {t('why.why')} <kbd>{t('why.whyKey')}</kbd>
+                {t('why.why')} <kbd className={controls.key}>{t('why.whyKey')}</kbd>
               </button>
             )}
           </div>
@@ -216,7 +216,7 @@ function Spoken({ text }: { readonly text: string }) {
     }, wait)
     return () => clearTimeout(timer)
   }, [scrubs, plays, text])
-  return <span className={styles.spoken} ref={line} aria-live="polite" role="status" />
+  return <span className={controls.unseen} ref={line} aria-live="polite" role="status" />
 }
 
 /** `w` asks and closes, from anywhere but a field. */

@@ -13,6 +13,7 @@ import styles from './OpeningStrip.module.css'
 import { offeredWord, OpeningPlayer, toldIn } from './player.ts'
 import { tell, type Telling } from './telling.ts'
 import { OPENING, SAID, type OpeningSentence } from './texts.ts'
+import { WaysOn } from './WaysOn.tsx'
 
 /** The first minute: what is true now, and one thing to do, always in the same place. `children`: what stands there after it. */
 export function OpeningStrip({ children }: { readonly children: ReactNode }) {
@@ -44,6 +45,11 @@ export function OpeningStrip({ children }: { readonly children: ReactNode }) {
       <div className={styles.words}>
         <Said telling={telling} />
         {telling.id === 'write' && <p className={styles.note}>{t('note')}</p>}
+        {over && (
+          <p className={styles.waysOn}>
+            {t('orElse')} <WaysOn className={controls.link} />
+          </p>
+        )}
       </div>
       <Ask telling={telling} player={player} onBusy={setBusy} />
     </section>

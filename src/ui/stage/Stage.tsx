@@ -104,7 +104,10 @@ function Picture({
   const t = useT()
   const session = useSession()
   const [shown, entries] = useApp(({ view, run }) => [view.shown, run.entries])
-  const entryAt = useMemo<EntryAt>(() => (index, term) => entries.get(entryKey(index, term)), [entries])
+  const entryAt = useMemo<EntryAt>(
+    () => (index, term, member) => entries.get(entryKey(index, term), member),
+    [entries],
+  )
   const [selected, hovered, motion, embed, present] = useApp(({ view }) => [
     view.selection,
     view.hover,

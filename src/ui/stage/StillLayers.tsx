@@ -1,4 +1,4 @@
-import { memo, useMemo, type ReactNode } from 'react'
+import { memo, useEffect, useMemo, type ReactNode } from 'react'
 
 import { isWhole } from '../../protocol/view/signs.ts'
 import type { World } from '../../protocol/view/world.ts'
@@ -7,6 +7,7 @@ import { highestIndex, memberMarks, type MemberDial } from '../../scene/member-d
 import { badgeOf } from '../../scene/release-badge.ts'
 import { NO_ENTRIES, type EntryAt } from '../../scene/entry-at.ts'
 import { groundScene, overScene, ownWords, type StagePlan, type StillInput } from '../../scene/stage-scene.ts'
+import { meetSign } from '../kit/met-signs.ts'
 import { Marks } from './Marks.tsx'
 import styles from './Stage.module.css'
 import { Winding } from './Winding.tsx'
@@ -24,6 +25,11 @@ export function StillLayers({
 }) {
   const ground = useMemo(() => groundScene(input, plan), [input, plan])
   const over = useMemo(() => overScene(input, plan), [input, plan])
+  const explained = over.some(({ id }) => id === 'meaning:word') ? plan.shown.explains : undefined
+  const inHall = input.size.hall === true
+  useEffect(() => {
+    if (explained !== undefined) meetSign(explained, inHall)
+  }, [explained, inHall])
   return (
     <>
       <svg className={styles.layer} aria-hidden="true" focusable="false">

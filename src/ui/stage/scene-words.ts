@@ -7,7 +7,8 @@ import type { ClusterView, Flight, MemberView, RequestView } from '../../protoco
 import type { RuleName } from '../../run/recording/config.ts'
 import type { ClientRequest } from '../../run/input/client-request.ts'
 import type { MovingTexts, SceneTexts } from '../../scene/scene-texts.ts'
-import { EVERYTHING, isWhole, type Shown, type Sign } from '../../protocol/view/signs.ts'
+import { EVERYTHING, isWhole, type Explained, type Shown, type Sign } from '../../protocol/view/signs.ts'
+import { flightWords } from '../kit/flight-words.ts'
 
 /** The picture's words in one language; `rules`: those that are off in the run. Whoever sees few signs is told of cables, not of networks. */
 export function sceneTexts(t: T, rules: readonly RuleName[] = [], shown: Shown = EVERYTHING): SceneTexts {
@@ -30,7 +31,7 @@ export function sceneTexts(t: T, rules: readonly RuleName[] = [], shown: Shown =
     clientName: (name) => clientName(name, t.lang),
     noRequests: t('stage.noRequests'),
     waits: (n) => t('stage.waits', { n }),
-    request: (request) => commandOf(request.what),
+    request: ({ what, about }) => commandOf(what, about),
     fate: (came) => fate[t.lang](carry(came)),
     answer: (request) => answerWords(t, request),
     sign: (sign, member) => signWords(t, sign, member),
@@ -89,15 +90,19 @@ const MEANINGS = {
   list: 'stage.meansList',
   crown: 'stage.meansCrown',
   log: 'stage.meansLog',
+  memory: 'stage.meansMemory',
   disk: 'stage.meansDisk',
   commit: 'stage.meansCommit',
   timer: 'stage.meansTimer',
   votes: 'stage.meansVotes',
   term: 'stage.meansTerm',
-} as const satisfies Partial<Record<Sign, string>>
+  snapshot: 'stage.meansSnapshot',
+  check: 'stage.meansCheck',
+  founding: 'stage.meansFounding',
+} as const satisfies Partial<Record<Explained, string>>
 
 /** The first line of a meaning is its word. */
-function meaningWords(t: T, sign: Sign): readonly [string, string] {
+function meaningWords(t: T, sign: Explained): readonly [string, string] {
   const [word = '', ...more] = sign in MEANINGS ? t(MEANINGS[sign as keyof typeof MEANINGS]).split('\n') : []
   return [word, more.join('\n')]
 }
@@ -130,51 +135,15 @@ export function messageName(t: T, flight: Flight): string {
     : t('stage.messageButton', { what, from, to, term })
 }
 
-export function flightWords(t: T, flight: Flight): string {
-  switch (flight.type) {
-    case 'MsgApp':
-      return t('stage.append', { from: flight.index + 1, to: flight.index + flight.entries })
-    case 'MsgAppResp':
-      return flight.reject ? t('stage.appendRefused') : t('stage.stored', { index: flight.index })
-    case 'MsgVote':
-      return t('stage.voteAsked')
-    case 'MsgVoteResp':
-      return t(flight.reject ? 'stage.voteRefused' : 'stage.voteGranted')
-    case 'MsgPreVote':
-      return t('stage.preVoteAsked')
-    case 'MsgPreVoteResp':
-      return t(flight.reject ? 'stage.preVoteRefused' : 'stage.preVoteGranted')
-    case 'MsgSnap':
-    case 'MsgSnapStatus':
-      return t('stage.snapshot')
-    case 'MsgReadIndex':
-    case 'MsgReadIndexResp':
-      return t('stage.readIndex')
-    case 'MsgTimeoutNow':
-      return t('stage.timeoutNow')
-    case 'MsgProp':
-      return t('stage.proposal')
-    case 'MsgHeartbeat':
-      if (flight.reads) return t('stage.readAsked')
-      return t('stage.heartbeat')
-    case 'MsgHeartbeatResp':
-      if (flight.reads) return t('stage.readConfirmed')
-      return t('stage.heartbeatAnswer')
-    case 'ClientRequest':
-      return t('stage.clientRequest')
-    case 'ClientReply':
-      return t('stage.clientReply')
-    default:
-      return flight.type
-  }
-}
-
-export function commandOf(what: ClientRequest): string {
+/** `about`: the member whose id it has. */
+export function commandOf(what: ClientRequest, about?: string): string {
   switch (what.verb) {
     case 'put':
       return `put ${what.key}=${what.value}`
-    default:
-      return command(what).replace(/ --(?:peer-urls|consistency)=\S*/, '')
+    default: {
+      const words = command(what).replace(/ --(?:peer-urls|consistency)=\S*/, '')
+      return about !== undefined && 'id' in what ? words.replace(what.id, about) : words
+    }
   }
 }
 
@@ -203,7 +172,7 @@ function stateWords(t: T, request: RequestView, at: number): string {
       if (hasFailed(request)) return t('stage.conditionFailed')
       if (request.what.verb === 'watch') return t('stage.ended')
       if (isReadOfOne(request.what)) return t('stage.readValue', { from: request.to, value: request.value })
-      return t('stage.okRevision', { revision: request.revision })
+      return doneWords(t, request)
     case 'timeout':
     case 'lost':
       return t(request.what.verb === 'get' ? 'stage.timedOut' : 'stage.unknown')
@@ -211,6 +180,25 @@ function stateWords(t: T, request: RequestView, at: number): string {
       return t('stage.unavailable')
     case 'error':
       return t('stage.refused')
+  }
+}
+
+/** What is so now. A revision says something only of what has to do with keys. */
+function doneWords(t: T, { what, revision }: RequestView): string {
+  switch (what.verb) {
+    case 'put':
+    case 'del':
+    case 'get':
+    case 'txn':
+      return t('stage.okRevision', { revision })
+    case 'member-add':
+      return t(what.learner ? 'stage.okLearner' : 'stage.okVoter')
+    case 'member-promote':
+      return t('stage.okVoter')
+    case 'member-remove':
+      return t('stage.okRemoved')
+    default:
+      return t('stage.ok')
   }
 }
 

@@ -3,7 +3,7 @@ import { RotateCcw } from 'lucide-react'
 import { titleOf } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { isWhole } from '../../protocol/view/signs.ts'
-import type { StoryState } from '../../session/machines/story-machine.ts'
+import { asks, type StoryState } from '../../session/machines/story-machine.ts'
 import { anotherOf, nextOf, stopOf } from '../../session/machines/story-state.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../story/guide.ts'
@@ -37,7 +37,7 @@ export function Beside({ now, guide }: { readonly now: StoryState; readonly guid
       {!isFramed && versions !== undefined && (
         <small className={styles.real}>{t('playedForReal', { versions })}</small>
       )}
-      {!isFramed && (
+      {!isFramed && !asks(now) && (
         <div className={styles.more}>
           {wasPlayed && !still && !isEnd && (
             <button

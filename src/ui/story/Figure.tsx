@@ -79,7 +79,10 @@ function Counted({ count, write }: { readonly count: Count; readonly write: stri
           </span>
         ))}
       </div>
-      <figcaption>{what}</figcaption>
+      <figcaption>
+        {what}
+        {of === 'disks' && by !== null && have.length > 0 && t('countKnown', { name: by })}
+      </figcaption>
     </figure>
   )
 }

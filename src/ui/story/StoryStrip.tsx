@@ -8,6 +8,7 @@ import type { EmbedSettings } from '../../session/store/app-state.ts'
 import { GUIDE } from '../kit/guide-texts.ts'
 import { Beside } from './Beside.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
+import { isCounted } from './is-counted.ts'
 import { More } from './More.tsx'
 import { placesOf } from './places.ts'
 import { Said } from './Said.tsx'
@@ -34,35 +35,36 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
         {children}
       </ExerciseStrip>
     )
-  // What the reader chooses from needs the whole width.
   const isAsked = asks(now)
   const hasAsides = isAsked && embed === null && (stepOf(context)?.asides.length ?? 0) > 0
+  const ways = (
+    <Ways now={now} source={source} guide={guide}>
+      {hasAsides && <More context={context} />}
+    </Ways>
+  )
   return (
     <section
       className={styles.story}
       aria-label={t('story')}
       data-story={now.value}
       data-asks={isAsked || undefined}
-      data-wide={isAsked || undefined}
       data-framed={embed !== null || undefined}
     >
+      {/* In a frame Next does not take the focus by itself, so it is the first that Tab finds. */}
+      {embed !== null && canGoOn(embed) && ways}
       <div className={styles.words}>
         {/* In a frame its page answers for it; an address alone does not. */}
         {embed !== null && source.kind === 'story' && window.top === window && <small>{t('stranger')}</small>}
         {now.matches('away') ? children : <Said now={now} />}
       </div>
-      {!isAsked && <Beside now={now} guide={guide} />}
-      {canGoOn(embed) && (
-        <Ways now={now} source={source} guide={guide}>
-          {hasAsides && <More context={context} />}
-        </Ways>
-      )}
+      {isCounted(now) && <Beside now={now} guide={guide} />}
+      {embed === null && ways}
       {embed === null && <Steps places={placesOf(context, guide)} />}
     </section>
   )
 }
 
 /** In somebody's page its author decides whether the reader may move in time. */
-function canGoOn(embed: EmbedSettings | null): boolean {
-  return embed === null || (embed.controls !== 'none' && embed.lock !== 'seek' && embed.lock !== 'all')
+function canGoOn(embed: EmbedSettings): boolean {
+  return embed.controls !== 'none' && embed.lock !== 'seek' && embed.lock !== 'all'
 }

@@ -58,7 +58,7 @@ export function WhyCard() {
           <Parts parts={title} />
         </h2>
         <button type="button" className={controls.quiet} onClick={close}>
-          {t('why.close')} <kbd className={styles.key}>{t('why.escape')}</kbd>
+          {t('why.close')} <kbd className={controls.key}>{t('why.escape')}</kbd>
         </button>
       </header>
       <div className={styles.body}>

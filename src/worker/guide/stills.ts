@@ -1,9 +1,9 @@
 import { Player } from '../../engine/sim/player.ts'
 import type { Still } from '../../protocol/view/guide.ts'
-import type { EntryView } from '../../protocol/view/world.ts'
 import { comparePos, type Pos } from '../../run/position.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import { Outcomes } from '../../why/outcomes.ts'
+import { EntriesTold } from '../project/entries-told.ts'
 import { flightsOfWindow } from '../project/flight.ts'
 import { projectWorld } from '../project/world.ts'
 
@@ -21,13 +21,13 @@ export function stillsOf({ runs, stops }: Moments): readonly Still[] {
       .sort((a, b) => comparePos(a.pos, b.pos))
     const player = Player.start(recording)
     const outcomes = new Outcomes()
-    const entries: EntryView[] = []
+    const entries = new EntriesTold()
     let traced = 0
     for (const { step, pos } of own) {
       player.runTo(pos, (sim) => {
         for (const event of sim.trace.since(traced)) {
           outcomes.observe(event)
-          if (event.kind === 'appended') entries.push(...event.entries)
+          entries.observe(event, sim)
         }
         traced = sim.trace.length
       })
@@ -36,7 +36,7 @@ export function stillsOf({ runs, stops }: Moments): readonly Still[] {
       stills.set(step, {
         world,
         flights: flightsOfWindow(sim),
-        entries: [...entries],
+        entries: [...entries.all],
         at: pos.at,
         electionMs: recording.config.electionMs,
       })

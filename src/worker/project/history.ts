@@ -1,4 +1,5 @@
-import type { EntryView, ViolationView } from '../../protocol/view/world.ts'
+import type { Simulation } from '../../engine/sim/simulation.ts'
+import type { ViolationView } from '../../protocol/view/world.ts'
 import type { ChronicleEvent } from '../../protocol/view/chronicle.ts'
 import type { TapeMark } from '../../protocol/view/tape.ts'
 import type { Name } from '../../run/input/input.ts'
@@ -6,6 +7,7 @@ import { isNews } from '../../run/events/telling.ts'
 import type { EntryKind, TraceEvent, TraceOf } from '../../run/events/trace.ts'
 import { Outcomes } from '../../why/outcomes.ts'
 import { isChronicled } from './chronicle.ts'
+import { EntriesTold } from './entries-told.ts'
 
 type Lane = Extract<TapeMark, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
@@ -27,7 +29,7 @@ export interface RevisionMade {
  */
 export class History {
   readonly marks: TapeMark[] = []
-  readonly entries: { readonly id: number; readonly entry: EntryView }[] = []
+  readonly entries = new EntriesTold()
   readonly chronicle: ChronicleEvent[] = []
   /** Which entry made a revision, as the first member that applied it tells. Ascends by revision too. */
   readonly revisions: RevisionMade[] = []
@@ -37,7 +39,9 @@ export class History {
   private readonly wishes = new Set<string>()
   private readonly byReader = new Set<number>()
 
-  observe(event: TraceEvent): void {
+  /** `sim`: as it stands after the event's step. */
+  observe(event: TraceEvent, sim: Simulation): void {
+    this.entries.observe(event, sim)
     this.outcomes.observe(event)
     if (isChronicled(event)) this.chronicle.push(event)
     if (isNews(event)) this.mark(event, { kind: 'news', event })
@@ -85,7 +89,7 @@ export class History {
   cut(id: number): void {
     this.outcomes.cut(id)
     while ((this.marks.at(-1)?.id ?? -1) >= id) this.marks.pop()
-    while ((this.entries.at(-1)?.id ?? -1) >= id) this.entries.pop()
+    this.entries.cut(id)
     while ((this.chronicle.at(-1)?.id ?? -1) >= id) this.chronicle.pop()
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
     this.lanes = new Map()
@@ -94,7 +98,6 @@ export class History {
 
   private appended(event: TraceOf<'appended'>): void {
     for (const entry of event.entries) {
-      this.entries.push({ id: event.id, entry: { ...entry, member: event.member } })
       const wish = wishOf(entry)
       if ((entry.kind === 'put' || entry.kind === 'delete') && this.wishes.delete(wish))
         this.byReader.add(entry.index)

@@ -1,3 +1,4 @@
+import { hexOf } from '../../base/id64.ts'
 import { quorumIn } from '../../run/recording/quorum-in.ts'
 import type { RaftStatus } from '../../engine/raft/status.ts'
 import type { Simulation } from '../../engine/sim/simulation.ts'
@@ -54,7 +55,7 @@ export function projectWorld(
   const clients = clientsOf(sim).map((client, i) =>
     shared(
       before?.clients[i],
-      withOutcomes(projectClient(client), (request) => outcomes.came(request, length)),
+      withOutcomes(projectClient(client, sim), (request) => outcomes.came(request, length)),
     ),
   )
   const world: World = {
@@ -101,7 +102,7 @@ function clientsOf(sim: Simulation): Simulation['clients'] {
   return [reader, ...clients.filter((client) => client !== reader)]
 }
 
-function projectClient(client: Simulation['clients'][number]): ClientView {
+function projectClient(client: Simulation['clients'][number], { members }: Simulation): ClientView {
   const known = CLIENT_VIEWS.get(client)
   if (known !== undefined) return known
   const from = client.requests.length - REQUESTS_SHOWN
@@ -109,10 +110,12 @@ function projectClient(client: Simulation['clients'][number]): ClientView {
   const requests = shown.map((one): RequestView => {
     const { request, what, to, byReader, sentAt, deadline, state, doneAt, text, value, revision } = one
     const heard = one.heard.count
+    const about = 'id' in what ? members.find(({ id }) => hexOf(id) === what.id)?.name : undefined
     return {
       request,
       what,
       to,
+      ...(about !== undefined && { about }),
       byReader,
       sentAt,
       deadline,

@@ -7,6 +7,7 @@ import type { SimMicros } from '../../../run/position.ts'
 import { printMicros, printPos } from '../../../run/position-text.ts'
 import { INTERRUPT } from '../../../run/input/terminal-keys.ts'
 import { copyText } from '../../kit/copy-text.ts'
+import controls from '../../kit/controls.module.css'
 import styles from './ConsoleLens.module.css'
 import { Life } from './Life.tsx'
 import { consoleTexts } from './console-texts.ts'
@@ -56,7 +57,7 @@ export const PrintedBlock = memo(function PrintedBlock({
         >
           {pieces.map((piece, i) => (
             <span key={i} data-to={piece.to}>
-              {piece.to === 'err' && <span className={styles.unseen}>{t('errors')}: </span>}
+              {piece.to === 'err' && <span className={controls.unseen}>{t('errors')}: </span>}
               {piece.text}
             </span>
           ))}

@@ -5,6 +5,7 @@ import type { KeySpaceView } from '../../../protocol/view/keys.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { useMedia } from '../../kit/use-media.ts'
 import { useSize } from '../../kit/use-size.ts'
+import controls from '../../kit/controls.module.css'
 import { Axis } from './Axis.tsx'
 import { columnsOf, keyName } from '../key-text.ts'
 import { KeySigns } from './KeySigns.tsx'
@@ -80,7 +81,7 @@ export function Timeline({
               {t('key')}
             </span>
             <span role="columnheader" className={styles.axisHead}>
-              <span className={styles.unseen}>{t('revisions')}</span>
+              <span className={controls.unseen}>{t('revisions')}</span>
               <Axis axis={axis} space={space} onRead={onRead} />
             </span>
             <span role="columnheader" className={styles.readHead} title={t('of', { member })}>

@@ -270,7 +270,15 @@ function Struck({
             {term}
           </span>
           <span className={styles.label}>
-            {cellWords(entries.get(entryKey(index, term)), letters, lang, entries.onlyKey).shown}
+            {
+              cellWords(
+                event.entries.find((one) => one.index === index) ??
+                  entries.get(entryKey(index, term), event.member),
+                letters,
+                lang,
+                entries.onlyKey,
+              ).shown
+            }
           </span>
         </span>
       ))

@@ -19,25 +19,27 @@ import type { Entries } from './log-shape.ts'
 export function LogFoot({ world, entries }: { readonly world: World; readonly entries: Entries }) {
   const chosen = useApp(({ view }) => (view.selection?.kind === 'entry' ? view.selection : null))
   const state = chosen === null ? null : entryStands(world, chosen.index, chosen.term)
-  return state === null ? (
+  return chosen === null || state === null ? (
     <Legend term={world.cluster.term} />
   ) : (
-    <Chosen state={state} world={world} entries={entries} />
+    <Chosen member={chosen.member} state={state} world={world} entries={entries} />
   )
 }
 
 function Chosen({
+  member,
   state,
   world,
   entries,
 }: {
+  readonly member: string
   readonly state: EntryStands
   readonly world: World
   readonly entries: Entries
 }) {
   const t = useT()
   const why = useWhy()
-  const entry = entries.get(entryKey(state.index, state.term))
+  const entry = entries.get(entryKey(state.index, state.term), member)
   const bars = holders(state, world)
   return (
     <div className={styles.foot}>

@@ -18,23 +18,23 @@ export function cellWords(
   if (entry === undefined) return { label: '…', shown: '…' }
   const label = entryLabel(entry, lang)
   if (entry.kind !== 'put' || lettersOf(label) <= letters) return { label, shown: cut(label, letters) }
-  const shorten = entry.key === onlyKey ? valueFirst : bothBegin
-  return { label, shown: shorten(entry.key, entry.value, letters) }
+  return { label, shown: wholeWord(entry.key, entry.value, letters, entry.key === onlyKey) }
 }
 
-/** `registry/pods/web=running` in eleven letters: `reg…=runni…`. Neither the key nor the value hides the other. */
-export function bothBegin(key: string, value: string, letters: number): string {
-  const room = Math.max(4, letters - 1)
-  const forValue = Math.max(2, Math.min(Math.ceil(room * 0.6), room - 2), room - lettersOf(key))
-  const shown = cut(value, forValue)
-  return `${cut(key, Math.max(2, room - lettersOf(shown)))}=${shown}`
-}
-
-/** `color=red` in six letters: `c…=red`, and in five `…=red`. */
-function valueFirst(key: string, value: string, letters: number): string {
-  const shown = cut(value, letters - 2)
-  const room = letters - 1 - lettersOf(shown)
-  return `${room === 1 && key.length > 1 ? '…' : cut(key, room)}=${shown}`
+/**
+ * Of a write that has no room: one whole word says more than two stumps. `color=blue` becomes `…=blue`, and `bread=1`, whose value says
+ * little, `bread`. Only where neither fits is a word cut, at its end.
+ */
+function wholeWord(key: string, value: string, letters: number, isOnlyKey: boolean): string {
+  const [byKey, byValue] = [[`${key}=…`, key], value === '' ? [] : [`…=${value}`, value]]
+  // A number alone would be taken for a term or an index.
+  const inOrder = /\d/.test(value)
+    ? [...(isOnlyKey ? byValue.slice(0, 1) : []), ...byKey]
+    : [...byValue, ...(isOnlyKey && value !== '' ? [] : byKey)]
+  return (
+    inOrder.find((words) => lettersOf(words) <= letters) ??
+    cut(isOnlyKey && value !== '' ? value : key, letters)
+  )
 }
 
 function cut(text: string, letters: number): string {

@@ -79,7 +79,7 @@ function settledEnd(having: readonly MemberView[]): number {
 
 function entryAt(member: MemberView, index: number, entries: Entries): EntryView | undefined {
   for (const run of [...member.runs].reverse()) {
-    if (run.index <= index) return entries.get(entryKey(index, run.term))
+    if (run.index <= index) return entries.get(entryKey(index, run.term), member.name)
   }
   return undefined
 }

@@ -8,8 +8,9 @@ import { Heading, useKeySpace, type FigureProps } from './parts.tsx'
 import styles from './Subject.module.css'
 import { subjectTexts } from './subject-texts.ts'
 
-/** Under a figure so many requests stand, and of an answer so many lines. */
-const REQUESTS = 2
+/** Under a figure stand so many answers, so many requests that wait, and of an answer so many lines. */
+const ANSWERS = 2
+const WAITING = 3
 const LINES = 3
 
 /** Every client with the last that it asked, and what it still listens to. */
@@ -43,9 +44,13 @@ export function LastAnswers({ world }: { readonly world: World }) {
   const since = useStory(({ context }) => (context.story === null ? 0 : (stopOf(context).from?.at ?? 0)))
   const news = askedIn(world)
     .filter(({ doneAt, what }) => (doneAt === null ? !what.verb.startsWith('lease') : doneAt > since))
-    // What still waits or listens is the newest of all.
-    .sort((a, b) => (a.doneAt ?? Number.MAX_VALUE) - (b.doneAt ?? Number.MAX_VALUE))
-  return news.length === 0 ? null : <Answers asked={news.slice(-REQUESTS)} world={world} />
+    .sort((a, b) => (a.doneAt ?? a.sentAt) - (b.doneAt ?? b.sentAt))
+  // What still waits never pushes out an answer.
+  const asked = [
+    ...news.filter(({ doneAt }) => doneAt !== null).slice(-ANSWERS),
+    ...news.filter(({ doneAt }) => doneAt === null).slice(-WAITING),
+  ]
+  return asked.length === 0 ? null : <Answers asked={asked} world={world} />
 }
 
 type Asked = RequestView & { readonly client: string }

@@ -6,6 +6,7 @@ import { isLitEntry } from '../../../scene/light.ts'
 import { useApp, useStory } from '../../../session/session-context.tsx'
 import { entryKey } from '../../../session/store/entry-texts.ts'
 import { termAt } from '../../../why/term-at.ts'
+import controls from '../../kit/controls.module.css'
 import { termStyle } from '../../kit/term-paint.ts'
 import { useLight } from '../../kit/use-light.ts'
 import { newsFrom, struckAt } from '../../kit/struck.ts'
@@ -65,7 +66,7 @@ export function Logs({ world }: FigureProps) {
     </code>
   )
   const cell = (member: MemberView, index: number) => {
-    if (index < member.firstIndex) return <i>{t('dropped')}</i>
+    if (index < member.firstIndex) return <small className={controls.snapshot}>{t('snapshot')}</small>
     if (index > member.last.index) return null
     const term = termAt(member, index)
     const state = index <= member.commit ? 'committed' : index <= member.durable ? 'durable' : 'buffered'

@@ -1,4 +1,5 @@
 import { group } from 'd3'
+import type { ReactNode } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { halvesOf, type Half } from '../../../protocol/view/halves.ts'
@@ -37,9 +38,11 @@ export function Members({ world }: FigureProps) {
       <Heading>{t('listOfAll')}</Heading>
       <Lists halves={halves} world={world} />
       {others.length > 0 && (
-        <ul className={styles.members} data-apart>
+        <ul className={styles.members}>
           {others.map((member) => (
-            <Member key={member.name} member={member} note={t(member.isLearner ? 'learner' : 'removed')} />
+            <Member key={member.name} member={member} note={t(member.isLearner ? 'learner' : 'removed')}>
+              {member.isLearner && <small>{t(copyOf(member, world))}</small>}
+            </Member>
           ))}
         </ul>
       )}
@@ -70,13 +73,27 @@ function Lists({ halves, world }: { readonly halves: readonly Half[]; readonly w
   return lists.toReversed()
 }
 
-function Member({ member, note }: { readonly member: MemberView; readonly note?: string }) {
+/** How far a learner has come. */
+function copyOf({ unstarted, status, last }: MemberView, { cluster }: World) {
+  if (status === 'down') return unstarted ? 'unstarted' : 'down'
+  return last.index >= cluster.committed.last ? 'copied' : 'copies'
+}
+
+function Member({
+  member,
+  note,
+  children,
+}: {
+  readonly member: MemberView
+  readonly note?: string
+  readonly children?: ReactNode
+}) {
   const t = useT(subjectTexts)
   const { name, status, unstarted, role } = member
   const state = unstarted ? 'unstarted' : status === 'down' ? 'down' : role === 'leader' ? 'leader' : 'up'
   return (
-    <li data-down={status === 'down' || undefined}>
-      <b>{name}</b> <small>{note ?? t(state)}</small>
+    <li data-down={status === 'down' || !belongs(member) || undefined}>
+      <b>{name}</b> <small>{note ?? t(state)}</small> {children}
     </li>
   )
 }

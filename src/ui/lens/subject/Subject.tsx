@@ -14,17 +14,21 @@ import { Keys, Leases, Life } from './Keys.tsx'
 import { Ends, Logs } from './Logs.tsx'
 import { MemberRow } from './MemberRow.tsx'
 import { Members, Releases } from './Members.tsx'
+import { Messages } from './Messages.tsx'
 import { Pages } from './Pages.tsx'
 import type { FigureProps } from './parts.tsx'
 import { Index, Numbers, Rows } from './Rows.tsx'
 import styles from './Subject.module.css'
 import { subjectTexts } from './subject-texts.ts'
+import { Terminal } from './Terminal.tsx'
 import { Tree } from './Tree.tsx'
 
 interface Figure {
   readonly Draws: ComponentType<FigureProps>
   /** It looks into one member, and the reader may choose another. */
   readonly isInside?: true
+  /** It shows what clients have heard, so that need not stand under it. */
+  readonly hasAnswers?: true
 }
 
 /** By the words of `show`. What has no figure here is shown by its lens. */
@@ -43,8 +47,9 @@ export const FIGURES: Readonly<Record<string, Figure>> = {
   disks: { Draws: Disks },
   members: { Draws: Members },
   releases: { Draws: Releases },
-  clients: { Draws: Clients },
-  'only clients': { Draws: Clients },
+  clients: { Draws: Clients, hasAnswers: true },
+  'only clients': { Draws: Clients, hasAnswers: true },
+  console: { Draws: Terminal, hasAnswers: true },
 }
 
 export interface SubjectProps {
@@ -107,7 +112,8 @@ export function Subject({ shown, lenses, children }: SubjectProps) {
       ) : (
         <div className={styles.figure} tabIndex={0} role="group" aria-label={t('figure')}>
           {member !== undefined && <figure.Draws world={world} member={member} of={shown.of} />}
-          {figure.Draws !== Clients && (children !== undefined || shown.what !== 'log') && !isHall && (
+          {children !== undefined && <Messages />}
+          {figure.hasAnswers !== true && (children !== undefined || shown.what !== 'log') && !isHall && (
             <LastAnswers world={world} />
           )}
         </div>
