@@ -21,21 +21,29 @@ type Heard = (typeof HEARS)[number]
 
 /**
  * A client may count on a lease for the time that it was told, from when it asked. Whoever is cut off renews until it notices that it
- * does not lead any more, within two election time-outs (etcd's issue 18439): so much less counts. Where somebody's clock is fast, time runs out sooner.
+ * does not lead any more, within two election time-outs (etcd's issue 18439): so much less counts, and more where its clock is slow. Only for a member whose own
+ * clock is fast does time run out sooner.
  */
 export const leasesLast: CheckerKind = {
   name: NAME,
   claim: 'a lease that is renewed in time is not revoked',
   hears: HEARS,
-  create: () => checker(new Map(), new Map(), new Set(), new Set()),
+  create: () => checker(new Map(), new Map(), new Set(), []),
 }
 
-/** `told`: until when each lease lasts; `early`: those whose revocation was proposed before; `untrue`: whose clock is fast or slow. */
+/** A stretch in which a machine's clock was fast or slow; it may last still. */
+interface Untrue {
+  readonly member: Name
+  readonly percent: number
+  readonly until: SimMicros
+}
+
+/** `told`: until when each lease lasts; `early`: those whose revocation was proposed before. */
 function checker(
   told: Map<string, SimMicros>,
   asked: Map<number, { readonly at: SimMicros; readonly heard: number }>,
   early: Set<string>,
-  untrue: Set<Name>,
+  untrue: readonly Untrue[],
 ): Checker<Heard> {
   return {
     observe(events, sim) {
@@ -43,10 +51,10 @@ function checker(
       for (const event of events) {
         if (event.kind === 'input' && event.input.kind === 'clock') {
           const { member, percent } = event.input
-          if (percent === 100) untrue.delete(member)
-          else untrue.add(member)
-          told.clear()
-          early.clear()
+          untrue = untrue.map((one) =>
+            one.member === member ? { ...one, until: Math.min(one.until, event.at) } : one,
+          )
+          if (percent !== 100) untrue = [...untrue, { member, percent, until: Infinity }]
         }
         if (event.kind === 'client-sent') {
           const { what, request, at } = event
@@ -60,7 +68,7 @@ function checker(
           const heard = before.heard + 1
           const isEnd = event.kind === 'client-done'
           const answer = isEnd ? lastAnswer(sim, event.request) : heardAnswer(sim, event.request, heard)
-          const ttl = learn(told, answer, untrue.size === 0 ? before.at : -Infinity)
+          const ttl = learn(told, answer, before.at)
           if (isEnd) asked.delete(event.request)
           // A third of the time later it asks again.
           else asked.set(event.request, { at: event.at + ttl / 3, heard })
@@ -69,7 +77,11 @@ function checker(
           if (before !== undefined) asked.set(event.request, { ...before, at: Math.min(before.at, event.at) })
         } else if (event.kind === 'lease-expired') {
           const grace = 2000 * sim.config.electionMs
-          if (event.at < (told.get(event.lease) ?? 0) - grace) early.add(event.lease)
+          const lasts = told.get(event.lease) ?? 0
+          const clocks = untrue.filter(({ until }) => until > lasts - event.ttl * 1_000_000 - grace)
+          const isFast = clocks.some(({ member, percent }) => member === event.member && percent > 100)
+          const slowest = Math.min(100, ...clocks.map(({ percent }) => percent))
+          if (!isFast && event.at < lasts - (grace * 100) / slowest) early.add(event.lease)
         } else if (event.kind === 'applied' && event.entry === 'lease-revoke' && early.size > 0) {
           const { server } = sim.member(event.member)
           for (const lease of early) {
@@ -89,7 +101,7 @@ function checker(
       }
       return found
     },
-    clone: () => checker(new Map(told), new Map(asked), new Set(early), new Set(untrue)),
+    clone: () => checker(new Map(told), new Map(asked), new Set(early), untrue),
   }
 }
 
