@@ -56,6 +56,30 @@ wait 200ms
 `,
     { preVote: false },
   ],
+  // A leader with a fast clock is stuck and replaced, and lets a lease run out; a stuck follower ignores a candidate.
+  [
+    `wait 50ms
+campaign n1
+wait 300ms
+etcdctl lease grant 5
+clock n1 150%
+slow-disk n1 5s
+etcdctl put a 1 &
+wait 4s
+slow-disk n1 4ms
+wait 2s
+slow-disk n1 3s
+etcdctl put b 1 &
+wait 200ms
+crash n2
+crash n3
+restart n2
+wait 100ms
+campaign n2
+wait 100ms
+`,
+    {},
+  ],
   // Members come and go.
   [
     `wait 50ms

@@ -1,6 +1,6 @@
 import { halvesOf } from '../protocol/view/halves.ts'
 import { together } from '../protocol/view/reach.ts'
-import type { World } from '../protocol/view/world.ts'
+import type { MemberView, World } from '../protocol/view/world.ts'
 import type { Calm } from '../run/claims/claim.ts'
 import type { Name } from '../run/input/input.ts'
 
@@ -15,7 +15,7 @@ export function calm(world: World): Calm {
   const { leader } = world.cluster
   // Somebody else may have come into a later term.
   const leading = world.members.find(({ name }) => name === leader)
-  const { term, tickMicros } = leading ?? { term: 0, tickMicros: 0 }
+  const term = leading?.term ?? 0
   if (leader !== null) {
     const followers = running.filter((one) => one.lead === leader && one.term === term)
     const alone = lacking(world, (names) => followers.filter(({ name }) => names.includes(name)).length)
@@ -30,9 +30,7 @@ export function calm(world: World): Calm {
     return { kind: 'calm', state: 'apart', together: counted, ...rest }
   }
   if (leader !== null) {
-    const sync = leading?.disk.sync
-    if (sync != null && sync.doneAt - sync.startedAt > tickMicros)
-      return { kind: 'calm', state: 'stuck', leader, term }
+    if (leading !== undefined && isStuck(leading)) return { kind: 'calm', state: 'stuck', leader, term }
     const believers = world.members.filter((one) => one.believesItLeads && one !== leading)
     return {
       kind: 'calm',
@@ -45,7 +43,12 @@ export function calm(world: World): Calm {
   const candidates = running.filter(({ ballots }) => ballots !== null).map(({ name }) => name)
   return candidates.length > 0
     ? { kind: 'calm', state: 'asked', candidates }
-    : { kind: 'calm', state: 'waiting' }
+    : { kind: 'calm', state: 'waiting', stuck: running.filter(isStuck).map(({ name }) => name) }
+}
+
+/** Its loop waits for an fsync for longer than from one tick to the next. */
+export function isStuck({ disk: { sync }, tickMicros }: MemberView): boolean {
+  return sync !== null && sync.doneAt - sync.startedAt > tickMicros
 }
 
 /** The first half of which fewer count than its quorum; null when all have enough. */

@@ -6,6 +6,7 @@ import { hasCard } from '../run/events/telling.ts'
 import type { TraceEvent, TraceOf } from '../run/events/trace.ts'
 import { isMemberRequest } from '../run/input/client-request.ts'
 import { card, findBack, sameStep, type Around, type PastEvents } from './around.ts'
+import { isStuck } from './calm.ts'
 import { ofClient } from './of-client.ts'
 import { ballots, connections, holders, matches, processes } from './counts.ts'
 import { entryStands } from './entry-stands.ts'
@@ -40,7 +41,7 @@ export function explain(event: TraceEvent, around: Around): Card | null {
     case 'read-index':
       return card(event, 'read-index', [readWaits(event, around)])
     case 'lease-expired':
-      return card(event, 'lease')
+      return card(event, 'lease', [replaced(event.member, around), ownClock(event.member, around)])
     case 'leases-restarted':
       return card(event, 'leases-anew')
     case 'compacted':
@@ -117,10 +118,28 @@ const REFUSED_VOTES = {
 function ofVote(event: TraceOf<'vote'>, around: Around): Card {
   if (event.reason === null) return card(event, event.pre ? 'pre-vote' : 'one-vote')
   const rose = sameStep(around, event).some((other) => other.kind === 'term' && other.member === event.member)
-  const restarted = event.reason === 'stale-log' && rose && livesOn(event.member, around) !== undefined
+  const voter = livesOn(event.member, around)
+  const restarted = event.reason === 'stale-log' && rose && voter !== undefined
+  const waits = event.reason === 'in-lease' && !event.leads && voter !== undefined && isStuck(voter)
   return card(event, REFUSED_VOTES[event.reason], [
     restarted ? { kind: 'timer-restarted', member: event.member } : null,
+    waits ? { kind: 'loop-stuck', member: event.member } : null,
   ])
+}
+
+/** Its clients may have gone to the new leader long ago. */
+function replaced(member: string, around: Around): Fact | null {
+  const { members, cluster } = around.world
+  const [own, leader] = [livesOn(member, around), members.find(({ name }) => name === cluster.leader)]
+  if (own?.believesItLeads !== true || leader === undefined || leader === own) return null
+  return { kind: 'replaced', member, by: leader.name, term: leader.term }
+}
+
+function ownClock(member: string, { past }: Around): Fact | null {
+  const set = findBack(past, 'input', ({ input }) => input.kind === 'clock' && input.member === member)?.input
+  return set?.kind === 'clock' && set.percent !== 100
+    ? { kind: 'own-clock', member, percent: set.percent }
+    : null
 }
 
 /** Of a process that ended in the step that is explained there is nothing more to say: it has no timer, and waits for nothing. */

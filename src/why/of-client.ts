@@ -35,7 +35,23 @@ function waited({ request, client, status, at }: Done, { past }: Around): Fact |
   return sent === null ? null : { kind: 'waited', request, client, to: sent.to, micros: at - sent.at }
 }
 
-const READS: ReadonlySet<string> = new Set([
+/** How a write that came into no log had left its member, if at all. */
+function passedOn(request: number, { past }: Around): Fact | null {
+  const last = findBack(past, 'proposed', (one) => one.request === request)
+  if (last === null || last.outcome === 'appended') return null
+  const sent = findBack(past, 'sent', (one) => one.type === 'MsgProp' && one.request === request, last.id)
+  const lost = sent !== null && findBack(past, 'dropped', ({ msg }) => msg === sent.msg, sent.id) !== null
+  return {
+    kind: 'passed-on',
+    request,
+    member: last.member,
+    to: last.outcome === 'forwarded' ? last.lead : null,
+    lost,
+  }
+}
+
+/** What never goes through the log. */
+const NO_WRITES: ReadonlySet<string> = new Set([
   'get',
   'lease-list',
   'lease-timetolive',
@@ -44,18 +60,22 @@ const READS: ReadonlySet<string> = new Set([
   'hash-kv',
   'snapshot',
   'watch',
+  'watch-progress',
+  'lease-keep-alive',
+  'defragment',
+  'move-leader',
 ])
 
 /** Where the write stood at that moment, and what became of it. */
 function ofWrite({ request, what }: Done, around: Around): readonly (Fact | null)[] {
-  if (READS.has(what.verb)) return []
+  if (NO_WRITES.has(what.verb)) return []
   const { world } = around
   const entry = around.entryOf(request)
   const came = around.came(request)
   if (entry === null)
     return [
       { kind: 'write', request, stands: 'nowhere', index: 0, term: 0, members: [] },
-      dropped({ request }, around),
+      dropped({ request }, around) ?? passedOn(request, around),
       came,
     ]
   const { index, term } = entry

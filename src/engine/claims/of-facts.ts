@@ -67,7 +67,15 @@ export const ofFacts: FactHolds = {
           claim.candidates.join() === candidatesOf(sim).join()
         )
       case 'waiting':
-        return sim.leader() === null && candidatesOf(sim).length === 0
+        return (
+          sim.leader() === null &&
+          candidatesOf(sim).length === 0 &&
+          claim.stuck.join() ===
+            sim.members
+              .filter((one) => one.status === 'running' && isStuck(one))
+              .map(({ name }) => name)
+              .join()
+        )
     }
   },
   sends: ({ member, peer, state, match, next, paused, inflight, most }, { sim }) => {
@@ -121,6 +129,14 @@ export const ofFacts: FactHolds = {
     )
   },
   'read-waits': ({ member, applied }, { sim }) => sim.member(member).server?.applied === applied,
+  'loop-stuck': ({ member }, { sim }) => isStuck(sim.member(member)),
+  replaced: ({ member, by, term }, { sim }) =>
+    believersOf(sim).includes(member) && sim.leader()?.name === by && raftOf(sim, by)?.term === term,
+  'own-clock': ({ member, percent }, { sim }) => sim.member(member).clock.percent === percent,
+  'passed-on': ({ request, member, to, lost }, seen) => {
+    const was = seen.passedOn(request)
+    return was?.member === member && was.to === to && was.lost === lost
+  },
   write: ({ request, stands, index, term, members }, seen) => {
     const { sim, committed } = seen
     const isCommitted = committed.term(index) === term && index > 0

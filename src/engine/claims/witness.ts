@@ -30,6 +30,8 @@ export interface Seen {
   entryOf(request: number): LogPoint | null
   /** Who let a client's write fall last. */
   droppedBy(request: number): TraceOf<'proposal-dropped'> | undefined
+  /** Who last had a client's write without appending it, where it sent it, and whether that message died. */
+  passedOn(request: number): Passed | undefined
   /** Who led a term; null for a term before the run. */
   leaderOf(term: number): Name | null
   /** In such a term an index does not name one entry. */
@@ -48,6 +50,14 @@ export interface Seen {
   written(index: number, term: number, member?: Name): EntryFacts | undefined
   /** Whether somebody has applied an entry that removes it. Where histories have forked, others may still count it. */
   wasRemoved(member: Name): boolean
+}
+
+interface Passed {
+  readonly member: Name
+  readonly to: Name | null
+  readonly lost: boolean
+  /** The number of the message that carries it. */
+  readonly msg?: number
 }
 
 export interface By {
@@ -95,6 +105,7 @@ export class Witness implements Seen {
   private readonly lost = new Map<string, By>()
   private readonly deadlines = new Map<number, SimMicros>()
   private readonly dropped = new Map<number, TraceOf<'proposal-dropped'>>()
+  private readonly passed = new Map<number, Passed>()
   private readonly removed = new Set<Id64>()
   private traced = 0
 
@@ -175,6 +186,10 @@ export class Witness implements Seen {
     return this.dropped.get(request)
   }
 
+  passedOn(request: number): Passed | undefined {
+    return this.passed.get(request)
+  }
+
   leaderOf(term: number): Name | null {
     return this.leaders.get(term)?.at(-1) ?? null
   }
@@ -208,7 +223,22 @@ export class Witness implements Seen {
     this.committed.forgetFrom(index)
   }
 
+  private followWrite(event: TraceEvent): void {
+    if (event.kind === 'proposed') {
+      const { request, member, outcome, lead } = event
+      if (outcome === 'appended') this.passed.delete(request)
+      else this.passed.set(request, { member, to: outcome === 'forwarded' ? lead : null, lost: false })
+    }
+    if ((event.kind !== 'sent' && event.kind !== 'dropped') || event.type !== 'MsgProp') return
+    for (const [request, was] of this.passed) {
+      if (event.kind === 'sent' && event.request === request)
+        this.passed.set(request, { ...was, msg: event.msg, lost: false })
+      if (event.kind === 'dropped' && event.msg === was.msg) this.passed.set(request, { ...was, lost: true })
+    }
+  }
+
   private remember(event: TraceEvent): void {
+    this.followWrite(event)
     if (event.kind === 'committed' && event.leads) this.everCommitted = Math.max(this.everCommitted, event.to)
     if (event.kind === 'client-sent') this.requests.set(event.request, event)
     if (event.kind === 'proposal-dropped') this.dropped.set(event.request, event)

@@ -45,15 +45,15 @@ export const clientWords = {
   },
   interrupt: {
     sign: 'M-4-4L4 4M4-4L-4 4',
-    mark: { en: (i) => `${i.client}: Ctrl-C`, zh: (i) => `${i.client}：Ctrl-C` },
+    mark: { en: (i) => `${i.client}: cancel`, zh: (i) => `${i.client}：取消` },
     done: {
-      en: (i) => p`${client(i.client, 'en')}: Ctrl-C`,
-      zh: (i) => p`${client(i.client, 'zh')}：Ctrl-C`,
+      en: (i) => p`${client(i.client, 'en')}: cancel a request`,
+      zh: (i) => p`${client(i.client, 'zh')}：取消请求`,
     },
     told: {
       en: (i) =>
-        p`${b`${client(i.client, 'en', true)} ${i.client === READER ? 'stop' : 'stops'} waiting:`} Ctrl-C.`,
-      zh: (i) => p`${b`${client(i.client, 'zh')}不等了`}：Ctrl-C。`,
+        p`${b`${client(i.client, 'en', true)} ${i.client === READER ? 'stop' : 'stops'} waiting:`} the request is cancelled.`,
+      zh: (i) => p`${b`${client(i.client, 'zh')}不等了`}：请求已取消。`,
     },
   },
   'restore-files': {

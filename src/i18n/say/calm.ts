@@ -30,6 +30,8 @@ export const calm: SayFact<Calm> = {
       case 'asked':
         return p`${b`Nobody leads:`} ${members(c.candidates, 'en')} ${count(c.candidates.length, 'asks', 'ask')} for votes, and no majority has answered yet.`
       case 'waiting':
+        if (c.stuck.length > 0)
+          return p`${b`Nobody leads:`} an election begins when a timer runs out. But no timer runs on ${members(c.stuck, 'en')}, while ${count(c.stuck.length, 'it waits', 'they wait')} for the disk.`
         return p`${b`Nobody leads:`} each follower waits for its election timer, and whose runs out first stands for leader.`
     }
   },
@@ -52,6 +54,8 @@ export const calm: SayFact<Calm> = {
       case 'asked':
         return p`${b`没有领导者：`}${members(c.candidates, 'zh')} 正在拉票，还没有得到过半的票。`
       case 'waiting':
+        if (c.stuck.length > 0)
+          return p`${b`没有领导者：`}有定时器到期才会开始选举。可是 ${members(c.stuck, 'zh')} 正在等磁盘，这期间定时器不走。`
         return p`${b`没有领导者：`}跟随者各等各的选举定时器，谁的先到期，谁就参选。`
     }
   },

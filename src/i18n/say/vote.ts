@@ -34,7 +34,7 @@ function reasonEn(e: Carried<TraceOf<'vote'>>): readonly Part[] {
       return p`${term(e.term, 'en')} is over, it lives in a later one`
     case 'in-lease':
       if (e.leads) return p`it leads ${term(e.ownTerm, 'en')} itself`
-      return p`it has just heard its leader, and listens to nobody else for now`
+      return p`its own timer has not run out since it heard its leader, so it listens to nobody else`
   }
 }
 
@@ -55,6 +55,6 @@ function reasonZh(e: Carried<TraceOf<'vote'>>): readonly Part[] {
       return p`${term(e.term, 'zh')}已经过去了，它的任期更高`
     case 'in-lease':
       if (e.leads) return p`它自己就是${term(e.ownTerm, 'zh')}的领导者`
-      return p`它刚收到过领导者的消息，暂时不理会别的候选人`
+      return p`上次收到领导者的消息以后，它的定时器还没到期，暂时不理会别的候选人`
   }
 }

@@ -36,7 +36,7 @@ export const electionQuestions = {
           case 'in-lease':
             if (e.leads)
               return p`It leads ${term(e.ownTerm, 'en')} itself. So it ignores the request, and does not even move to ${term(e.term, 'en')}.`
-            return p`It heard its leader within the last election timeout, and ${e.leaseTicksLeft} ${count(e.leaseTicksLeft, 'tick is', 'ticks are')} left of it. So it ignores the request, and does not even move to ${term(e.term, 'en')}.`
+            return p`Since it last heard its leader, it has counted less than an election timeout: ${e.leaseTicksLeft} ${count(e.leaseTicksLeft, 'tick is', 'ticks are')} left. So it ignores the request, and does not even move to ${term(e.term, 'en')}.`
         }
       },
     },
@@ -73,7 +73,7 @@ export const electionQuestions = {
           case 'in-lease':
             if (e.leads)
               return p`它自己就是${term(e.ownTerm, 'zh')}的领导者。所以它不理会这个请求，也不进入${term(e.term, 'zh')}。`
-            return p`它在一个选举超时之内刚收到过领导者的消息，还剩 ${e.leaseTicksLeft} 个 tick。所以它不理会这个请求，也不进入${term(e.term, 'zh')}。`
+            return p`上次收到领导者的消息以后，它还没数满一个选举超时，还剩 ${e.leaseTicksLeft} 个 tick。所以它不理会这个请求，也不进入${term(e.term, 'zh')}。`
         }
       },
     },

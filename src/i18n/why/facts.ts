@@ -43,6 +43,39 @@ export const readWaits: SayFact<ClaimOf<'read-waits'>> = {
   zh: (f) => p`它应用到了 ${f.applied}。`,
 }
 
+export const loopStuck: SayFact<ClaimOf<'loop-stuck'>> = {
+  en: (f) =>
+    p`${member(f.member)} is waiting for its disk, and counts no ticks meanwhile, however long that takes.`,
+  zh: (f) => p`${member(f.member)} 正在等磁盘。不管等多久，这期间它的定时器都不走。`,
+}
+
+export const replaced: SayFact<ClaimOf<'replaced'>> = {
+  en: (f) =>
+    p`But ${member(f.by)} leads ${term(f.term, 'en')} by now. ${member(f.member)} still believes that it leads, and sees no renewal that goes to ${member(f.by)}.`,
+  zh: (f) =>
+    p`可是${term(f.term, 'zh')}的领导者已经是 ${member(f.by)} 了。${member(f.member)} 还以为自己是领导者，发给 ${member(f.by)} 的续约它看不到。`,
+}
+
+export const ownClock: SayFact<ClaimOf<'own-clock'>> = {
+  en: (f) => p`${member(f.member)} counts by its own clock, which runs at ${f.percent} % of the true speed.`,
+  zh: (f) => p`${member(f.member)} 按自己的时钟计时，而它的时钟速度是正常的 ${f.percent}%。`,
+}
+
+export const passedOn: SayFact<ClaimOf<'passed-on'>> = {
+  en: (f) =>
+    f.to === null
+      ? p`${member(f.member)} had kept it, for it knew no leader to pass it on to.`
+      : f.lost
+        ? p`${member(f.member)} had passed it on to ${member(f.to)}. That message was lost, and nobody sends it again.`
+        : p`${member(f.member)} took ${member(f.to)} for the leader, so it had to go there first.`,
+  zh: (f) =>
+    f.to === null
+      ? p`${member(f.member)} 不知道谁是领导者，没法转发，就一直留着它。`
+      : f.lost
+        ? p`${member(f.member)} 把它转发给了 ${member(f.to)}。那条消息丢了，也不会有人重发。`
+        : p`${member(f.member)} 认为领导者是 ${member(f.to)}，所以它得先转到那里。`,
+}
+
 /** Where the write stood when its client stopped waiting. */
 export const write: SayFact<ClaimOf<'write'>> = {
   en: (f) => {

@@ -197,12 +197,12 @@ export const logQuestions = {
     en: {
       asks: (e) => p`Why does lease ${key(e.lease)} end now?`,
       because: (e) =>
-        p`Time runs for a lease on the leader alone, and on ${member(e.member)} ${e.ttl} s have passed since it was granted, renewed or taken over. ${member(e.member)} deletes nothing by itself: it proposes to revoke the lease, like any write.`,
+        p`Time runs for a lease on whoever believes that it leads. ${member(e.member)} has counted ${e.ttl} s since it granted, renewed or took over the lease. It deletes nothing by itself: it proposes to revoke the lease, like any write.`,
     },
     zh: {
       asks: (e) => p`租约 ${key(e.lease)} 为什么现在结束？`,
       because: (e) =>
-        p`只有领导者给租约计时。从给出、续上或者接手算起，${member(e.member)} 数满了 ${e.ttl} 秒。它自己什么也不删：撤销租约也要先提议，和写入一样。`,
+        p`谁认为自己是领导者，谁就给租约计时。从给出、续上或者接手算起，${member(e.member)} 数满了 ${e.ttl} 秒。它自己什么也不删：撤销租约也要先提议，和写入一样。`,
     },
   },
   compacted: {

@@ -55,6 +55,20 @@ export type Fact =
   /** How much of the leader's log the member has that is to take over. */
   | { readonly kind: 'handover'; readonly to: Name; readonly match: number; readonly last: number }
   | { readonly kind: 'read-waits'; readonly member: Name; readonly applied: number }
+  /** Its loop waits for an fsync that outlasts a tick, and counts none meanwhile. */
+  | { readonly kind: 'loop-stuck'; readonly member: Name }
+  /** It believes that it leads, while `by` leads a later term. */
+  | { readonly kind: 'replaced'; readonly member: Name; readonly by: Name; readonly term: number }
+  /** The speed of a machine's clock, where it is not 100. */
+  | { readonly kind: 'own-clock'; readonly member: Name; readonly percent: number }
+  /** What `member` did last with a write: passed it on, and the message was `lost` or not; `to` null: it knew no leader, and kept it. */
+  | {
+      readonly kind: 'passed-on'
+      readonly request: number
+      readonly member: Name
+      readonly to: Name | null
+      readonly lost: boolean
+    }
 
 export type FactKind = Fact['kind']
 
@@ -142,7 +156,8 @@ export type Calm = { readonly kind: 'calm' } & (
     }
   /** Somebody asks for votes, and has no majority yet. */
   | { readonly state: 'asked'; readonly candidates: readonly Name[] }
-  | { readonly state: 'waiting' }
+  /** `stuck`: whose timer stands still, because its loop waits for the disk. */
+  | { readonly state: 'waiting'; readonly stuck: readonly Name[] }
 )
 
 /** What a leader knows of one member's log, and how it sends. */

@@ -339,7 +339,7 @@ export const INPUTS = {
     lines: ['stall {client} {stalled}'],
     swarm: 3,
   },
-  /** A client ends one of its open requests (Ctrl-C). */
+  /** A client ends one of its open requests: by Ctrl-C, or because its program has ended. */
   interrupt: {
     fields: { client, request: whole(MOST) },
     lines: [],
