@@ -87,7 +87,7 @@ const MAY_IMPORT = {
   ],
   'engine/lab': ['base', 'pb', 'run', 'etcdctl', 'engine/sim', 'engine/etcdserver', 'engine/backend'],
   // curl, and what a member answers over HTTP.
-  'engine/gateway': ['base', 'pb', 'run', 'metrics', 'etcdctl', 'engine/sim'],
+  'engine/gateway': ['base', 'pb', 'run', 'metrics', 'etcdctl', 'engine/etcdserver', 'engine/sim'],
   // The blocks of a page of documentation, on one cluster.
   'engine/docs': ['base', 'run', 'shell', 'etcdctl', 'engine/sim', 'engine/lab', 'engine/gateway'],
   'engine/compare': ['base', 'run', 'engine/sim'],

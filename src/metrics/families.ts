@@ -59,7 +59,7 @@ export const FAMILIES = {
   etcd_server_proposals_failed_total: counter(({ failed }) => failed),
   etcd_server_proposals_pending: gauge(({ pending }) => pending),
   etcd_server_quota_backend_bytes: gauge(({ quotaBytes }) => quotaBytes),
-  etcd_server_slow_apply_total: counter(() => 0),
+  etcd_server_slow_apply_total: counter(({ slowApplies }) => slowApplies),
   etcd_server_version: {
     type: 'gauge',
     of: ({ etcd }) => alone(1, { server_version: etcd.version }),

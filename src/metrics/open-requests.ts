@@ -102,7 +102,12 @@ export class OpenRequests {
     this.open.delete(request)
     if (open === undefined) return []
     if (status === 'ok') return ended(open, 'OK', at)
-    return ended(open, status === 'error' ? codeOf(text.replace(/^Error: /, '')) : null, at)
+    return ended(
+      open,
+      status === 'error' ? codeOf(text.replace(/^Error: /, '')) : null,
+      at,
+      text.endsWith('raft proposal dropped'),
+    )
   }
 
   private update(request: number, facts: Partial<OpenRequest>): void {
@@ -111,24 +116,37 @@ export class OpenRequests {
   }
 }
 
+/** etcd's `--warning-apply-duration`. */
+const SLOW_MICROS = 100_000
+
 /** `code` null: its time ran out. */
 function ended(
   { member, what, arrivedAt, answeredAt, proposal }: OpenRequest,
   code: Code | null,
   at: SimMicros,
+  isDropped = false,
 ): readonly Counted[] {
   if (member === null) return []
   const method = methodOf(what)
-  const change = ({ etcd, calls, pending, failed, watchers }: ProcessMetrics): Partial<ProcessMetrics> => {
+  const change = ({
+    etcd,
+    calls,
+    pending,
+    failed,
+    slowApplies,
+    watchers,
+  }: ProcessMetrics): Partial<ProcessMetrics> => {
     const late = proposal === 'made' ? 'Unavailable' : etcd.countsDeadlines ? 'DeadlineExceeded' : 'Unknown'
     const before = calls.get(method) ?? { codes: new Map<Code, number>(), took: REQUEST }
     const own = code ?? late
     const codes = new Map(before.codes).set(own, (before.codes.get(own) ?? 0) + 1)
-    const took = observed(before.took, (code === null ? at : (answeredAt ?? at)) - arrivedAt)
+    const micros = (code === null ? at : (answeredAt ?? at)) - arrivedAt
+    const took = observed(before.took, micros)
     return {
       calls: new Map(calls).set(method, { codes, took }),
       pending: proposal === 'made' ? pending - 1 : pending,
-      failed: code === null && proposal !== 'none' ? failed + 1 : failed,
+      failed: isDropped || (code === null && proposal !== 'none') ? failed + 1 : failed,
+      slowApplies: what.verb === 'get' && micros > SLOW_MICROS ? slowApplies + 1 : slowApplies,
       watchers: what.verb === 'watch' ? watchers - 1 : watchers,
     }
   }

@@ -23,6 +23,8 @@ export interface ProcessMetrics {
   /** Clients' proposals that are under way, and those that nothing came of in time. */
   readonly pending: number
   readonly failed: number
+  /** Reads that took over 100 ms, with their wait for the read index. DIFF(etcd): applying a write takes no time here. */
+  readonly slowApplies: number
   readonly watchers: number
   readonly walFsync: Histogram
   readonly backendCommit: Histogram
@@ -57,6 +59,7 @@ export function fresh(
     applied: 0,
     pending: 0,
     failed: 0,
+    slowApplies: 0,
     watchers: 0,
     walFsync: DISK,
     backendCommit: DISK,

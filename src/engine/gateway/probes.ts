@@ -6,6 +6,7 @@ import { Meter } from '../../metrics/meter.ts'
 import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { compareReleases, minorNameOf } from '../../run/releases/release-name.ts'
 import { ofRelease, type Release } from '../../run/releases/releases.ts'
+import { toldLayout } from '../etcdserver/storage/layout.ts'
 import type { SimMember } from '../sim/member.ts'
 import { reaches } from '../sim/members.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -43,7 +44,7 @@ export function* probe(
   if (path === '/metrics') return metricsOf(sim, member)
   if (path === '/version') {
     const storage = ofRelease({ '3.4': false, '3.6': true }, release) && {
-      storage: server?.storageVersion ?? 'unknown',
+      storage: (server && toldLayout(server)) || 'unknown',
     }
     return JSON.stringify({
       etcdserver: release,

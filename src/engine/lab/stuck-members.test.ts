@@ -199,3 +199,50 @@ test('a connection is five seconds old by the clock of who asks, however that wa
   const { sim } = play('wait 3s\nclock n1 200%\nwait 100ms')
   expect([sim.countsAfter('n1', 'n2'), sim.countsAfter('n2', 'n1')]).toEqual([4_000_000, 5_000_000])
 })
+
+test('a slow clock somewhere is no excuse for a lease that a stuck leader takes away', () => {
+  const { broken } = play(`set release=3.5.12
+wait until healthy
+transfer n1
+wait 1s
+clock n3 99%
+etcdctl lease grant 5
+slow-disk n1 12s
+as c3 etcdctl put a 1 --endpoints=127.0.0.1:2379 &
+wait 3s
+as c2 etcdctl lease keep-alive $lease --endpoints=127.0.0.1:22379 &
+slow-disk n1 4ms
+wait 14s`)
+  expect(broken).toEqual([expect.stringContaining('was revoked')])
+})
+
+describe('a member behind a wall', () => {
+  const ask = (release: string, line: string) =>
+    play(`set release=${release}
+wait until healthy
+transfer n1
+wait 6s
+etcdctl lease grant 100
+partition n1 n2 | n3
+wait 12s
+etcdctl ${line} --endpoints=127.0.0.1:32379`)
+  const errorOf = (release: string, line: string) => ask(release, line).results.at(-1)?.stderr
+
+  test.each(['3.4', '3.7'])('on %s refuses one renewal, for it knows no leader', (release) => {
+    expect(errorOf(release, 'lease keep-alive --once $lease')).toContain('Error: etcdserver: no leader')
+  })
+
+  test('has noticed on 3.5.37 that it is alone, and on 3.5.36 not', () => {
+    const add = 'member add n4 --peer-urls=http://127.0.0.1:42380'
+    expect(errorOf('3.5.37', add)).toContain('unhealthy cluster')
+    expect(errorOf('3.5.36', add)).toContain('context deadline exceeded')
+  })
+
+  test('counts a read that waits in vain as slow', () => {
+    const { sim } = ask('3.7', 'get a')
+    const scrapes = new Scrapes(sim.config)
+    for (const event of sim.trace.since(0)) scrapes.observe(event)
+    const now = scrapes.read(sim.pos.at)
+    expect(['n1', 'n3'].map((name) => now.get(name)?.slowApplies)).toEqual([0, 1])
+  })
+})

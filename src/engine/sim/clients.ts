@@ -82,7 +82,15 @@ function serverPatience(cluster: Cluster, asked: Name): SimMicros {
 
 /** What goes through the log ends after the server's time, too; reads are asked again by the client's library. */
 function endedByServer({ verb }: ClientRequest): boolean {
-  return !['get', 'lease-list', 'lease-timetolive', 'snapshot', 'status', 'hash-kv'].includes(verb)
+  return ![
+    'get',
+    'lease-keep-alive',
+    'lease-list',
+    'lease-timetolive',
+    'snapshot',
+    'status',
+    'hash-kv',
+  ].includes(verb)
 }
 
 /** An answer has reached its client. */

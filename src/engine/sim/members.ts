@@ -10,7 +10,7 @@ import type { SimMember } from './member.ts'
 
 /**
  * Since when two members have connections both ways, as the first one knows; null when they have none. A fresh cut is not noticed yet,
- * and by newer releases not for minutes, nor is a process that stands still. DIFF(etcd): here they never notice it.
+ * and by most newer releases not for minutes, nor is a process that stands still. DIFF(etcd): here they never notice it.
  */
 export function connectedSince(cluster: Cluster, one: SimMember, other: SimMember): SimMicros | null {
   const { links } = cluster
@@ -37,7 +37,7 @@ function metAt(one: SimMember, other: SimMember): SimMicros | null {
 }
 
 export function noticesSilence({ config }: Cluster, { release }: SimMember): boolean {
-  return factsOf(release ?? config.release).noticesSilence
+  return !factsOf(release ?? config.release).has('ignores-silence')
 }
 
 /** Whether a question that one member asks another now comes back answered. */

@@ -89,6 +89,8 @@ export const BUGS = {
     releases: '3.4.0-3.4.45 3.5.0-3.5.35 3.6.0-3.6.16 3.7.0-3.7.3',
     breaks: null,
   },
+  /** A connection that nothing has come through for 5 s is not given up: only TCP does that, after minutes. */
+  'ignores-silence': { issue: null, releases: '3.5.0-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4', breaks: null },
   /** It cannot read the entries by which 3.5 and older tell a member's name and the cluster's version. */
   'dies-of-v2-entries': { issue: null, releases: '3.7.0-3.7.3', breaks: null },
   /** `endpoint status -w fields` tells the term among the fields, too, not only in the header. */

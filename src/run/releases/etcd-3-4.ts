@@ -12,7 +12,6 @@ export const ETCD_3_4: MinorFacts = {
   readsSnapFiles: true,
   checksDowngradeTarget: false,
   walKeepsConfState: false,
-  noticesSilence: true,
   learnerEndsWatch: false,
   alarmsHaveHeader: false,
   listsByQuorum: false,

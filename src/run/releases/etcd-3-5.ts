@@ -9,7 +9,6 @@ export const ETCD_3_5: MinorFacts = {
   backendKeepsRaft: true,
   checksDowngradeTarget: true,
   walKeepsConfState: true,
-  noticesSilence: false,
   alarmsHaveHeader: true,
   listsByQuorum: true,
   hashesCompactions: true,

@@ -58,8 +58,6 @@ export interface MinorFacts {
   readonly checksDowngradeTarget: boolean
   /** The WAL's record of a snapshot has raft's configuration with it. */
   readonly walKeepsConfState: boolean
-  /** A connection that nothing has come through for 5 s is given up; otherwise only TCP gives it up, after minutes. */
-  readonly noticesSilence: boolean
   /** A learner ends a watch with its reason; an older client opens it again and again, and says nothing. */
   readonly learnerEndsWatch: boolean
   /** What it answers about alarms has a header, as all other answers have. */
