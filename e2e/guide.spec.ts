@@ -100,7 +100,7 @@ test('a lesson goes on paper: a picture for each step, the questions, and the an
   await page.getByRole('heading', { name: 'Several servers want to lead' }).getByRole('button').click()
   await page.getByRole('button', { name: 'Handout' }).click()
   const sheet = page.locator('[data-handout]')
-  await expect(sheet.getByRole('img', { name: /^The cluster in step/ })).toHaveCount(12)
+  await expect(sheet.getByRole('img', { name: /^The cluster in step/ })).toHaveCount(13)
   await expect(sheet.getByRole('heading', { name: 'Answers' })).toBeVisible()
   await page.emulateMedia({ media: 'print' })
   await expect(sheet).toBeVisible()

@@ -107,13 +107,14 @@ test(
       ),
     )
     await page.goto(docs.url)
-    const frame = page.frameLocator('iframe').first()
+    const frame = page.locator('iframe').first().contentFrame()
     await expect(frame.locator('[data-story=here]')).toBeVisible()
     // Only the second sentence speaks of messages.
     await page.locator('etcd-scope').last().scrollIntoViewIfNeeded()
     const messages = page
-      .frameLocator('iframe')
+      .locator('iframe')
       .last()
+      .contentFrame()
       .getByRole('group', { name: /messages/i })
       .getByRole('button')
     await expect.soft(messages.first()).toHaveAttribute('tabindex', '-1')

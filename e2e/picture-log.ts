@@ -16,13 +16,17 @@ function inspectLog(): readonly string[] {
   if (new Set(folds.map(({ textContent }) => textContent)).size > 1)
     problems.add(`a difference is folded: ${folds.map(({ textContent }) => textContent).join(', ')}`)
   if (folds.some(({ dataset }) => dataset.done === 'false')) problems.add('what is not committed is folded')
-  for (const cell of document.querySelectorAll<HTMLElement>('[data-log-cell]')) {
+  const cells = [...document.querySelectorAll<HTMLElement>('[data-log-cell]')]
+  for (const cell of cells) {
     const [key = '', value] = cell.title.split(/=(.*)/s)
     const words = cell.querySelector<HTMLElement>('[data-words]')
     const shown = words?.textContent ?? ''
     const both =
       value === undefined || (shown.startsWith(key.slice(0, 1)) && shown.includes(`=${value.slice(0, 1)}`))
-    if (!both) problems.add(`a cell hides its value: ${shown} of ${cell.title.slice(0, 60)}`)
+    // A whole key is enough where no other cell gives it another value.
+    const isEnough =
+      shown === key && cells.every(({ title }) => title === cell.title || !title.startsWith(`${key}=`))
+    if (!both && !isEnough) problems.add(`a cell hides its value: ${shown} of ${cell.title.slice(0, 60)}`)
     if (words !== null && words.scrollWidth > words.clientWidth + 1)
       problems.add(`clipped in its cell: ${shown}`)
   }

@@ -65,7 +65,7 @@ export function StageTargets(props: TargetsProps) {
             key={port.client}
             type="button"
             className={styles.target}
-            style={place(port.box)}
+            style={place(within(forFingers(port.box), plan.layout.size))}
             aria-label={t('stage.clientButton', { name: clientName(port.client, t.lang), waiting })}
             aria-expanded={selection?.kind === 'client' && selection.client === port.client}
             onClick={() => session.select({ kind: 'client', client: port.client })}
@@ -74,6 +74,12 @@ export function StageTargets(props: TargetsProps) {
       })}
     </>
   )
+}
+
+/** A low card is pressed on 44 px all the same. */
+function forFingers(box: Box): Box {
+  const more = Math.max(0, 44 - box.height)
+  return { ...box, y: box.y - more / 2, height: box.height + more }
 }
 
 function isPressed(name: Name, { armed, selection }: TargetsProps): boolean {

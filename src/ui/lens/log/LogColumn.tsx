@@ -79,6 +79,8 @@ interface ColumnProps {
   readonly light: Light | null
   /** That fit into a cell. */
   readonly letters: number
+  /** As JSON: the keys that have several values in sight. */
+  readonly rewritten: string
   readonly ref: Ref<HTMLDivElement>
 }
 
@@ -93,6 +95,7 @@ export const LogColumn = memo(function LogColumn({
   onFold,
   light,
   letters,
+  rewritten,
   ref,
 }: ColumnProps) {
   const t = useT()
@@ -123,7 +126,13 @@ export const LogColumn = memo(function LogColumn({
             index={index}
             term={term}
             top={row * ROW_HEIGHT}
-            {...cellWords(entries.get(entryKey(index, term), member.name), letters, t.lang, entries.onlyKey)}
+            {...cellWords(
+              entries.get(entryKey(index, term), member.name),
+              letters,
+              t.lang,
+              entries.onlyKey,
+              rewritten.includes(JSON.stringify(written)),
+            )}
             mark={
               isLitEntry(light, member, { index, term })
                 ? 'lit'

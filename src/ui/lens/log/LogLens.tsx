@@ -8,12 +8,12 @@ import { isPale } from '../../../scene/light.ts'
 import controls from '../../kit/controls.module.css'
 import { useSize } from '../../kit/use-size.ts'
 import { useLight } from '../../kit/use-light.ts'
-import { lettersIn } from './cell-words.ts'
+import { lettersIn, rewrittenKeys } from './cell-words.ts'
 import { CommitLine, HeldColumn, IndexColumn } from './LogRuler.tsx'
 import { LogFoot } from './LogFoot.tsx'
 import { LogColumn, LogHead } from './LogColumn.tsx'
 import styles from './LogLens.module.css'
-import { logShape, type Entries, type LogShape } from './log-shape.ts'
+import { entryAt, indexOfRow, logShape, type Entries, type LogShape } from './log-shape.ts'
 import { ProgressRows } from './ProgressRows.tsx'
 import { useLogKeys } from './use-log-keys.ts'
 import { ROW_HEIGHT, useLogScroll } from './use-log-scroll.ts'
@@ -59,6 +59,15 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
   const onKeyDown = useLogKeys(ref, world, shape)
   const { ref: column, size } = useSize<HTMLDivElement>()
   const letters = lettersIn(size.width, String(world.cluster.term).length)
+  const inSight = Array.from({ length: visible.to - visible.from }, (_, i) =>
+    indexOfRow(shape, visible.from + i),
+  )
+  // One string, so that a column is not drawn anew for it.
+  const rewritten = JSON.stringify(
+    rewrittenKeys(
+      world.members.flatMap((one) => inSight.flatMap((index) => entryAt(one, index, entries) ?? [])),
+    ),
+  )
   const light = useLight()
   const leader = leaderShown(world)
   const columns = String(world.members.length)
@@ -89,6 +98,7 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
                 key={member.name}
                 ref={i === 0 ? column : null}
                 letters={letters}
+                rewritten={rewritten}
                 member={member}
                 entries={entries}
                 shape={shape}

@@ -1,40 +1,47 @@
 import { expect, test } from 'vitest'
 
-import { cellWords } from './cell-words.ts'
-
-function shown(write: string, letters: number, onlyKey: string | null = null): string {
-  const [key = '', value = ''] = write.split('=')
-  return cellWords(
-    { index: 1, term: 1, kind: 'put', key, value, subject: '', bytes: 0 },
-    letters,
-    'en',
-    onlyKey,
-  ).shown
-}
+import { bothBegin, cellWords, rewrittenKeys } from './cell-words.ts'
 
 test.each([
-  ['color=red', 9, 'color=red'],
-  ['color=red', 7, '…=red'],
-  ['color=blue', 5, 'blue'],
-  ['bread=1', 6, 'bread'],
-  ['apple=v12', 7, 'apple=…'],
-  ['x=a long value', 9, 'x=…'],
-  ['registry/pods/web=v1', 9, 'registry…'],
-  ['颜色/背景=深红色', 9, '…=深红色'],
-])('%s in %i letters is %s', (write, letters, expected) => {
-  expect(shown(write, letters)).toBe(expected)
+  ['a', '1', 7, 'a=1'],
+  ['color', 'red', 9, 'color=red'],
+  ['color', 'red', 7, 'co…=red'],
+  ['color', 'red', 5, 'c…=r…'],
+  ['registry/pods/web', 'running', 11, 'reg…=runni…'],
+  ['x', 'a long value', 9, 'x=a long…'],
+  ['a-long-key', '1', 9, 'a-long…=1'],
+  ['颜色/背景', '深红色', 9, '颜…=深红…'],
+])('%s=%s in %i letters begins with both', (key, value, letters, expected) => {
+  expect(bothBegin(key, value, letters)).toBe(expected)
 })
 
-test('where all writes are of one key, their values tell them apart', () => {
-  expect([shown('count=12', 6, 'count'), shown('color=yellow', 5, 'color')]).toEqual(['…=12', 'yell…'])
+test('a cell shows that there is a key; where it is the only one, its value comes first', () => {
+  const entry = {
+    index: 1,
+    term: 1,
+    kind: 'put',
+    key: 'color',
+    value: 'blue',
+    subject: '',
+    bytes: 0,
+  } as const
+  const shown = (onlyKey: string | null) =>
+    [10, 7, 6, 5].map((letters) => cellWords(entry, letters, 'en', onlyKey).shown)
+  expect(shown(null)).toEqual(['color=blue', 'c…=blue', 'c…=bl…', 'c…=b…'])
+  expect(shown('color')).toEqual(['color=blue', 'c…=blue', '…=blue', '…=bl…'])
 })
 
-test('a cell is never too long, and cuts no word where the key has room', () => {
-  for (const key of ['a', 'milk', 'bread', 'strawberry'])
-    for (const value of ['', '1', 'v12', 'red', 'yellow'])
-      for (let letters = 3; letters < 20; letters++) {
-        const words = shown(`${key}=${value}`, letters)
-        expect(words.length).toBeLessThanOrEqual(letters)
-        if (key.length <= letters) expect(words).not.toMatch(/\w…/)
-      }
+test('a key stays whole where its value tells no two cells apart', () => {
+  const put = (key: string, value: string) =>
+    ({ index: 1, term: 1, kind: 'put', key, value, subject: '', bytes: 0 }) as const
+  const inSight = [
+    put('bread', '1'),
+    put('bread', '1'),
+    put('count', '1'),
+    put('count', '2'),
+    put('color', 'red'),
+  ]
+  const rewritten = rewrittenKeys(inSight)
+  const shown = inSight.map((one) => cellWords(one, 6, 'en', null, rewritten.includes(one.key)).shown)
+  expect(shown).toEqual(['bread', 'bread', 'cou…=1', 'cou…=2', 'c…=red'])
 })

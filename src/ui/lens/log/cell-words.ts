@@ -8,33 +8,45 @@ export interface CellWords {
   readonly shown: string
 }
 
-/** `onlyKey`: where all writes are of this key, their values say more than its name. */
+/**
+ * `onlyKey`: where all writes are of this key, their values say more than its name. `isRewritten`: another cell in sight gives its key another
+ * value. Where none does, a whole key says more than its stump and a number: `bread`, not `bre…=1`.
+ */
 export function cellWords(
   entry: EntryView | undefined,
   letters: number,
   lang: Lang,
   onlyKey?: string | null,
+  isRewritten = true,
 ): CellWords {
   if (entry === undefined) return { label: '…', shown: '…' }
   const label = entryLabel(entry, lang)
   if (entry.kind !== 'put' || lettersOf(label) <= letters) return { label, shown: cut(label, letters) }
-  return { label, shown: wholeWord(entry.key, entry.value, letters, entry.key === onlyKey) }
+  if (!isRewritten && /\d/.test(entry.value) && lettersOf(entry.key) <= letters)
+    return { label, shown: entry.key }
+  const shorten = entry.key === onlyKey ? valueFirst : bothBegin
+  return { label, shown: shorten(entry.key, entry.value, letters) }
 }
 
-/**
- * Of a write that has no room: one whole word says more than two stumps. `color=blue` becomes `…=blue`, and `bread=1`, whose value says
- * little, `bread`. Only where neither fits is a word cut, at its end.
- */
-function wholeWord(key: string, value: string, letters: number, isOnlyKey: boolean): string {
-  const [byKey, byValue] = [[`${key}=…`, key], value === '' ? [] : [`…=${value}`, value]]
-  // A number alone would be taken for a term or an index.
-  const inOrder = /\d/.test(value)
-    ? [...(isOnlyKey ? byValue.slice(0, 1) : []), ...byKey]
-    : [...byValue, ...(isOnlyKey && value !== '' ? [] : byKey)]
-  return (
-    inOrder.find((words) => lettersOf(words) <= letters) ??
-    cut(isOnlyKey && value !== '' ? value : key, letters)
-  )
+/** The keys to which these entries give more than one value. */
+export function rewrittenKeys(entries: readonly EntryView[]): readonly string[] {
+  const values = new Map(entries.map(({ key, value }) => [key, value]))
+  return [...new Set(entries.filter(({ key, value }) => values.get(key) !== value).map(({ key }) => key))]
+}
+
+/** `registry/pods/web=running` in eleven letters: `reg…=runni…`. Neither the key nor the value hides the other. */
+export function bothBegin(key: string, value: string, letters: number): string {
+  const room = Math.max(4, letters - 1)
+  const forValue = Math.max(2, Math.min(Math.ceil(room * 0.6), room - 2), room - lettersOf(key))
+  const shown = cut(value, forValue)
+  return `${cut(key, Math.max(2, room - lettersOf(shown)))}=${shown}`
+}
+
+/** `color=red` in six letters: `c…=red`, and in five `…=red`. */
+function valueFirst(key: string, value: string, letters: number): string {
+  const shown = cut(value, letters - 2)
+  const room = letters - 1 - lettersOf(shown)
+  return `${room === 1 && key.length > 1 ? '…' : cut(key, room)}=${shown}`
 }
 
 function cut(text: string, letters: number): string {

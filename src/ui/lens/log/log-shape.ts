@@ -77,7 +77,7 @@ function settledEnd(having: readonly MemberView[]): number {
   return Math.min(committed, ...parting.map((index) => index - 1))
 }
 
-function entryAt(member: MemberView, index: number, entries: Entries): EntryView | undefined {
+export function entryAt(member: MemberView, index: number, entries: Entries): EntryView | undefined {
   for (const run of [...member.runs].reverse()) {
     if (run.index <= index) return entries.get(entryKey(index, run.term), member.name)
   }
