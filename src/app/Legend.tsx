@@ -1,11 +1,16 @@
 import { useMemo } from 'react'
 
+import type { AreaTexts } from '../i18n/catalogue.ts'
+import { legend as en } from '../i18n/en/legend.ts'
 import { useT } from '../i18n/use-t.ts'
+import { legend as zh } from '../i18n/zh/legend.ts'
 import { DIAL_REACH, dialSigns, fateSigns, messageSigns } from '../scene/legend.ts'
 import type { Mark } from '../scene/mark.ts'
 import { Marks } from '../ui/stage/Marks.tsx'
 import { sceneTexts } from '../ui/stage/scene-words.ts'
 import styles from './HelpDialog.module.css'
+
+const LEGEND: AreaTexts<typeof en> = { en, zh }
 
 /** Pixels of a dial: its letters stay readable. */
 const DIAL = 112
@@ -15,13 +20,14 @@ const FATE = 52
 
 /** What the signs of the stage mean, each drawn by what draws the stage. */
 export function Legend() {
-  const t = useT()
-  const dials = useMemo(() => dialSigns(sceneTexts(t)), [t])
+  const t = useT(LEGEND)
+  const page = useT()
+  const dials = useMemo(() => dialSigns(sceneTexts(page)), [page])
   const messages = useMemo(() => messageSigns(), [])
   const fates = useMemo(() => fateSigns(), [])
   return (
     <section>
-      <h3>{t('legend.title')}</h3>
+      <h3>{t('title')}</h3>
       <ul className={styles.dials}>
         {dials.map(({ role, marks }) => (
           <li key={role}>
@@ -33,26 +39,26 @@ export function Legend() {
             >
               <Marks marks={marks} />
             </svg>
-            {t(`legend.${role}`)}
+            {t(role)}
           </li>
         ))}
       </ul>
-      <p className={styles.signText}>{t('legend.rim')}</p>
-      <p className={styles.signText}>{t('legend.ring')}</p>
-      <p className={styles.signText}>{t('legend.filled')}</p>
+      <p className={styles.signText}>{t('rim')}</p>
+      <p className={styles.signText}>{t('ring')}</p>
+      <p className={styles.signText}>{t('filled')}</p>
       <ul className={styles.glyphs}>
         {messages.map(({ message, marks }) => (
           <li key={message}>
             {marks.map((one, i) => (
               <Glyph key={i} marks={one} />
             ))}
-            {t(`legend.${message}`)}
+            {t(message)}
           </li>
         ))}
         {(['delayed', 'dropped'] as const).map((fate) => (
           <li key={fate}>
             <Glyph marks={fates[fate]} size={FATE} />
-            {t(`legend.${fate}`)}
+            {t(fate)}
           </li>
         ))}
       </ul>

@@ -1,7 +1,6 @@
 import { branches } from './en/branches.ts'
 import { help } from './en/help.ts'
 import { jump } from './en/jump.ts'
-import { legend } from './en/legend.ts'
 import { lens } from './en/lens.ts'
 import { rules } from './en/rules.ts'
 import { shell } from './en/shell.ts'
@@ -10,4 +9,4 @@ import { tape } from './en/tape.ts'
 import { why } from './en/why.ts'
 
 /** The page's own texts. Those of a lens come with the lens: see `AreaTexts`. */
-export const en = { shell, stage, tape, jump, branches, lens, why, help, legend, rules } as const
+export const en = { shell, stage, tape, jump, branches, lens, why, help, rules } as const

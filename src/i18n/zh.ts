@@ -3,7 +3,6 @@ import type { en } from './en.ts'
 import { branches } from './zh/branches.ts'
 import { help } from './zh/help.ts'
 import { jump } from './zh/jump.ts'
-import { legend } from './zh/legend.ts'
 import { lens } from './zh/lens.ts'
 import { rules } from './zh/rules.ts'
 import { shell } from './zh/shell.ts'
@@ -20,6 +19,5 @@ export const zh: { readonly [A in keyof typeof en]: Catalogue<(typeof en)[A]> } 
   lens,
   why,
   help,
-  legend,
   rules,
 }

@@ -113,7 +113,6 @@ export const stage = {
   toLeaderNow: (p: { name: string }) => `the leader (${p.name})`,
   send: 'Send',
   close: 'Close',
-  heldByForm: 'Time waits while you write.',
   requests: 'Requests',
   // names for people who do not see the picture
   memberButton: (p: { name: string; role: string; term: number; last: number; commit: number }) =>

@@ -105,7 +105,6 @@ export const stage: Catalogue<typeof en> = {
   toLeaderNow: (p) => `领导者（${p.name}）`,
   send: '发送',
   close: '关闭',
-  heldByForm: '你填的时候，时间停着。',
   requests: '请求',
   memberButton: (p) => `${p.name}，${p.role}，任期 ${p.term}，日志到 ${p.last}，提交到 ${p.commit}`,
   memberDown: (p) => `${p.name}，${p.role}，磁盘上：任期 ${p.term}，日志到 ${p.last}，提交到 ${p.commit}`,
