@@ -92,7 +92,7 @@ test(
     await lens(page).getByRole('button', { name: 'Crash', exact: true }).click()
     await lens(page).getByRole('button', { name: 'Restart', exact: true }).click()
     await expect(lens(page).getByRole('status').filter({ hasText: 'died with this line' })).toContainText(
-      'discovery failed: walpb: crc mismatch',
+      'walpb: crc mismatch',
     )
     await expect(page.getByRole('region', { name: 'Narration' })).toContainText('walpb: crc mismatch')
     await lens(page).getByRole('button', { name: 'why?' }).click()

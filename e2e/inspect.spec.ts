@@ -128,7 +128,7 @@ test(
     const flipped = wal.slice()
     flipped[2900] = (flipped[2900] ?? 0) ^ 0x40
     await drop(page, name, flipped)
-    await expect(card).toContainText('discovery failed: walpb: crc mismatch')
+    await expect(card).toContainText('walpb: crc mismatch')
 
     await drop(page, name, wal.slice(0, 5484))
     await expect(card).toContainText('after it cut off a torn tail')
@@ -290,7 +290,7 @@ test(
     await drop(page, name, flipped)
     await expect(lens(page).getByRole('article', { name: 'Verdict' })).toContainText('walpb: crc mismatch')
     await lens(page).getByRole('button', { name: 'Open in the lab: 3.4' }).click()
-    await expect(page.getByText('discovery failed: walpb: crc mismatch').first()).toBeVisible()
+    await expect(page.getByText('walpb: crc mismatch').first()).toBeVisible()
     await expect(page.getByRole('button', { name: /^solo, down/ })).toBeVisible()
   },
 )

@@ -193,7 +193,7 @@ describe('what is damaged ends as etcd ends', () => {
       return bytes
     })
     const { sim } = ask(recordingOf(configOf(flipped)), 'wait 1s\n')
-    expect(lastWords(sim)).toEqual(['solo: discovery failed: walpb: crc mismatch'])
+    expect(lastWords(sim)).toEqual(['solo: walpb: crc mismatch'])
     expect(sim.member('solo').status).toBe('down')
   })
 

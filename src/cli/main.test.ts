@@ -78,7 +78,7 @@ test('run tells who ended by itself, with the last line of its log', async () =>
   const line = expect.stringContaining('already been bootstrapped') as string
   expect((await report('run', '--script', script)).died).toMatchObject([{ member: 'n1', line }])
   expect((await etcdscope('run', '--script', script)).out).toMatch(
-    /n1 ended by itself at .+: discovery failed/,
+    /n1 ended by itself at .+: member \w+ has already been bootstrapped/,
   )
 })
 

@@ -1,11 +1,16 @@
 import { utf8, textOf } from '../base/bytes.ts'
+import { factsOf, type ReleaseName } from '../run/releases/releases.ts'
+import { Panic } from './program.ts'
 
-/** Words of a line that etcdctl reads from stdin. As in 3.4, single quotes cut at the number of words, not at their end. */
-export function argify(text: string): readonly string[] {
+/** Words of a line that etcdctl reads from stdin. */
+export function argify(text: string, release: ReleaseName): readonly string[] {
   const words = text.match(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?/g) ?? []
   return words.map((word) => {
-    if (word.startsWith("'")) return word.slice(1, Math.max(1, words.length - 1))
-    return word.startsWith('"') ? (unquoted(word) ?? word) : word
+    if (!word.startsWith("'")) return word.startsWith('"') ? (unquoted(word) ?? word) : word
+    const end = (factsOf(release).has('cuts-single-quotes') ? words.length : word.length) - 1
+    if (end >= 1 && end <= word.length) return word.slice(1, end)
+    const bounds = end < 1 ? `[1:${end}]` : `[:${end}] with length ${word.length}`
+    throw new Panic(`runtime error: slice bounds out of range ${bounds}`)
   })
 }
 

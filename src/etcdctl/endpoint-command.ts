@@ -1,5 +1,5 @@
 import type { HashResponse, StatusResponse } from '../pb/rpcpb.ts'
-import { ofRelease, type ByRelease } from '../run/releases/releases.ts'
+import { ofRelease, type ByRelease, factsOf } from '../run/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
 import { JSON_NULL, jsonList, jsonObject, jsonText, jsonTruth, omitNoText, type GoJson } from './go-json.ts'
 import { goDuration } from '../base/go-duration.ts'
@@ -254,14 +254,11 @@ function toldJson({ shell }: Invocation, told: readonly GoJson[]): GoJson {
   return told.length === 0 ? ofRelease(NOBODY, shell.release) : jsonList(told)
 }
 
-/** Older ones ask for the members without a word of who asks. */
-const SAYS_WHO: ByRelease<boolean> = { '3.4': false, '3.5': true }
-
 /** Who is not let in here ends with another exit code than elsewhere. */
 function* askForMembers(line: Invocation): Generator<Effect, Reply, Resumed> {
   try {
     const call = line.callOf(memberListOf(line))
-    return yield* callOne(ofRelease(SAYS_WHO, line.shell.release) ? call : { ...call, token: '' })
+    return yield* callOne(factsOf(line.shell.release).has('lists-unnamed') ? { ...call, token: '' } : call)
   } catch (error) {
     throw error instanceof ExitError ? new ExitError(EXIT_ERROR, error.message) : error
   }

@@ -1,4 +1,5 @@
 import { hexOf, id64 } from '../base/id64.ts'
+import { factsOf } from '../run/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
 import { memberListOf, type Invocation } from './invocation.ts'
@@ -12,6 +13,7 @@ import {
   type Effect,
   type Program,
   type Resumed,
+  Panic,
 } from './program.ts'
 
 const PEER_URLS: FlagSpec = {
@@ -98,7 +100,10 @@ function* memberUpdate(line: Invocation): Program {
 
 function* memberPromote(line: Invocation): Program {
   const id = memberOf(line)
-  line.print(yield* line.ask({ verb: 'member-promote', id }), { subject: id })
+  const response = yield* line.ask({ verb: 'member-promote', id })
+  if (line.format !== 'simple' && factsOf(line.shell.release).has('panics-at-promotion'))
+    throw new Panic('runtime error: invalid memory address or nil pointer dereference')
+  line.print(response, { subject: id })
   return 0
 }
 

@@ -123,7 +123,8 @@ function watchLines({ events }: WatchResponse, options: SimpleOptions): string {
 
 /** What goes to stderr when the server ends a watch. */
 export function canceledLine({ compactRevision, cancelReason }: WatchResponse): string {
-  const reason = compactRevision > 0 ? 'etcdserver: mvcc: required revision has been compacted' : cancelReason
+  const reason =
+    compactRevision !== 0 ? 'etcdserver: mvcc: required revision has been compacted' : cancelReason
   return `watch was canceled (${reason})\n`
 }
 

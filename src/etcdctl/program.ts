@@ -115,6 +115,7 @@ export interface ClientFiles {
   migrate(dir: string, version: string, force: boolean): string | null
   /** A file of this name, or a folder. */
   exists(path: string): boolean
+  isFolder(path: string): boolean
 }
 
 /** What surrounds a command. */
@@ -183,5 +184,12 @@ export class ExitError extends Error {
     message: string,
   ) {
     super(message)
+  }
+}
+
+/** The tool panics. DIFF(etcd): Go tells where, too. */
+export class Panic extends ExitError {
+  constructor(message: string) {
+    super(2, message)
   }
 }

@@ -3,7 +3,7 @@ import { nameOf, pathOf, type CommandSpec } from './command-spec.ts'
 import { findCommand } from './find-command.ts'
 import { Invocation } from './invocation.ts'
 import { HELP_ASKED, parseFlags, type Flags } from './pflag.ts'
-import { EXIT_ERROR, ExitError, type Program, type CommandShell } from './program.ts'
+import { EXIT_ERROR, ExitError, type Program, type CommandShell, Panic } from './program.ts'
 import type { Tool } from './tool.ts'
 
 /** A command line of a tool as a program under way; its words and exit codes are those of the tool's release. */
@@ -50,7 +50,7 @@ export function* runTool(tool: Tool, argv: readonly string[], shell: CommandShel
     return yield* parsed.flags.has('user') ? asUser(invocation, running) : running
   } catch (error) {
     if (!(error instanceof ExitError)) throw error
-    shell.err(`Error: ${error.message}\n`)
+    shell.err(`${error instanceof Panic ? 'panic' : 'Error'}: ${error.message}\n`)
     return error.exit
   }
 }

@@ -62,9 +62,8 @@ it.each<[ReleaseName, string, Readonly<Record<string, string>>, string, number]>
   })
 })
 
-it('a flag counts before its variable, and one of another release is known there', () => {
+it('a variable counts as its flag, and a flag of another release is known there', () => {
   const variables = new Map([
-    ['NAME', 'n1'],
     ['INITIAL_CLUSTER_TOKEN', 'blue'],
     ['FOO', 'passed over'],
   ])

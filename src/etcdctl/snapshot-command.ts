@@ -1,3 +1,4 @@
+import { cleanPath } from '../base/clean-path.ts'
 import { ofRelease } from '../run/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
 import type { Invocation } from './invocation.ts'
@@ -86,7 +87,15 @@ function* snapshotSave(line: Invocation): Program {
       `snapshot must be requested to one selected node, not multiple [${list}]`,
     )
   }
-  const request = { verb: 'snapshot', path } as const
+  if (line.shell.files.isFolder(path)) {
+    const part = `${path}.part`
+    throw new ExitError(
+      EXIT_INTERRUPTED,
+      `could not rename ${part} to ${path} (rename ${part} ${path}: file exists)`,
+    )
+  }
+  // DIFF(etcd): a folder that is not there is made.
+  const request = { verb: 'snapshot', path: cleanPath(path) } as const
   // Only who says how long it may take is told when that is over.
   const call = line.flags.has('command-timeout')
     ? line.callOf(request, endpoints)

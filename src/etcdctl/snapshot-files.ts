@@ -1,6 +1,6 @@
 import { quotedText } from '../base/go-quoted.ts'
 import { hexOf, id64 } from '../base/id64.ts'
-import { parseInitialCluster } from '../run/recording/initial-cluster.ts'
+import { parseInitialCluster, hasUrlTwice } from '../run/recording/initial-cluster.ts'
 import { ofRelease, type ByRelease } from '../run/releases/releases.ts'
 import { jsonNumber, jsonObject, jsonText, type GoJson } from './go-json.ts'
 import { humanBytes } from '../base/human-bytes.ts'
@@ -161,10 +161,15 @@ export function snapshotRestore(line: Invocation): number {
   }
   const mismatch = advertisesOtherwise(name, own.peerURLs, advertised)
   if (mismatch !== null) fail(mismatch)
+  const twice = hasUrlTwice(members)
+  if (twice !== null) fail(twice)
   const dir = line.flags.get('data-dir') ?? `${name}.etcd`
   if (line.shell.files.exists(dir)) {
     fail(`data-dir ${quotedText(dir)} ${ofRelease(DIR_IS_THERE, line.shell.release)}`)
   }
+  const walDir = line.text('wal-dir')
+  if (walDir !== '' && line.shell.files.exists(walDir)) fail(`wal-dir ${quotedText(walDir)} exists`)
+  if (walDir !== '') fail('--wal-dir does nothing here: in a lab the log lies in the data dir')
   const token = line.flags.get('initial-cluster-token') ?? 'etcd-cluster'
   const plan = { path, dir, name, cluster, token, bump, skipHashCheck: line.on('skip-hash-check') }
   const refusal = line.shell.files.restore(plan)

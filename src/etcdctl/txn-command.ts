@@ -1,5 +1,6 @@
 import { hexOf, id64 } from '../base/id64.ts'
 import type { TxnCompare, TxnOp } from '../run/input/client-request.ts'
+import { factsOf } from '../run/releases/releases.ts'
 import { commandsOf, nameOf, type CommandSpec } from './command-spec.ts'
 import { commandNamed } from './find-command.ts'
 import { parseGoInt } from './go-int.ts'
@@ -16,6 +17,7 @@ import {
   type Effect,
   type Program,
   type Resumed,
+  Panic,
 } from './program.ts'
 import { argify, unquoted } from './argify.ts'
 
@@ -63,7 +65,8 @@ function* txn(line: Invocation): Program {
   }
   prompt('compares:')
   const compare: TxnCompare[] = []
-  for (let text = yield* nextText(); text !== null; text = yield* nextText()) compare.push(compareOf(text))
+  for (let text = yield* nextText(); text !== null; text = yield* nextText())
+    compare.push(compareOf(text, line))
   prompt('success requests (get, put, del):')
   const success = yield* ops(line)
   prompt('failure requests (get, put, del):')
@@ -108,7 +111,7 @@ const RESULTS: Readonly<Record<string, TxnCompare['result']>> = {
 }
 
 /** `mod("key") > "0"`; what follows is not looked at. */
-function compareOf(text: string): TxnCompare {
+function compareOf(text: string, { shell }: Invocation): TxnCompare {
   const bad = (why: string): never => {
     throw new ExitError(EXIT_INVALID_INPUT, why)
   }
@@ -126,7 +129,8 @@ function compareOf(text: string): TxnCompare {
   const target = Object.hasOwn(TARGETS, word) ? TARGETS[word] : undefined
   if (target === undefined) return bad(`malformed comparison: ${text} (unknown target ${word})`)
   const result = RESULTS[sign[1] ?? '']
-  if (result === undefined) return bad(`malformed comparison: ${text} (unknown operator ${sign[1] ?? ''})`)
+  if (result === undefined) throw new Panic('Unknown result op')
+  if (target === 'LEASE' && factsOf(shell.release).has('panics-at-lease')) throw new Panic('bad value')
   if (target === 'VALUE') return { target, key: key.text, result, value: value.text }
   const number = parseGoInt(value.text, target === 'LEASE' ? 16 : 10)
   if (typeof number !== 'bigint') return bad(`invalid txn compare request: ${text}`)
@@ -142,7 +146,7 @@ function quotedAt(text: string, from: number): { readonly text: string; readonly
 }
 
 function* opOf(text: string, line: Invocation): Generator<Effect, TxnOp, Resumed> {
-  const args = argify(text)
+  const args = argify(text, line.shell.release)
   const [verb = '', ...rest] = args
   if (args.length < 2) throw new ExitError(EXIT_INVALID_INPUT, `invalid txn compare request: ${text}`)
   const spec = commandNamed(commandsOf([PUT, GET, DEL], line.shell.release), verb)

@@ -73,7 +73,7 @@ function* interactive(line: Invocation): Program {
       const word = ofRelease({ '3.4': 'Error', '3.5': 'error' }, line.shell.release)
       throw new ExitError(EXIT_INVALID_INPUT, `${word} reading watch request line: EOF`)
     }
-    const words = argify(heard.text.replace(/\n$/, ''))
+    const words = argify(heard.text.replace(/\n$/, ''), line.shell.release)
     if (words.length < 1)
       line.shell.err(`Invalid command: ${heard.text.replace(/\n$/, '')} (watch and progress supported)\n`)
     else if (words[0] === 'progress') {
@@ -85,11 +85,12 @@ function* interactive(line: Invocation): Program {
   }
 }
 
-/** Every open watch is told of it. */
+/** Every open watch is told of it, unless one is still behind. */
 function* progress(line: Invocation, watching: readonly Watching[]): Generator<Effect, void, Resumed> {
   if (watching.length === 0) return
   const reply = yield* callOne(line.callOf({ verb: 'watch-progress' }))
-  if (reply.ok) for (const { stream } of watching) tell(line, reply.response, [], stream)
+  if (!reply.ok || reply.response.kind !== 'watch' || reply.response.header.revision === 0) return
+  for (const { stream } of watching) tell(line, reply.response, [], stream)
 }
 
 /** `watch [options] key [end] [-- command …]`, typed in interactive mode. */

@@ -167,6 +167,7 @@ const SINCE: Readonly<Record<LaterVersion, string>> = {
   2: '那时你丢弃或拖延过的消息，现在会照常送到',
   3: '进程一停，客户端的连接就断；网络分区要过五秒才察觉；磁盘再慢，领导者也照常发心跳',
   4: '`endpoint status` 报的任期，改为最后应用的条目的任期；成员正在参选时，它自己的任期可能更大',
+  5: '磁盘满了，碎片整理会失败；在较旧的补丁版本里，学习者改了地址就会被列为投票成员',
 }
 
 function addressProblem(p: AddressProblem): string {

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { describe, expect, it, test } from 'vitest'
 
 import { LANGS } from '../i18n/catalogue.ts'
 import { pasted as en } from '../i18n/en/pasted.ts'
@@ -150,4 +150,53 @@ test('the present is the end of a log, however long it is and whatever its time 
   const long = `${lost}\n${'.\n'.repeat(50_000)}${elected('2026-03-02T10:00:00.000Z')}`
   expect(saidIn(long)).not.toContain('no-leader')
   expect(saidIn(`${elected('2026-03-01T17:00:00.000123+0800')}\n${lost}`)).toContain('no-leader')
+})
+
+describe('says no more than the text does', () => {
+  function understood(...lines: readonly string[]): {
+    up: number
+    voters: number
+    deposed: number
+    said: readonly string[]
+  } {
+    const pasted = readPasted(lines.join('\n'))
+    if (!pasted.ok) throw new Error(pasted.error)
+    const { up, voters, deposed } = clusterOf(pasted.value)
+    return { up, voters, deposed: deposed.length, said: pasted.value.sayings.map(({ id }) => id) }
+  }
+  const ill = (why: string): readonly string[] =>
+    ['a', 'b'].map((host) => `${host}:2379 is unhealthy: failed to commit proposal: ${why}`)
+
+  it('who tells of an alarm, or asks for a name, has answered', () => {
+    expect(understood(...ill('Active Alarm(s): NOSPACE '))).toMatchObject({ up: 2, said: ['no-space'] })
+    expect(understood(...ill('Active Alarm(s): CORRUPT '))).toMatchObject({ up: 2, said: ['corrupt'] })
+    expect(understood(...ill('etcdserver: user name is empty'))).toMatchObject({ up: 2, said: ['no-name'] })
+    expect(understood(...ill('etcdserver: rpc not supported for learner'))).toMatchObject({ voters: 0 })
+    expect(understood(...ill('context deadline exceeded'))).toMatchObject({ up: 0, said: [] })
+  })
+
+  it('leaders of two clusters have not deposed each other', () => {
+    const status = (n: number): string =>
+      `{"Endpoint":"h${n}:2379","Status":{"header":{"cluster_id":${n},"member_id":${n}},"leader":${n},"raftTerm":${n}}}`
+    expect(understood(`[${status(1)},${status(2)}]`)).toMatchObject({ deposed: 0, said: ['other-cluster'] })
+  })
+
+  it.each([
+    ['Jan 01 10:00:00 h etcd[1]: *', 'Jan 01 10:00:02 h etcd[1]: *'],
+    ['{"ts":1767261600.1,"msg":"*"}', '{"ts":1767261602.1,"msg":"*"}'],
+    ['*', '*'],
+  ])('an election ends the time without a leader in lines like %s', (first, second) => {
+    const [lost, elected] = ['82 lost leader 91 at term 2', '82 elected leader 91 at term 3']
+    expect(understood(first.replace('*', lost), second.replace('*', elected)).said).toEqual(['elected'])
+    expect(understood(first.replace('*', elected), second.replace('*', lost)).said).toContain('no-leader')
+  })
+
+  it('reads numbers as Prometheus prints them, and takes none that stands at 0 for a complaint', () => {
+    const found = understood(
+      'etcd_server_has_leader{instance="a:2379"} 1 1767261600000',
+      'etcd_server_has_leader{instance="b:2379"} 1 1767261600000',
+      'grpc_server_handled_total{grpc_code="DeadlineExceeded"} 0 1767261600000',
+    )
+    expect(found).toMatchObject({ up: 2, said: [] })
+  })
 })

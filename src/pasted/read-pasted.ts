@@ -3,7 +3,7 @@ import { ok, refuse, type Result } from '../base/result.ts'
 import { counterIn, membersOf } from './counters.ts'
 import type { Pasted, PastedMember, PastedSaying } from './reading.ts'
 import { type PrintedRow, rowsIn } from './rows.ts'
-import { timeOf } from './when.ts'
+import { clockOf, timeOf } from './when.ts'
 import { SAYING_IDS, type SayingId, sayingIn } from './sayings.ts'
 
 /** Megabytes of a log are read in a second; more is a file for `grep`. */
@@ -20,7 +20,8 @@ export function readPasted(text: string): Result<Pasted, PastedRefusal> {
   const { rows, documents, lines } = rowsIn(text)
   for (const row of rows) found.row(row)
   const counters = lines.flatMap((line) => counterIn(line) ?? [])
-  for (const line of lines) if (counterIn(line) === null) found.line(line)
+  const clock = documents.length > 0 ? timeOf : clockOf(lines)
+  for (const line of lines) if (counterIn(line) === null) found.line(line, clock(line))
   for (const document of documents) found.document(document)
   for (const member of membersOf(counters)) found.member(member)
   if (counters.some(({ name, value }) => name === 'etcd_server_has_leader' && value === 0))
@@ -33,6 +34,7 @@ export function readPasted(text: string): Result<Pasted, PastedRefusal> {
 
 const UNKNOWN: PastedMember = {
   id: null,
+  cluster: null,
   name: null,
   endpoint: null,
   peerUrls: [],
@@ -54,6 +56,8 @@ const ENDED_BY_ELECTION: readonly SayingId[] = ['no-leader', 'elections', 'propo
 /** What a client says of a member that does not answer: it tries again. */
 const RETRIES = /^retrying of unary invoker failed/
 
+const HAS_ANSWERED = /Active Alarm|etcdserver: (?!no leader|request timed out|server stopped)/
+
 class Found {
   members: readonly PastedMember[] = []
   /** By what was hashed: `revision 100`, with the compaction before it where that is told. */
@@ -68,6 +72,9 @@ class Found {
       const line = `${hashed}: hashes ${[...hashes].join(', ')}`
       if (hashes.size > 1) this.said.set('corrupt', { line, times: hashes.size, at: null })
     }
+    const clusters = new Set(this.members.flatMap(({ cluster }) => cluster ?? []))
+    if (clusters.size > 1)
+      this.said.set('other-cluster', { line: `cluster_id ${[...clusters].join(', ')}`, times: 1, at: null })
     return SAYING_IDS.flatMap((id) => {
       const said = this.said.get(id)
       if (said === undefined || this.isOver(id, said.at)) return []
@@ -92,6 +99,7 @@ class Found {
       const leads = text('is leader')
       this.member({
         id: hexOf(id),
+        cluster: text('clusterid'),
         endpoint: hostOf(text('endpoint')),
         answers: true,
         version: text('version'),
@@ -104,10 +112,10 @@ class Found {
       })
       this.line(text('errors') ?? '')
     } else if (row.has('health')) {
-      this.member({ endpoint: hostOf(text('endpoint')), answers: text('health') === 'true' })
+      this.asked(text('endpoint'), text('health') === 'true', text('error') ?? '')
       this.line(text('error') ?? '')
-    } else if (row.has('hash revision')) {
-      this.hash(text('endpoint'), text('hash'), text('hash revision'))
+    } else if (row.has('hash revision') || row.has('hashrevision')) {
+      this.hash(text('endpoint'), text('hash'), text('hash revision', 'hashrevision'))
     } else if (row.has('peer addrs') || row.has('peerurl')) {
       this.listed(
         hexOf(id),
@@ -147,11 +155,14 @@ class Found {
         this.listed(id, textOf(member.name), urls('peerURLs'), clients, member.isLearner === true)
       }
     } else if (typeof health === 'boolean') {
-      this.member({ endpoint: hostOf(textOf(document.endpoint)), answers: health })
+      this.asked(textOf(document.endpoint), health, textOf(document.error) ?? '')
       this.line(textOf(document.error) ?? '')
+    } else if (health === 'false' && typeof document.reason === 'string') {
+      // Of `/health`.
+      this.line(document.reason)
     } else if (typeof msg === 'string') {
       const more = [document.error, document.reason].filter((one) => typeof one === 'string')
-      const at = timeOf(textOf(document.ts) ?? '')
+      const at = typeof document.ts === 'number' ? document.ts * 1000 : timeOf(textOf(document.ts) ?? '')
       if (!RETRIES.test(msg) || this.members.length === 0) this.line([msg, ...more].join(': '), at)
     } else if (document.raftTerm !== undefined && isRecord(document.header)) {
       this.status(textOf(endpoint), document)
@@ -175,12 +186,18 @@ class Found {
     const hash = /^(\S+:\d+), (\d+), (\d+)$/.exec(line)
     if (hash !== null) return this.hash(hash[1] ?? '', hash[2] ?? '', hash[3] ?? '')
     const health = /^(\S+) is (un)?healthy: /.exec(line)
-    if (health !== null)
-      return this.member({ endpoint: hostOf(health[1] ?? ''), answers: health[2] === undefined })
-    const silent = /^Failed to get the status of endpoint (\S+)/.exec(line)
-    if (silent !== null) return this.member({ endpoint: hostOf(silent[1] ?? ''), answers: false })
+    const failed = /^Failed to get the (?:status|hash) of endpoint (\S+)/.exec(line)
+    const endpoint = (health ?? failed)?.[1]
+    if (endpoint !== undefined) {
+      this.asked(endpoint, health !== null && health[2] === undefined, line)
+      // That a member is silent is told of the member.
+      if (!HAS_ANSWERED.test(line)) return
+    }
     const id = sayingIn(line)
     if (id === null) return
+    // Lines without a time stand in the order in which they were written.
+    if (id === 'elected' && at === null && this.said.get('no-leader')?.line.includes('lost leader') === true)
+      this.said.delete('no-leader')
     if (id === 'elected' && at !== null) this.elected = Math.max(at, this.elected ?? at)
     const said = this.said.get(id)
     if (said === undefined) this.said.set(id, { line: line.slice(0, LINE_SHOWN), times: 1, at })
@@ -188,6 +205,12 @@ class Found {
       said.times++
       said.at = at === null || said.at === null ? null : Math.max(at, said.at)
     }
+  }
+
+  /** Who says that an alarm stands, or that he may not be asked so, has answered. */
+  private asked(endpoint: string | null, isWell: boolean, error: string): void {
+    const learner = error.includes('not supported for learner')
+    this.member({ endpoint: hostOf(endpoint), answers: isWell || HAS_ANSWERED.test(error), learner })
   }
 
   /** Hashes of one revision, behind the same compaction, can be compared; up to 3.5 it is not told of which they are. */
@@ -229,6 +252,7 @@ class Found {
     const id = digits(header.member_id)
     this.member({
       id: hexOf(id),
+      cluster: digits(header.cluster_id) || null,
       endpoint: hostOf(endpoint),
       answers: true,
       version: textOf(status.version),

@@ -5,6 +5,8 @@ import type { SayingId } from './sayings.ts'
 export interface PastedMember {
   /** Hex, as etcd prints it. */
   readonly id: string | null
+  /** The id of its cluster, in decimals. */
+  readonly cluster: string | null
   readonly name: string | null
   /** As it was asked: `10.0.0.1:2379`. */
   readonly endpoint: string | null
@@ -62,8 +64,12 @@ export function clusterOf({ members }: Pasted): PastedCluster {
   const furthest = Math.max(...members.map(({ index }) => index ?? 0))
   const leading = members.filter(({ leads }) => leads === true)
   // A member tells the term of the last entry that it applied: in that one somebody has led.
-  const newest = Math.max(...members.map(({ term }) => term ?? 0))
-  const deposed = leading.filter(({ term }) => term !== null && term < newest)
+  const deposed = leading.filter(({ term, cluster }) =>
+    members.some(
+      (one) =>
+        (one.cluster ?? cluster) === (cluster ?? one.cluster) && term !== null && term < (one.term ?? 0),
+    ),
+  )
   const releases = members.flatMap(({ version }) => /^\d+\.\d+/.exec(version ?? '')?.[0] ?? [])
   return {
     voters: voters.length,

@@ -15,13 +15,13 @@ const INSPECT_LOG = 'journalctl -u etcd --since -10m | grep -v \'"level":"info"\
 
 export const SAYINGS = {
   corrupt: {
-    is: /corrupt cluster|alarm:CORRUPT|found data inconsistency|checkInitialHashKV|hash values? mismatch/,
+    is: /corrupt cluster|alarm:CORRUPT|Alarm(\(s\):)? CORRUPT|found data inconsistency|checkInitialHashKV|hash values? mismatch/,
     scene: 'not-the-same',
     next: [HASHES, 'etcdctl snapshot save backup.db'],
   },
   'no-quorum': { is: /etcdInsufficientMembers/, scene: 'quorum-lost', next: [STATUS, MEMBERS] },
   'no-leader': {
-    is: /etcdserver: no leader|no leader at term|etcdNoLeader|lost leader [\da-f]+ at term/,
+    is: /etcdserver: no leader|RAFT NO LEADER|no leader at term|etcdNoLeader|lost leader [\da-f]+ at term/,
     scene: 'too-many',
     next: [STATUS, 'etcdctl endpoint health --cluster'],
   },

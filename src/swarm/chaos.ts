@@ -5,6 +5,7 @@ import type { MemberRequest } from '../run/input/client-request.ts'
 import { calmInputs, drawInput } from '../run/input/input-draw.ts'
 import { INPUT_KINDS, inputSpec, type Input, type InputKind, type Name } from '../run/input/input.ts'
 import type { SimMicros } from '../run/position.ts'
+import { factsOf } from '../run/releases/releases.ts'
 
 /** What the swarm may do, and how often, relative to each other. */
 export type ChaosWeights = Readonly<Record<InputKind | KeyAct | MemberAct, number>>
@@ -173,6 +174,11 @@ export class Chaos {
     if (act === 'member-update') {
       const moved = this.rng.pick(present)
       const peerURLs = [`http://10.0.1.${this.rng.between(1, 200)}:2380`]
+      // Nobody does that to a learner where it spoils the list of members.
+      const spoils = [sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])].some(
+        (release) => factsOf(release).has('update-forgets-learner'),
+      )
+      if (spoils && moved.standing !== 'voter') return null
       return ask({ verb: act, id: hexOf(moved.id), peerURLs })
     }
     const promotes = act === 'member-promote'

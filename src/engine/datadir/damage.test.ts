@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
+import { dyingLine } from '../../run/releases/dying-line.ts'
 import { Disk } from '../disk/disk.ts'
 import { recover } from '../etcdserver/start/recover.ts'
 import { DEFAULT_SEGMENT_BYTES } from '../wal/wal.ts'
@@ -83,7 +84,7 @@ describe('a damaged data dir', () => {
     expect(verdict(changed(SOLO, WAL, flip(A_MIDDLE_RECORD)))).toMatchObject({
       boots: false,
       repaired: false,
-      fatal: 'discovery failed: walpb: crc mismatch',
+      fatal: 'walpb: crc mismatch',
       after_boot: null,
     })
   })
@@ -125,7 +126,7 @@ describe('a damaged data dir', () => {
       })
       const fatal = verdict(files).fatal ?? null
       const started = recover(diskOf(files), factsOf('3.4'), DEFAULT_SEGMENT_BYTES)
-      expect(fatal).toBe(started.ok ? null : started.error)
+      expect(fatal).toBe(started.ok ? null : dyingLine(started.error, '3.4'))
       seen.add(fatal)
     }
     expect(seen.size).toBeGreaterThan(3)

@@ -2,6 +2,7 @@ import type { Id64 } from '../../base/id64.ts'
 import { refuse, type Result } from '../../base/result.ts'
 import { decodePayload } from '../../pb/etcdserverpb-codec.ts'
 import { revisionHeader } from '../../pb/rpcpb.ts'
+import { dyingLine } from '../../run/releases/dying-line.ts'
 import {
   factsOf,
   type Minor,
@@ -155,7 +156,8 @@ function boot(member: MemberRead, etcd: ReleaseFacts): Boot {
   })
   const repaired = state.ok && wal.torn !== null
   const beginsNowhere = !etcd.readsSnapFiles && wal.snapshots.length === 0
-  if (!state.ok) return { member, repaired, state: refuse({ fatal: state.error, stopsAt: null }) }
+  if (!state.ok)
+    return { member, repaired, state: refuse({ fatal: dyingLine(state.error, etcd.release), stopsAt: null }) }
   const panic = beginsNowhere ? NIL_POINTER : raftPanic(state.value, wal)
   const death = panic === null ? diesReplaying(wal, state.value, etcd) : { fatal: panic, stopsAt: null }
   return { member, repaired, state: death === null ? state : refuse(death) }

@@ -44,7 +44,7 @@ export function applyRequest(
   }
   const isRaised = (kind: string): boolean => to.alarms.some((one) => one.alarm === kind)
   if (isRaised('CORRUPT')) return ERRORS.corrupt
-  if (isRaised('NOSPACE') && quotaCost(request) > 0) return ERRORS.noSpace
+  if (isRaised('NOSPACE') && quotaCost(request, to.etcd) > 0) return ERRORS.noSpace
   const refusal = to.auth.enabled ? refusesRequest(to, request) : null
   if (refusal !== null) return refusal
   if (put !== undefined) return applyPut(to, put, header)
@@ -66,7 +66,7 @@ export function applyRequest(
   if (leaseRevoke !== undefined) return revoke(to, leaseRevoke.id, header)
   if (auth !== undefined) {
     const told = header(kv.rev)
-    const outcome = applyAuth(to.auth, auth, told, `${told.memberId} ${request.header.id}`, to.etcd.auth)
+    const outcome = applyAuth(to.auth, auth, told, `${told.memberId} ${request.header.id}`, to.etcd)
     to.auth = outcome.auth
     return outcome.answer
   }

@@ -8,7 +8,7 @@ import type { Alarms } from './rpc/alarms.ts'
 import { authApplied } from './rpc/auth.ts'
 import { ERRORS } from './rpc/errors.ts'
 import { headerOf } from './rpc/header.ts'
-import { quotaCost } from './rpc/quota.ts'
+import { fitsQuota } from './rpc/quota.ts'
 import { raiseNoSpace } from './rpc/raise-no-space.ts'
 import { retryLeases } from './rpc/relay.ts'
 import { tellWatches } from './rpc/watch-turns.ts'
@@ -92,21 +92,10 @@ function resultOf(server: ServerState, request: InternalRaftRequest, host: Serve
   if (request.leaseGrant !== undefined) scheduleExpiry(server, host)
   if (request.leaseGrant !== undefined || request.leaseRevoke !== undefined) retryLeases(server, host)
   if (request.auth !== undefined) return authApplied(server, request.auth, result, host)
-  return withinQuota(server, request, result)
+  // What came through while the quota was passed is applied, and refused all the same (etcd's quotaApplierV3).
+  return fitsQuota(server, request) ? result : ERRORS.noSpace
 }
 
 function isFull({ api }: ServerState): boolean {
   return api.alarms.some(({ alarm }) => alarm === 'NOSPACE')
-}
-
-/** What came through while the quota was passed is applied, and refused all the same (etcd's quotaApplierV3). */
-function withinQuota(
-  server: ServerState,
-  request: InternalRaftRequest,
-  result: ApiResponse,
-): ApiResponse | string {
-  const { quotaBytes } = server.options
-  if (quotaBytes <= 0) return result
-  const cost = quotaCost(request)
-  return cost === 0 || server.backend.size.total + cost < quotaBytes ? result : ERRORS.noSpace
 }

@@ -40,7 +40,13 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
   const isNew = entry.index > consistentIndex
   if (isNew) server.consistentIndex = entry.index
   // A start that found the members in the backend knows already what such an entry changed.
-  if (!isNew && entry.type !== 'EntryNormal' && server.options.etcd.members === 'backend') return
+  if (
+    !isNew &&
+    entry.type !== 'EntryNormal' &&
+    server.options.etcd.members === 'backend' &&
+    !isForgotten(server, entry)
+  )
+    return
   const kind =
     entry.type === 'EntryNormal'
       ? applyNormal(server, entry, isNew, host)
@@ -51,6 +57,17 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
   if (server.options.etcd.has('leaves-index-behind') && asksForAlarms(entry))
     server.consistentIndex = consistentIndex
   host.event({ kind: 'applied', index: entry.index, term: entry.term, entry: kind, revision: server.kv.rev })
+}
+
+/** It promotes a member that the backend still calls a learner, and the release makes up for that. */
+function isForgotten({ options, membership }: ServerState, { type, data }: Entry): boolean {
+  if (!options.etcd.mendsPromotions || type !== 'EntryConfChange') return false
+  const change = decodeConfChange(data ?? NO_BYTES)
+  return (
+    change.ok &&
+    kindOfChange(change.value) === 'promoted' &&
+    membership.member(change.value.nodeId)?.isLearner === true
+  )
 }
 
 function applyConfChange(server: ServerState, entry: Entry, host: ServerHost): EntryKind {
@@ -64,7 +81,7 @@ function applyConfChange(server: ServerState, entry: Entry, host: ServerHost): E
   if (refusal === null) {
     const kind = kindOfChange(change)
     const made = { index: entry.index, kind, id: change.nodeId }
-    server.membership = server.membership.with(change)
+    server.membership = server.membership.with(change, server.options.etcd.has('update-forgets-learner'))
     membersChanged(server, entry.index, [made], host)
   }
   answerChange(server, change, refusal, entry.index, host)
@@ -193,5 +210,6 @@ function answerOwn(server: ServerState, id: Id64, host: ServerHost): void {
   const { name, clientURLs, clusterId } = server.options
   host.log(publishedLine(name, clientURLs, clusterId, goDuration(requestTimeoutOf(server.options.config))))
   host.unwake('publish')
+  if (!server.options.etcd.has('keeps-old-members')) server.backend.dropStrangers(server.stored, host)
   serveClients(server, host)
 }

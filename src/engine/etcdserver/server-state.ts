@@ -167,6 +167,7 @@ export class ServerState {
       raft: etcd.backendKeepsRaft ? { term: appliedTerm, confState } : null,
       storageVersion,
       downgrade: this.downgrade,
+      keepsLearners: etcd.has('forgets-promotion'),
     }
   }
 

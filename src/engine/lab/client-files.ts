@@ -1,5 +1,6 @@
 import { byteText } from '../../base/byte-text.ts'
 import { equalBytes, textOf, utf8 } from '../../base/bytes.ts'
+import { cleanPath } from '../../base/clean-path.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { sha256 } from '../../base/sha256.ts'
 import type { ClientFiles, SnapshotStatus } from '../../etcdctl/program.ts'
@@ -21,16 +22,17 @@ export function clientFiles(
   client: Name,
   apply: (input: Input) => string | null,
 ): ClientFiles {
-  const read = (path: string): Uint8Array | null => sim.fileOf(client, path)
+  const read = (path: string): Uint8Array | null => sim.fileOf(client, cleanPath(path))
   const missing = (path: string): string => `stat ${path}: no such file or directory`
   return {
-    exists: (path) => sim.hasPath(client, path),
+    exists: (path) => sim.hasPath(client, cleanPath(path)),
+    isFolder: (path) => read(path) === null && sim.hasPath(client, cleanPath(path)),
     status(path) {
       const bytes = read(path)
       return bytes === null ? { error: missing(path) } : statusOf(bytes)
     },
     restore({ path, dir, name, cluster, token, bump, skipHashCheck }) {
-      const files = { kind: 'restore-files', client, path, dir } as const
+      const files = { kind: 'restore-files', client, path: cleanPath(path), dir: cleanPath(dir) } as const
       const refusal = refusesBackup(sim, client, path)
       if (read(path) === null) return refusal
       // The copy is made first, and is what gets checked: it stays when it is refused.
@@ -41,16 +43,16 @@ export function clientFiles(
       const bytes = read(path)
       if (bytes === null) return { error: missing(path) }
       const found = hashOfDb(bytes, revision)
-      apply({ kind: 'write-db', client, path, does: 'open' })
+      apply({ kind: 'write-db', client, path: cleanPath(path), does: 'open' })
       return found.ok ? found.value : found
     },
     defragment(dir) {
-      const path = `${dir}/${DB}`
+      const path = cleanPath(`${dir}/${DB}`)
       if (read(path) === null) return missing(path)
       return apply({ kind: 'write-db', client, path, does: 'defragment' })
     },
     migrate(dir, version, force) {
-      const path = `${dir}/${DB}`
+      const path = cleanPath(`${dir}/${DB}`)
       const bytes = read(path)
       if (bytes === null) return missing(path)
       const plan = migrates(bytes, version, newestRelease(sim))
@@ -69,7 +71,7 @@ export function clientFiles(
 
 /** Why a backup cannot be restored, in etcd's words; null when it can. */
 export function refusesBackup(sim: Simulation, client: Name, path: string): string | null {
-  const bytes = sim.fileOf(client, path)
+  const bytes = sim.fileOf(client, cleanPath(path))
   return bytes === null ? `open ${path}: no such file or directory` : refusesHash(bytes)
 }
 

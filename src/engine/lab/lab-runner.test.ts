@@ -149,10 +149,8 @@ test('a member that cannot start says why', () => {
   const { results } = run(
     'wait until leader\netcdctl put a 1\nwait 1s\nflip-byte n1 wal 300\ncrash n1\nrestart n1\nwipe n1\nrestart n1',
   )
-  expect(results[5]).toMatchObject({ stderr: 'n1: discovery failed: walpb: crc mismatch\n', exit: 1 })
-  expect(results[7]?.stderr).toMatch(
-    /^n1: discovery failed: member [0-9a-f]+ has already been bootstrapped\n$/,
-  )
+  expect(results[5]).toMatchObject({ stderr: 'n1: walpb: crc mismatch\n', exit: 1 })
+  expect(results[7]?.stderr).toMatch(/^n1: member [0-9a-f]+ has already been bootstrapped\n$/)
 })
 
 test('a member that is paused is not said to run', () => {

@@ -1,3 +1,4 @@
+import { cleanPath } from '../../base/clean-path.ts'
 import type { Flags } from '../../etcdctl/pflag.ts'
 import {
   parseInitialCluster,
@@ -16,7 +17,8 @@ export interface MachineFlags {
 }
 
 export function dirOf(flags: Flags): string | undefined {
-  return flags.get('data-dir')?.replace(/^\.\/|\/$/g, '')
+  const dir = flags.get('data-dir')
+  return dir === undefined ? dir : cleanPath(dir)
 }
 
 /**

@@ -210,7 +210,10 @@ it.each(MINORS)('every other flag of etcd %s says in one sentence that it does n
     serverStart(sim, 'you', ['--name=n1', `--${flag}=${value}`], new Map())
   expect(others.length).toBeGreaterThan(60)
   for (const flag of others) {
-    const values = serverFlag(flag, release) === 'truth' ? ['true', 'false'] : ['17']
+    const values =
+      serverFlag(flag, release) === 'truth'
+        ? ['true', 'false']
+        : [flag === 'election-timeout' ? '1700' : '17']
     const refused = values.flatMap((value) => {
       const started = start(flag, value)
       return started.does === 'refused' ? [started.why.split(':')[0]] : []
@@ -242,7 +245,7 @@ etcdctl put b 1`)
 })
 
 it.each([
-  ['--election-timeout=false', /does nothing here/],
+  ['--election-timeout=false', /parse error/],
   ['--enable-pprof=T', /does nothing here/],
   ['--listen-peer-urls=http://127.0.0.1:9999', /nobody finds the member/],
   ['--feature-gates=InitialCorruptCheck=yes', /invalid value of InitialCorruptCheck=yes/],

@@ -2,6 +2,7 @@ import { etcdutlOf } from '../../etcdctl/etcdutl.ts'
 import { parseServerLine, type ServerEnd } from '../../etcdctl/server-command.ts'
 import { type Flags, isTrue } from '../../etcdctl/pflag.ts'
 import { badPeerUrls, missesLocalName } from '../../etcdctl/peer-urls.ts'
+import { USUAL_QUOTA_BYTES } from '../../run/recording/config.ts'
 import {
   differentUrls,
   parseInitialCluster,
@@ -9,6 +10,8 @@ import {
   type InitialMember,
 } from '../../run/recording/initial-cluster.ts'
 import type { Input, Name } from '../../run/input/input.ts'
+import { dyingLine } from '../../run/releases/dying-line.ts'
+import type { Release } from '../../run/releases/releases.ts'
 import { hasWal } from '../etcdserver/start/recover.ts'
 import type { SimMember } from '../sim/member.ts'
 import { newestRelease } from '../sim/newest-release.ts'
@@ -38,19 +41,25 @@ export function serverStart(
   const asked = readings.find(({ ok }) => ok) ?? parseServerLine(argv, variables, sim.config.release)
   if (!asked.ok) return { ...asked, does: 'dies' }
   const member = machineOf(sim, asked.flags)
-  if (member === undefined) return noMachine(asked.flags)
-  const line = parseServerLine(argv, variables, member.release ?? sim.config.release)
+  if (member === undefined) return noMachine(asked.flags, sim.config.release)
+  const release = member.release ?? sim.config.release
+  const line = parseServerLine(argv, variables, release)
   if (!line.ok) return { ...line, does: 'dies' }
   const { flags } = line
   const name = flags.get('name') ?? DEFAULT_NAME
   const own = machineFlags(sim, member, name)
   const told = ownFlagsOf(sim, member, flags, own.peerURLs)
-  if (told.does !== 'tells') return told
+  if (told.does === 'refused') return told
+  if (told.does === 'dies') return { ...told, text: dyingLine(told.text, release) }
   const given = flags.get('initial-cluster')
   const members = given === undefined ? own.members : parseInitialCluster(given)
   const listed = members.find((one) => one.name === name)?.peerURLs
   const advertised = flags.get('initial-advertise-peer-urls')?.split(',') ?? own.peerURLs
-  const dies = (text: string): ServerStart => ({ does: 'dies', text: `${member.name}: ${text}`, exit: 1 })
+  const dies = (text: string): ServerStart => ({
+    does: 'dies',
+    text: `${member.name}: ${dyingLine(text, release)}`,
+    exit: 1,
+  })
   if (member.status !== 'down') {
     const [address = ''] = (member.listens[0] ?? '').split('//').slice(1)
     return dies(`discovery failed: listen tcp ${address}: bind: address already in use`)
@@ -75,7 +84,7 @@ export function serverStart(
       ...(clientURLs !== undefined && { clientURLs }),
       ...(dir !== undefined && dir !== member.dataDir && { dir, client }),
       ...(Object.keys(told.flags).length > 0 && { flags: told.flags }),
-      ...(quota !== undefined && { quotaBytes: Math.max(0, Number(quota)) }),
+      ...(quota !== undefined && { quotaBytes: Math.max(0, Number(quota) || USUAL_QUOTA_BYTES) }),
       ...(isTrue(flags, 'force-new-cluster') && hasWal(member.disk) && { forceNewCluster: true }),
     },
   }
@@ -84,10 +93,10 @@ export function serverStart(
 const DEFAULT_NAME = 'default'
 
 /** Nobody's: etcd dies by its own name before it looks for others, or the lab has no such machine. */
-function noMachine(flags: Flags): ServerStart {
+function noMachine(flags: Flags, release: Release): ServerStart {
   const [name, cluster] = [flags.get('name') ?? DEFAULT_NAME, flags.get('initial-cluster')]
   if (cluster !== undefined && !parseInitialCluster(cluster).some((one) => one.name === name))
-    return { does: 'dies', text: `discovery failed: ${missesLocalName(name)}`, exit: 1 }
+    return { does: 'dies', text: dyingLine(`discovery failed: ${missesLocalName(name)}`, release), exit: 1 }
   if (!flags.has('name')) return { does: 'refused', why: 'say which machine it runs on: etcd --name n1 …' }
   const why = `there is no machine "${name}": etcdctl member add ${name} --peer-urls=… makes one`
   return { does: 'refused', why }

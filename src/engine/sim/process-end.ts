@@ -1,3 +1,4 @@
+import { dyingLine } from '../../run/releases/dying-line.ts'
 import { tellLine } from './log-lines.ts'
 import { assert } from '../../base/assert.ts'
 import type { StopReason } from '../../run/events/trace.ts'
@@ -46,12 +47,13 @@ export function stopProcess(cluster: Cluster, member: SimMember, why: Exclude<St
 export function diedProcess(
   cluster: Cluster,
   member: SimMember,
-  text: string,
-  lines: readonly ServerLogLine[] = [lastWords(text)],
+  line: string,
+  lines?: readonly ServerLogLine[],
 ): void {
   const { name } = member
+  const text = dyingLine(line, member.release ?? cluster.config.release)
   cluster.emit({ kind: 'stopped', member: name, why: 'fatal', text })
-  for (const line of lines) tellLine(cluster, member, line)
+  for (const one of lines ?? [lastWords(text)]) tellLine(cluster, member, one)
   endProcess(cluster, member, readKept(member.disk))
 }
 

@@ -105,7 +105,7 @@ describe('a write', () => {
     runTo(sim, 0.1)
     const done = put(sim, 'n1', 'a', '1')
     expect(done.status).toBe('ok')
-    expect(eventsOf(sim, 'proposed')[0]?.outcome).toBe('waiting')
+    expect(eventsOf(sim, 'proposed')[0]?.at).toBeGreaterThan(eventsOf(sim, 'believed')[0]?.at ?? Infinity)
   })
 
   it('without a quorum ends after five seconds with the text of etcdctl', () => {

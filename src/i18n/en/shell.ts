@@ -27,7 +27,7 @@ export const shell = {
   unjudgedWhy:
     'Nobody knows what was promised before these data dirs were copied, so no invariant is checked',
   unjudgedTampered:
-    'Somebody took from a disk what its member had promised, so no invariant is checked any more',
+    'Somebody took from a disk what its member had promised, so only one thing is still checked: whether the members hold the same keys',
   invariantsHold: (p: { n: number }) => `${p.n} invariants are checked at every step, and all of them hold`,
   broken: (p: { n: number }) => (p.n === 1 ? '1 promise broken' : `${p.n} promises broken`),
 

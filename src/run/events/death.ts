@@ -9,6 +9,7 @@ const DEATHS = {
   'no-room': /no space left on device/,
   'only-copy': /database|freepages|v3 backend|mvccpb|smaller revision/,
   'hard-state': /state\.commit/,
-  'torn-end': /crc mismatch|^discovery failed|^failed to (read|open) WAL|cannot use none as id/,
+  'torn-end':
+    /crc mismatch|^(discovery failed: )?(wal|proto|unexpected EOF)|^failed to (read|open) WAL|cannot use none as id/,
 } as const
 const DEATH_NAMES = Object.keys(DEATHS) as (keyof typeof DEATHS)[]

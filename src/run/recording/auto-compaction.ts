@@ -30,7 +30,8 @@ export function autoCompactionOf(mode: AutoCompactionMode, retention: string): R
   }
   const parts = [...retention.matchAll(/(\d+(?:\.\d+)?)(h|ms|us|m|s)/g)]
   if (parts.length === 0 || parts.map(([part]) => part).join('') !== retention) {
-    return refuse(`error parsing CompactionRetention: time: invalid duration "${retention}"`)
+    const problem = /^[-+]?\d+(\.\d*)?$/.test(retention) ? 'missing unit in' : 'invalid'
+    return refuse(`error parsing CompactionRetention: time: ${problem} duration "${retention}"`)
   }
   if (mode === 'revision') return refuse('a retention in revisions is a whole number')
   return inBounds(

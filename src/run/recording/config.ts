@@ -45,6 +45,8 @@ export interface ClusterConfig {
   readonly rulesOff: readonly RuleName[]
   /** What the members' disks hold at the start, as `data-dirs.ts` packs it; absent: nothing, and everybody boots. */
   readonly dataDirs?: string
+  /** It was recorded on 3.4 before version 5: see `playsAsBefore`. */
+  readonly asBefore?: boolean
 }
 
 export interface ConfiguredMember {
@@ -52,6 +54,8 @@ export interface ConfiguredMember {
   readonly peerURLs: readonly string[]
   readonly clientURLs: readonly string[]
 }
+
+export const USUAL_QUOTA_BYTES = 2 * 1024 * 1024 * 1024
 
 export const ENDPOINTS = ['running', 'all'] as const
 
@@ -101,11 +105,19 @@ export function defaultConfig(members: number, name: ReleaseName = '3.4'): Clust
     preVote: defaults.preVote,
     checkQuorum: true,
     strictReconfigCheck: true,
-    quotaBytes: 2 * 1024 * 1024 * 1024,
+    quotaBytes: USUAL_QUOTA_BYTES,
     autoCompactionMode: 'periodic',
     autoCompactionRetention: '0',
     rulesOff: [],
   }
+}
+
+/**
+ * DIFF(etcd): members of 3.4 in recordings from before version 5 do as they did then, also where this simulation had learnt better for
+ * newer releases. `release`: of the member, where that counts.
+ */
+export function playsAsBefore({ asBefore, release: first }: ClusterConfig, release = first): boolean {
+  return asBefore === true && release.startsWith('3.4.')
 }
 
 /** The same cluster on another release: what is as it was by default, is as it is by default there. */

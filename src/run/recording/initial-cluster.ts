@@ -36,3 +36,11 @@ export function differentUrls(one: readonly string[], other: readonly string[]):
   const place = a.findIndex((url, i) => url !== b[i])
   return place < 0 ? null : `resolved urls: ${quotedText(a[place] ?? '')} != ${quotedText(b[place] ?? '')}`
 }
+
+/** What etcd says of a list in which two members have one address; null when none do. */
+export function hasUrlTwice(members: readonly InitialMember[]): string | null {
+  const urls = members.flatMap(({ peerURLs }) => peerURLs)
+  return new Set(urls).size < urls.length
+    ? `initial cluster ${initialClusterText(members).split(',').toSorted().join()} has duplicate url`
+    : null
+}

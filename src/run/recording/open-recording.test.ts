@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { defaultConfig } from './config.ts'
+import { defaultConfig, playsAsBefore } from './config.ts'
 import type { Input } from '../input/input.ts'
 import { openRecording } from './open-recording.ts'
 import { endOf } from '../position.ts'
@@ -24,7 +24,7 @@ test('a recording of this version is played as it is', () => {
 
 test('an older one that plays as it did opens without a word', () => {
   const campaign: Input = { kind: 'campaign', member: 'n1' }
-  const now = recorded(RECORDING_VERSION, campaign)
+  const now = { ...recorded(RECORDING_VERSION, campaign), config: { ...defaultConfig(3), asBefore: true } }
   expect(openRecording(recorded(1, campaign))).toEqual({ ok: true, value: { recording: now, changed: [] } })
 })
 
@@ -45,4 +45,14 @@ test('version 2 left clients connected to processes that had ended: the reader i
     ok: true,
     value: { changed: [3], recording: { version: RECORDING_VERSION } },
   })
+})
+
+test('a run of 3.4 from before version 5 keeps its ways when it is shared again, and a new one has none of them', () => {
+  const reopened = (recording: Recording): Recording => {
+    const opened = openRecording(JSON.parse(JSON.stringify(recordingJson(recording))))
+    if (!opened.ok) throw new Error(opened.error)
+    return opened.value.recording
+  }
+  expect(playsAsBefore(reopened(reopened(recorded(4, crash))).config)).toBe(true)
+  expect(playsAsBefore(reopened(recorded(5, crash)).config)).toBe(false)
 })

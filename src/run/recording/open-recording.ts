@@ -34,6 +34,19 @@ const CHANGES: Readonly<Record<LaterVersion, Change>> = {
       inputs.some(({ input }) => input.kind === 'client' && input.request.verb === 'status'),
     upgrade: (recording) => recording,
   },
+  // More of what etcd's patches mended is played; 3.4 has learnt what the newer releases had.
+  5: {
+    isFelt: ({ inputs }) => {
+      const has = (is: (input: Input) => boolean): boolean => inputs.some(({ input }) => is(input))
+      const asks = (verb: string): boolean =>
+        has((input) => input.kind === 'client' && input.request.verb === verb)
+      return asks('member-update') || (asks('defragment') && has(({ kind }) => kind === 'disk-full'))
+    },
+    upgrade: (recording) =>
+      recording.config.release.startsWith('3.4.')
+        ? { ...recording, config: { ...recording.config, asBefore: true } }
+        : recording,
+  },
 }
 
 export interface OpenedRecording {

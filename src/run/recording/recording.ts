@@ -7,8 +7,8 @@ import type { Pos } from '../position.ts'
  * what becomes of the recordings before it (`open-recording.ts`) and how their readers are told, in both languages; a
  * test asks for the new hashes (`tests/recordings`).
  */
-export const RECORDING_VERSION = 4
-export type RecordingVersion = 1 | 2 | 3 | 4
+export const RECORDING_VERSION = 5
+export type RecordingVersion = 1 | 2 | 3 | 4 | 5
 /** Those that changed something. */
 export type LaterVersion = Exclude<RecordingVersion, 1>
 

@@ -43,7 +43,7 @@ type Named<T> = Extract<
 const whole =
   (name: Named<number>, zero = 0): Reads =>
   (value) =>
-    /^\d{1,10}$/.test(value) ? ok({ [name]: Number(value) || zero }) : refuse(PARSE_ERROR)
+    /^(\d{1,10}|0x[\da-f]{1,8})$/i.test(value) ? ok({ [name]: Number(value) || zero }) : refuse(PARSE_ERROR)
 
 const truth =
   (name: Named<boolean>): Reads =>

@@ -13,7 +13,6 @@ export const ETCD_3_5: MinorFacts = {
   listsByQuorum: true,
   hashesCompactions: true,
   asksUnproposedAgain: true,
-  playsAsBefore: false,
   logs: 'json',
-  auth: { ...ETCD_3_4.auth, hashesWhereAsked: true, guardsAll: true, refusesEmptyRanges: true },
+  auth: { ...ETCD_3_4.auth, hashesWhereAsked: true },
 }

@@ -12,10 +12,11 @@ export const ETCD_3_6: MinorFacts = {
     newerRequests: null,
   },
   members: 'backend',
+  mendsPromotions: true,
   learnerEndsWatch: true,
   memorySnapshotCount: 100,
   checksDowngradeTarget: false,
   marksStorage: true,
   tellsMore: true,
-  auth: { ...ETCD_3_5.auth, translatesRefusals: true, tellsRootsKeys: true },
+  auth: { ...ETCD_3_5.auth, guardsHandOver: true, translatesRefusals: true, tellsRootsKeys: true },
 }

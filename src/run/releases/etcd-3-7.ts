@@ -6,6 +6,7 @@ export const ETCD_3_7: MinorFacts = {
   minor: '3.7',
   diesOf: { otherV2: 'panic: unexpected non-metadata legacy v2 request', newerRequests: null },
   dropsV2Puts: true,
+  mendsPromotions: false,
   readsSnapFiles: false,
   keysOnlyHasLeases: false,
   raftLines: '3.7',

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
-import { BUGS } from './bugs.ts'
+import { BUGS, isAmong } from './bugs.ts'
+import { MINORS, usualPatch } from './release-name.ts'
 
 /** Rows of the table in docs/etcd-fixes.md. */
 const ROWS = readFileSync(new URL('../../../docs/etcd-fixes.md', import.meta.url), 'utf8')
@@ -23,6 +24,13 @@ it('every bug of the code stands in the table, with its issue and its releases, 
 
 it('says of each correction what becomes of it here', () => {
   expect(ROWS.length).toBeGreaterThan(90)
-  const known = /^(open|modelled: (`[a-z\d-]+`|as fixed, in every release)|cannot happen here, because .+)$/
+  const known =
+    /^(open: .+|modelled: (`[a-z\d-]+`|as fixed, in every release)|cannot happen here, because .+)$/
   expect(ROWS.filter(({ here }) => !known.test(here))).toEqual([])
+})
+
+it('calls a row open, and not modelled, where a usual release has the mistake and ours has not', () => {
+  const unplayed = ROWS.filter(({ here }) => /^open|as fixed/.test(here))
+  const isUsual = (releases: string): boolean => MINORS.some((minor) => isAmong(usualPatch(minor), releases))
+  expect(unplayed.filter(({ here, releases }) => here.startsWith('open') !== isUsual(releases))).toEqual([])
 })

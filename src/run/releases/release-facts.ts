@@ -5,10 +5,8 @@ import type { Minor, Release } from './release-name.ts'
 export interface AuthFacts {
   /** The member that is asked hashes a new password; else the password itself is in the log, and every member hashes it for itself. */
   readonly hashesWhereAsked: boolean
-  /** Also leases, members, alarms, compactions and the state of a member are kept from who does not say who he is. */
-  readonly guardsAll: boolean
-  /** A permission for a range that ends before it begins is none. */
-  readonly refusesEmptyRanges: boolean
+  /** Only root may move the leadership, also in the patches that answer everybody otherwise. */
+  readonly guardsHandOver: boolean
   /** What maintenance refuses is said in the API's words, not in those of the users' store. */
   readonly translatesRefusals: boolean
   /** Of the role root it is told that it may do everything. */
@@ -52,6 +50,8 @@ export interface MinorFacts {
   readonly backendKeepsRaft: boolean
   /** The backend says which release its layout is of, once the whole cluster runs one that does so. */
   readonly marksStorage: boolean
+  /** A start makes up for promotions that an older release did not write into the backend, by the snapshot and the log. */
+  readonly mendsPromotions: boolean
   /** A start loads the newest `.snap` file; without, it goes by the last record of a snapshot in the WAL. */
   readonly readsSnapFiles: boolean
   /** While a downgrade is enabled, a server of another release than its target does not start. */
@@ -76,11 +76,6 @@ export interface MinorFacts {
   readonly namesCorrupt: boolean
   /** Its client's library asks again when a request ran out of the server's time without having been proposed. */
   readonly asksUnproposedAgain: boolean
-  /**
-   * DIFF(etcd): recordings of 3.4 play as they always did, also where this simulation has learnt better since. Whoever mends something that
-   * would change them asks for this.
-   */
-  readonly playsAsBefore: boolean
   /** Its metrics call a request whose time ran out before a leader had it `DeadlineExceeded`; older ones say `Unknown`. */
   readonly countsDeadlines: boolean
   readonly auth: AuthFacts

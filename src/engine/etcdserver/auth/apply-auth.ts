@@ -3,7 +3,7 @@ import { compareBytes, equalBytes, NO_BYTES, textOf } from '../../../base/bytes.
 import type { AuthRequest } from '../../../pb/auth-request.ts'
 import type { Permission, AuthRole, User } from '../../../pb/authpb.ts'
 import type { ApiResponse, ResponseHeader } from '../../../pb/rpcpb.ts'
-import type { AuthFacts } from '../../../run/releases/releases.ts'
+import type { ReleaseFacts } from '../../../run/releases/releases.ts'
 import { ERRORS } from '../rpc/errors.ts'
 import { type AuthStore, changed, inOrder, ROOT } from './auth-store.ts'
 import { hashOf } from './password.ts'
@@ -20,7 +20,7 @@ export function applyAuth(
   request: AuthRequest,
   header: ResponseHeader,
   salt: string,
-  rules: AuthFacts,
+  etcd: ReleaseFacts,
 ): Outcome {
   const { call, name } = request
   const answered = (answer: ApiResponse | string): Outcome => ({ auth, answer })
@@ -44,7 +44,7 @@ export function applyAuth(
       )
     }
     default: {
-      const change = changeOf(auth, request, salt, rules)
+      const change = changeOf(auth, request, salt, etcd)
       if (typeof change === 'string') return answered(change)
       return { auth: { ...auth, ...change }, answer: { kind: 'auth-changed', header } }
     }
@@ -67,7 +67,7 @@ function authenticate(
 type Change = Partial<AuthStore>
 
 /** What is different afterwards; nothing, when it was so before. */
-function changeOf(auth: AuthStore, request: AuthRequest, salt: string, rules: AuthFacts): Change | string {
+function changeOf(auth: AuthStore, request: AuthRequest, salt: string, etcd: ReleaseFacts): Change | string {
   const { users, roles, enabled } = auth
   const { call, name, role } = request
   const revision = auth.revision + 1
@@ -104,7 +104,7 @@ function changeOf(auth: AuthStore, request: AuthRequest, salt: string, rules: Au
       if (user === undefined) return ERRORS.userNotFound
       return user.roles.includes(role) ? withUser(without(user, role)) : ERRORS.roleNotGranted
     default:
-      return roleChange(auth, request, revision, rules)
+      return roleChange(auth, request, revision, etcd)
   }
 }
 
@@ -112,7 +112,7 @@ function roleChange(
   { enabled, users, roles }: AuthStore,
   { call, name, perm }: AuthRequest,
   revision: number,
-  { refusesEmptyRanges }: AuthFacts,
+  etcd: ReleaseFacts,
 ): Change | string {
   const role = roles.get(name)
   const withRole = (one: AuthRole | null): Change => ({ revision, roles: changed(roles, name, one) })
@@ -121,7 +121,7 @@ function roleChange(
     return role === undefined ? withRole({ name, permissions: [] }) : ERRORS.roleExists
   }
   if (call === 'auth_role_delete' && enabled && name === ROOT) return ERRORS.badManagement
-  if (call === 'auth_role_grant_permission' && refusesEmptyRanges && isEmptyRange(perm))
+  if (call === 'auth_role_grant_permission' && !etcd.has('grants-empty-ranges') && isEmptyRange(perm))
     return ERRORS.badManagement
   if (role === undefined) return ERRORS.roleNotFound
   switch (call) {

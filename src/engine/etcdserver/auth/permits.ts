@@ -82,11 +82,13 @@ function refusesOp(to: Guarded, asker: Asker, op: RequestOp): string | null {
     case 'range':
       return refusesRange(to, asker, op.request)
     case 'put':
-      return refusesPut(to, asker, op.request)
+      return to.etcd.has('trusts-puts-of-txn')
+        ? refusesKeys(to.auth, asker, 'WRITE', op.request.key, NO_BYTES)
+        : refusesPut(to, asker, op.request)
     case 'deleteRange':
       return refusesDelete(to, asker, op.request)
     case 'txn':
-      return refusesTxn(to, asker, op.request)
+      return to.etcd.has('trusts-inner-txn') ? null : refusesTxn(to, asker, op.request)
   }
 }
 

@@ -39,6 +39,8 @@ export function memberRequest(
     // Only a leader's raft knows whether a learner is ready, whatever its server still believes.
     return relayToLeader(server, asked, host)
   }
+  // The leader refuses it, and the follower asks again for longer than etcdctl waits. DIFF(etcd): a more patient client is told of the time-out.
+  if (via !== null && server.api.auth.enabled && server.options.etcd.has('promotes-unnamed')) return
   const refusal = refuses(server, what, host)
   if (refusal !== null) return refuseChange(server, request, what, refusal, 0, host)
   const change = changeOf(server, what, host)
@@ -130,6 +132,8 @@ function refuses(server: ServerState, what: MemberRequest, host: ServerHost): Me
     case 'member-promote': {
       const id = idOf(what.id)
       const learner = progressOf(server, id)
+      const isStranger = learner === undefined && membership.member(id) === undefined
+      if (isStranger && !options.etcd.has('promotes-strangers')) return 'not-found'
       if (learner !== undefined && !isCaughtUp(learner.match, server.node.status().lastIndex)) {
         return 'learner-not-ready'
       }

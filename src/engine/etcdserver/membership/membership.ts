@@ -86,18 +86,23 @@ export class Membership {
     )
   }
 
-  /** After a change that is not refused. */
-  with(change: ConfChange): Membership {
+  /** After a change that is not refused. `forgets`: a learner with a new address is none any more. */
+  with(change: ConfChange, forgets = false): Membership {
     const byId = new Map(this.byId)
     const { nodeId } = change
     switch (kindOfChange(change)) {
       case 'removed':
         byId.delete(nodeId)
         return new Membership(byId, new Set(this.tombstones).add(nodeId))
-      case 'updated':
-        // DIFF(etcd): 3.4 forgets here that a learner is one, and then refuses to promote it.
-        byId.set(nodeId, { ...this.present(nodeId), peerURLs: memberOf(change).peerURLs })
+      case 'updated': {
+        const known = this.present(nodeId)
+        byId.set(nodeId, {
+          ...known,
+          peerURLs: memberOf(change).peerURLs,
+          isLearner: known.isLearner && !forgets,
+        })
         break
+      }
       case 'promoted':
         byId.set(nodeId, { ...this.present(nodeId), isLearner: false })
         break
@@ -135,6 +140,14 @@ export class Membership {
       }
     }
     return { membership: new Membership(byId, tombstones), changes }
+  }
+
+  /** Who is a voter in `other` is one here, too. */
+  promotedAs(other: Membership): Membership {
+    const members = this.members.map((one) =>
+      other.member(one.id)?.isLearner === false ? { ...one, isLearner: false } : one,
+    )
+    return Membership.of(members, this.removed)
   }
 
   /** A member has published its attributes: from now on it counts as started. */

@@ -3,7 +3,7 @@ import { ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
 import type { Asker } from '../../../pb/etcdserverpb.ts'
 import type { ClientRequest } from '../../../run/input/client-request.ts'
 import { endOfSpan } from '../../../run/input/key-span.ts'
-import type { AuthFacts } from '../../../run/releases/releases.ts'
+import type { AuthFacts, ReleaseFacts } from '../../../run/releases/releases.ts'
 import { refusesAdmin, refusesKeys } from '../auth/permits.ts'
 import { bytesOfKey } from '../../mvcc/key-range.ts'
 import type { ServerRequest } from '../server-host.ts'
@@ -16,7 +16,7 @@ type Verb = ClientRequest['verb']
 type Circle = 'all' | 'users' | 'root'
 
 /**
- * Who may ask at all, since there is `AuthFacts.guardsAll`, and before. What does not stand here is judged when its entry is applied, or
+ * Who may ask at all, since the bug `answers-everybody` is mended, and before. What does not stand here is judged when its entry is applied, or
  * when it is read.
  */
 const MAY_ASK: Readonly<Partial<Record<Verb, readonly [now: Circle, before: Circle]>>> = {
@@ -49,8 +49,7 @@ export function refusesCall(server: ServerState, asked: ServerRequest): string |
   if (!api.auth.enabled || via !== null || what.verb === 'authenticate') return null
   const asker = askerOf(api, asked)
   if (typeof asker === 'string') return asker
-  const [now, before] = MAY_ASK[what.verb] ?? ['all', 'all']
-  switch (options.etcd.auth.guardsAll ? now : before) {
+  switch (circleOf(what, options.etcd)) {
     case 'all':
       return null
     case 'users':
@@ -60,6 +59,16 @@ export function refusesCall(server: ServerState, asked: ServerRequest): string |
       return refusal === null ? null : inWords(refusal, what.verb, options.etcd.auth)
     }
   }
+}
+
+function circleOf(what: ClientRequest, etcd: ReleaseFacts): Circle {
+  const { verb } = what
+  if (verb === 'status' && etcd.has('status-for-root')) return 'root'
+  if ((verb === 'member-list' || verb === 'alarm-list') && etcd.has('lists-for-root')) return 'root'
+  if (verb === 'move-leader' && etcd.auth.guardsHandOver) return 'root'
+  if (verb === 'lease-timetolive' && what.keys && !etcd.has('tells-keys-of-lease')) return 'users'
+  const [now, before] = MAY_ASK[verb] ?? ['all', 'all']
+  return etcd.has('answers-everybody') ? before : now
 }
 
 /** Older servers say some refusals in the words of their users' store; and etcdctl shows what ends a stream as it comes. */
@@ -95,15 +104,17 @@ function refusesLeases({ api }: ServerState, asker: Asker, what: ClientRequest):
 
 /** Why a watch is not opened, as its answer says it. */
 export function refusesWatch(
-  { api }: ServerState,
+  { api, options: { etcd } }: ServerState,
   asked: ServerRequest,
-  { key, span }: Extract<ClientRequest, { readonly verb: 'watch' }>,
+  { key, span, revision }: Extract<ClientRequest, { readonly verb: 'watch' }>,
 ): string | null {
+  if (revision < 0 && !etcd.has('watches-below-zero')) return ERRORS.compacted
   if (!api.auth.enabled) return null
   const asker = askerOf(api, asked)
   const start = key === '' ? Uint8Array.of(0) : utf8(key)
-  const refusal =
-    typeof asker === 'string' ? asker : refusesKeys(api.auth, asker, 'READ', start, endOfSpan(key, span))
+  const end = endOfSpan(key, span)
+  const judged = end.length === 1 && end[0] === 0 && etcd.has('watches-beyond-key') ? NO_BYTES : end
+  const refusal = typeof asker === 'string' ? asker : refusesKeys(api.auth, asker, 'READ', start, judged)
   return refusal === null ? null : withCode(refusal)
 }
 

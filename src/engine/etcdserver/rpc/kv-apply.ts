@@ -64,11 +64,9 @@ export function applyTxn(applied: Applied, request: TxnRequest, header: Header):
   return { kind: 'txn', header: header(revision), succeeded: path.succeeded, responses }
 }
 
-/** One that only reads needs no entry of the log. */
+/** One that only reads needs no entry of the log. Into an inner one etcd does not look. */
 export function isReadOnly({ success, failure }: TxnRequest): boolean {
-  return [...success, ...failure].every(
-    (op) => op.kind === 'range' || (op.kind === 'txn' && isReadOnly(op.request)),
-  )
+  return [...success, ...failure].every((op) => op.kind === 'range')
 }
 
 /** One whose every read is serializable asks nobody. */

@@ -2,6 +2,7 @@ import { concatBytes } from '../../../base/bytes.ts'
 import { ID_NONE } from '../../../base/id64.ts'
 import { sha256 } from '../../../base/sha256.ts'
 import type { ApiResponse } from '../../../pb/rpcpb.ts'
+import { USUAL_QUOTA_BYTES } from '../../../run/recording/config.ts'
 import { alarmText } from '../../../run/releases/alarm-text.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
@@ -29,7 +30,7 @@ export function status(server: ServerState): ApiResponse {
     ],
     isLearner: server.membership.member(server.options.id)?.isLearner === true,
     storageVersion: toldLayout(server),
-    dbSizeQuota: etcd.tellsMore ? quotaBytes : 0,
+    dbSizeQuota: etcd.tellsMore ? quotaBytes || USUAL_QUOTA_BYTES : 0,
     downgrade: etcd.tellsMore
       ? { enabled: under?.enabled ?? false, targetVersion: under?.target ?? '' }
       : null,

@@ -5,7 +5,7 @@ import { failure, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { askerOf } from './asker.ts'
 import { ERRORS } from './errors.ts'
-import { quotaCost } from './quota.ts'
+import { fitsQuota } from './quota.ts'
 import { raiseNoSpace } from './raise-no-space.ts'
 
 /** Committed and not yet applied: more than so many, and no proposal is taken. */
@@ -21,7 +21,8 @@ export function proposeRequest(
 ): void {
   const { request } = asked
   const refuse = (why: string): void => host.answer(request, failure(why))
-  if (!fits(server, body)) return raiseNoSpace(server, request, host)
+  // etcd's quotaKVServer asks before anything else.
+  if (!fitsQuota(server, body)) return raiseNoSpace(server, request, host)
   if (refusal !== null) return refuse(refusal)
   if (server.committed > server.applied + MAX_GAP) return refuse(ERRORS.tooManyRequests)
   const asker = askerOf(server.api, asked)
@@ -30,11 +31,4 @@ export function proposeRequest(
   const data = encodeInternalRaftRequest(internalRaftRequest(id, body, asker))
   if (data.length > server.options.config.maxRequestBytes) return refuse(ERRORS.requestTooLarge)
   submit(server, { id, data }, { kind: 'client', request, member: null, via: null }, host)
-}
-
-/** Whether the backend may take it (etcd's quotaKVServer, which asks before anything else). */
-function fits(server: ServerState, body: Partial<Omit<InternalRaftRequest, 'header'>>): boolean {
-  const { quotaBytes } = server.options
-  const cost = quotaCost(body)
-  return cost === 0 || quotaBytes <= 0 || server.backend.size.total + cost < quotaBytes
 }

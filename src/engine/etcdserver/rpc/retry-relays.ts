@@ -1,5 +1,6 @@
 import { ID_NONE } from '../../../base/id64.ts'
 import { isStream, type ClientRequest } from '../../../run/input/client-request.ts'
+import { playsAsBefore } from '../../../run/recording/config.ts'
 import type { PendingRelay } from './api-state.ts'
 import { runLoop } from '../ready-loop.ts'
 import { ERRORS } from './errors.ts'
@@ -32,5 +33,8 @@ export function retryRelays(server: ServerState, host: ServerHost): void {
 }
 
 function isAskedAgain({ options }: ServerState, what: ClientRequest): boolean {
-  return isStream(what) || (what.verb === 'lease-timetolive' && !options.etcd.playsAsBefore)
+  return (
+    isStream(what) ||
+    (what.verb === 'lease-timetolive' && !playsAsBefore(options.config, options.etcd.release))
+  )
 }

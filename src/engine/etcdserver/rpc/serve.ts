@@ -3,6 +3,7 @@ import type { ApiResponse } from '../../../pb/rpcpb.ts'
 import { isMemberRequest, isStream, type ClientRequest } from '../../../run/input/client-request.ts'
 import { beginDefrag, waitsForDefrag } from '../storage/defrag.ts'
 import { memberRequest } from '../membership/member-requests.ts'
+import { fitsQuota } from './quota.ts'
 import { queueRead } from './read-index.ts'
 import { failure, success, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
@@ -24,7 +25,7 @@ import { scheduleCatchUp, scheduleProgress } from './watch-turns.ts'
 /** A client's request reaches a member: it is answered at once, or proposed, or waits for a read index. */
 export function serve(server: ServerState, asked: ServerRequest, host: ServerHost): void {
   const { request, what, via } = asked
-  if (server.membership.member(server.options.id)?.isLearner === true && !servedByLearner(what))
+  if (server.membership.member(server.options.id)?.isLearner === true && !servedByLearner(server, what))
     return refuseAsLearner(server, asked, host)
   if (waitsForDefrag(server, asked)) return
   const denial = server.api.auth.enabled ? refusesCall(server, asked) : null
@@ -47,7 +48,8 @@ export function serve(server: ServerState, asked: ServerRequest, host: ServerHos
     case 'txn': {
       const txn = txnOfText(what)
       const refusal = checkTxn(txn, server.options.config.maxTxnOps)
-      if (refusal !== null || !isReadOnly(txn)) return proposeRequest(server, asked, refusal, { txn }, host)
+      if (refusal !== null || !isReadOnly(txn) || !fitsQuota(server, { txn }))
+        return proposeRequest(server, asked, refusal, { txn }, host)
       return read(server, asked, null, isSerializable(txn), host)
     }
     case 'compaction': {
@@ -108,8 +110,11 @@ export function serve(server: ServerState, asked: ServerRequest, host: ServerHos
       scheduleProgress(server, host)
       return scheduleCatchUp(server, host)
     }
-    case 'watch-progress':
-      return answer(emptyResponse(headerOf(server)(server.kv.rev)))
+    case 'watch-progress': {
+      // Revision 0: nothing is said. DIFF(etcd): it looks only at the watches of the client that asks.
+      const isEarly = server.api.watches.hasUnsynced && !server.options.etcd.has('progress-overtakes')
+      return answer(emptyResponse(headerOf(server)(isEarly ? 0 : server.kv.rev)))
+    }
     default:
       return serveAuth(server, asked, what, host)
   }
@@ -128,6 +133,8 @@ function read(
 }
 
 function refuseAsLearner(server: ServerState, { request, what }: ServerRequest, host: ServerHost): void {
+  // The client asks for its backup again and again, and says nothing.
+  if (what.verb === 'snapshot') return
   if (!isStream(what)) return host.answer(request, failure(ERRORS.learner))
   const header = headerOf(server)(server.kv.rev)
   // DIFF(etcd): etcdctl tries for three seconds before it takes the lease for expired.
@@ -145,8 +152,9 @@ function refuseWatch(server: ServerState, request: number, cancelReason: string,
 }
 
 /** A learner answers only what needs no vote. */
-function servedByLearner(what: ClientRequest): boolean {
-  return (what.verb === 'get' && what.serializable) || what.verb === 'status' || what.verb === 'snapshot'
+function servedByLearner({ options }: ServerState, what: ClientRequest): boolean {
+  if (what.verb === 'snapshot') return !options.etcd.has('learner-keeps-db')
+  return (what.verb === 'get' && what.serializable) || what.verb === 'status'
 }
 
 function idOf(hex: string): Id64 {

@@ -75,7 +75,10 @@ export function findState<Db extends ClusterRows & { readonly consistentIndex: n
     return dies(`discovery failed: version "${layout}" ${NOT_SUPPORTED}`, broken)
   const contents = readAll(log, start)
   if (!contents.ok) return dies(walError(contents.error), broken)
-  const known = etcd.members === 'backend' ? (db.value?.known ?? NOTHING_KNOWN) : store.value
+  const kept = etcd.members === 'backend' ? (db.value?.known ?? NOTHING_KNOWN) : store.value
+  const known = etcd.mendsPromotions
+    ? { ...kept, membership: kept.membership.promotedAs(store.value.membership) }
+    : kept
   const { enabled, target } = db.value?.downgrade ?? NO_DOWNGRADE
   if (etcd.checksDowngradeTarget && enabled) {
     if (minorOf(target) !== minorOf(etcd.version)) return dies(NOT_THE_TARGET, broken)

@@ -24,10 +24,12 @@ export function standAlone(found: Recovered, { id, clusterId, etcd }: ServerOpti
   const hardState = { ...found.hardState, commit: Math.max(found.hardState.commit, known) }
   const kept = found.entries.filter(({ index }) => index <= hardState.commit)
   const dropped = found.entries.length - kept.length
-  const added = removals(idsIn(snapshot, kept), id).map((change, place): Entry => {
-    const index = hardState.commit + 1 + place
-    return { type: 'EntryConfChange', term: hardState.term, index, data: encodeConfChange(change) }
-  })
+  const added = removals(idsIn(snapshot, kept, etcd.has('rescue-keeps-learners')), id).map(
+    (change, place): Entry => {
+      const index = hardState.commit + 1 + place
+      return { type: 'EntryConfChange', term: hardState.term, index, data: encodeConfChange(change) }
+    },
+  )
   wal.save(null, added)
   wal.sync()
   const entries = [...kept, ...added]
@@ -44,10 +46,14 @@ export function standAlone(found: Recovered, { id, clusterId, etcd }: ServerOpti
   return ok({ ...found, entries, hardState: { ...hardState, commit }, lines })
 }
 
-/** Members that the snapshot and the log know, ascending. */
-function idsIn(snapshot: Snapshot | null, entries: readonly Entry[]): readonly Id64[] {
+/** Members that the snapshot and the log know, ascending. `skipsLearners`: but for the snapshot's learners. */
+function idsIn(
+  snapshot: Snapshot | null,
+  entries: readonly Entry[],
+  skipsLearners: boolean,
+): readonly Id64[] {
   const { voters = [], learners = [] } = snapshot?.metadata.confState ?? {}
-  const ids = new Set<Id64>([...voters, ...learners])
+  const ids = new Set<Id64>([...voters, ...(skipsLearners ? [] : learners)])
   for (const { type, data } of entries) {
     const change = type === 'EntryConfChange' ? decodeConfChange(data ?? NO_BYTES) : null
     if (change?.ok !== true) continue

@@ -1,6 +1,6 @@
 import { equalBytes, utf8 } from '../../../base/bytes.ts'
 import { hexOf, type Id64 } from '../../../base/id64.ts'
-import { encodeMember, type Member } from '../../../pb/membership.ts'
+import { decodeMember, encodeMember, type Member } from '../../../pb/membership.ts'
 import { encodeTombstone } from '../../../pb/mvccpb.ts'
 import type { ConfState } from '../../../pb/raftpb.ts'
 import { BoltDb, type BoltTxn } from '../../backend/bolt-db.ts'
@@ -27,6 +27,8 @@ export interface Stored extends KnownCluster {
   readonly alarms: Alarms
   readonly auth: AuthStore
   readonly consistentIndex: number
+  /** Who is a learner in the db stays one there. */
+  readonly keepsLearners?: boolean
 }
 
 /** What of it a db has already. */
@@ -91,7 +93,11 @@ export function commitChanges(db: BoltDb, held: StoredState, stored: Stored): Bo
     const before = db.lookup(bucket, key)
     if (before === null || !equalBytes(before, value)) txn.put(bucket, key, value)
   }
-  for (const member of stored.membership.members) sync('members', hexOf(member.id), memberRow(member))
+  for (const member of stored.membership.members) {
+    const key = hexOf(member.id)
+    const stays = stored.keepsLearners === true && isLearnerRow(db.lookup('members', key))
+    sync('members', key, memberRow(stays ? { ...member, isLearner: true } : member))
+  }
   for (const id of stored.membership.removed) {
     sync('members_removed', hexOf(id), utf8('removed'))
     if (db.lookup('members', hexOf(id)) !== null) txn.delete('members', hexOf(id))
@@ -120,6 +126,11 @@ function memberRow(member: Member): Uint8Array {
   const row = MEMBER_ROWS.get(member) ?? encodeMember(member)
   MEMBER_ROWS.set(member, row)
   return row
+}
+
+function isLearnerRow(row: Uint8Array | null): boolean {
+  const member = row === null ? null : decodeMember(row)
+  return member?.ok === true && member.value.isLearner
 }
 
 function putRows(txn: BoltTxn, revision: number, kv: KvStore): void {

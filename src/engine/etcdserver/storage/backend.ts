@@ -1,3 +1,4 @@
+import { hexOf } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../run/position.ts'
 import type { DbSize } from '../../../run/events/trace.ts'
 import type { BoltDb } from '../../backend/bolt-db.ts'
@@ -129,6 +130,20 @@ export class Backend {
     this.disk.fsync(DB_PATH)
   }
 
+  /** Rows of members that the server does not know go. */
+  dropStrangers(stored: Stored, host: ServerHost): void {
+    const known = stored.membership.members.map(({ id }) => hexOf(id))
+    const removed = stored.membership.removed.map(hexOf)
+    const strangers = this.db.keys('members').filter((id) => !known.includes(id) && !removed.includes(id))
+    if (strangers.length === 0) return
+    this.forceCommit(stored, host)
+    const txn = this.db.begin()
+    for (const id of strangers) txn.delete('members', id)
+    this.db = txn.commit()
+    this.replace()
+    this.disk.fsync(DB_PATH)
+  }
+
   /** Another file took its place. */
   replaced(db: BoltDb, stored: Stored, host: ServerHost): void {
     this.db = reopenedDb(db)
@@ -154,7 +169,7 @@ export class Backend {
     this.disk.replace(DB_PATH, new BackendImage(this.db, this.consistentIndex))
   }
 
-  private consistentIndexOnDisk(): number {
+  consistentIndexOnDisk(): number {
     const content = this.disk.contentOf(DB_PATH)
     return content instanceof BackendImage ? content.consistentIndex : this.consistentIndex
   }

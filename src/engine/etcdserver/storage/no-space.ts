@@ -3,6 +3,9 @@ export function noSpace(message: string, path: string): string {
   return `${message}: write ${path}: no space left on device`
 }
 
+/** How older releases die behind a defragmentation on a full disk. */
+export const DB_IS_GONE = 'panic: runtime error: invalid memory address or nil pointer dereference'
+
 export function isNoSpace(text: string): boolean {
-  return text.endsWith(': no space left on device')
+  return text === DB_IS_GONE || text.endsWith(': no space left on device')
 }

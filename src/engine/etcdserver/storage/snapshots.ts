@@ -4,6 +4,7 @@ import type { Id64 } from '../../../base/id64.ts'
 import type { ConfState, Message, Snapshot } from '../../../pb/raftpb.ts'
 import { messageSize } from '../../../pb/raftpb-codec.ts'
 import type { SimMicros } from '../../../run/position.ts'
+import { playsAsBefore } from '../../../run/recording/config.ts'
 import type { FileContent } from '../../disk/disk.ts'
 import { purge } from '../../disk/purge.ts'
 import { parseSegmentPath } from '../../wal/segment-name.ts'
@@ -117,7 +118,7 @@ export function keepReceivedDb(server: ServerState, m: Message, db: FileContent,
   const { disk, options } = server
   if (disk.full) return false
   // Own snapshots began earlier, so the WAL names them first: 3.7 starts from the last one that it names.
-  while (server.snapshots.writing.length > 0 && !options.etcd.playsAsBefore) {
+  while (server.snapshots.writing.length > 0 && !playsAsBefore(options.config, options.etcd.release)) {
     host.unwake('snapshot-written')
     snapshotWritten(server, host)
   }

@@ -39,4 +39,6 @@ const PROMISES: readonly CheckerKind[] = [
 ]
 
 /** Every promise that is watched, each in its own file. */
-export const CHECKERS: readonly CheckerKind[] = PROMISES.map(whileDisksAreTrusted)
+export const CHECKERS: readonly CheckerKind[] = PROMISES.map((kind) =>
+  kind === membersAgree ? kind : whileDisksAreTrusted(kind),
+)

@@ -2,7 +2,7 @@ import type { Checker, CheckerKind } from './checker.ts'
 
 /**
  * Raft's promises rest on disks that keep what they were told. Once a process has started on files that somebody has deleted,
- * damaged or set back, nothing is judged any more.
+ * damaged or set back, they are not judged any more.
  */
 export function whileDisksAreTrusted(kind: CheckerKind): CheckerKind {
   return { ...kind, create: () => trusting(kind.create()) }

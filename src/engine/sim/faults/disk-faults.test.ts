@@ -117,7 +117,7 @@ describe('a damaged disk', () => {
     runFor(sim, 1)
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
-    expect(lastStop(sim, name)).toBe('discovery failed: walpb: crc mismatch')
+    expect(lastStop(sim, name)).toBe('walpb: crc mismatch')
     expect(sim.member(name).status).toBe('down')
     expect(sim.member(name).server).toBeNull()
     runFor(sim, 3)
@@ -168,7 +168,7 @@ describe('a damaged disk', () => {
       ends.add(sim.member(name).status === 'running' ? 'running' : lastStop(sim, name))
     }
     expect(ends.has('running')).toBe(true)
-    expect(ends.has('discovery failed: walpb: crc mismatch')).toBe(true)
+    expect(ends.has('walpb: crc mismatch')).toBe(true)
     expect(ends.has('')).toBe(false)
   })
 
@@ -183,7 +183,7 @@ describe('a damaged disk', () => {
     sim.apply({ kind: 'restart', member: name })
     const { id } = sim.member(name)
     const hex = BigInt(`0x${id}`).toString(16)
-    expect(lastStop(sim, name)).toBe(`discovery failed: member ${hex} has already been bootstrapped`)
+    expect(lastStop(sim, name)).toBe(`member ${hex} has already been bootstrapped`)
   })
 
   it('that was wiped while nobody could be asked boots as if it were new', () => {
@@ -251,7 +251,7 @@ describe('the checkers', () => {
     expect(died('failed to commit tx: write member/snap/db: no space left on device')).toEqual([])
   })
 
-  it('judge nothing any more once a process ran on a disk that was tampered with', () => {
+  it('judge no death any more once a process ran on a disk that was tampered with', () => {
     const sim = busy()
     const name = follower(sim)
     sim.apply({ kind: 'crash', member: name })

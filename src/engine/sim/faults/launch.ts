@@ -3,7 +3,7 @@ import type { Member } from '../../../pb/membership.ts'
 import {
   differentUrls,
   parseInitialCluster,
-  initialClusterText,
+  hasUrlTwice,
   type InitialMember,
 } from '../../../run/recording/initial-cluster.ts'
 import type { InputOf } from '../../../run/input/input.ts'
@@ -78,11 +78,7 @@ function refusesFlags(
   const own = told.find((one) => one.name === name)
   if (own === undefined) return missesLocalName(name)
   const mismatch = joins ? null : advertisesOtherwise(name, own.peerURLs, advertised)
-  if (mismatch !== null) return mismatch
-  const urls = told.flatMap(({ peerURLs }) => peerURLs)
-  return new Set(urls).size < urls.length
-    ? `initial cluster ${initialClusterText(told)} has duplicate url`
-    : null
+  return mismatch ?? hasUrlTwice(told)
 }
 
 /** The db is made before the flags are looked at, and stays. */
