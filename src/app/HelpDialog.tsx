@@ -4,7 +4,7 @@ import { useState, type MouseEvent } from 'react'
 import type { TextKey } from '../i18n/texts.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
-import { factsOf } from '../run/releases/releases.ts'
+import { releaseNamed } from '../run/releases/releases.ts'
 import type { ThemeChoice } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { Dialog } from '../ui/kit/Dialog.tsx'
@@ -88,7 +88,7 @@ function Models() {
   const t = useT()
   const release = useApp(({ run }) => run.recording?.config.release ?? null)
   return release === null ? null : (
-    <p className={styles.models}>{t('help.models', { version: factsOf(release).version })}</p>
+    <p className={styles.models}>{t('help.models', { version: releaseNamed(release) })}</p>
   )
 }
 

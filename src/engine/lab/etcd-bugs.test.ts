@@ -2,12 +2,17 @@ import { readFileSync } from 'node:fs'
 import { expect, it, test } from 'vitest'
 
 import { BUGS } from '../../run/releases/bugs.ts'
-import type { BugName, Release } from '../../run/releases/releases.ts'
+import type { Release } from '../../run/releases/releases.ts'
 import { CHECKERS } from '../sim/checkers/index.ts'
 import { play } from './test-kit/play.ts'
 
 /** Stories that were played on real servers of both releases, and ended there as they do here. */
-const STORIES: readonly (readonly [bug: BugName, story: string, having: Release, mended: Release])[] = [
+const STORIES: readonly (readonly [
+  bug: keyof typeof BUGS,
+  story: string,
+  having: Release,
+  mended: Release,
+])[] = [
   ['drops-reads-of-txn', 'members-differ', '3.6.17', '3.7.0'],
   ['asks-again-by-old-id', 'stale-read', '3.6.8', '3.6.9'],
   ['applies-before-save', 'lone-write', '3.5.4', '3.5.5'],

@@ -1,7 +1,7 @@
 import type { AutoCompactionMode } from './auto-compaction.ts'
 import { BACKGROUND_CLIENT } from '../input/client-name.ts'
 import type { Name } from '../name.ts'
-import { factsOf, type Release, type ReleaseName } from '../releases/releases.ts'
+import { minorFactsOf, releaseNamed, type Release, type ReleaseName } from '../releases/releases.ts'
 
 /** What a run's cluster is made of. Every field is recorded; times carry their unit in the name. */
 export interface ClusterConfig {
@@ -78,7 +78,7 @@ export type RuleName = (typeof RULE_NAMES)[number]
 
 /** Three members (Node) or five (page), with etcd's defaults and ours. */
 export function defaultConfig(members: number, name: ReleaseName = '3.4'): ClusterConfig {
-  const { release, defaults } = factsOf(name)
+  const [release, { defaults }] = [releaseNamed(name), minorFactsOf(name)]
   return {
     release,
     initialCluster: Array.from({ length: members }, (_, i) => defaultMember(i)),
@@ -122,8 +122,8 @@ export function playsAsBefore({ asBefore, release: first }: ClusterConfig, relea
 
 /** The same cluster on another release: what is as it was by default, is as it is by default there. */
 export function withRelease(config: ClusterConfig, name: ReleaseName): ClusterConfig {
-  const { release, defaults: after } = factsOf(name)
-  const { defaults: before } = factsOf(config.release)
+  const [release, { defaults: after }] = [releaseNamed(name), minorFactsOf(name)]
+  const { defaults: before } = minorFactsOf(config.release)
   const { preVote, snapshotCount } = config
   return {
     ...config,

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
 import { BUGS, isAmong } from './bugs.ts'
+import { LESSER_BUGS } from './lesser-bugs.ts'
 import { MINORS, usualPatch } from './release-name.ts'
 
 /** Rows of the table in docs/etcd-fixes.md. */
@@ -17,7 +18,11 @@ it('every bug of the code stands in the table, with its issue and its releases, 
     const issue = /^#(\d+)/.exec(issues)?.[1]
     return name === undefined ? [] : [{ name, issue: issue === undefined ? null : Number(issue), releases }]
   })
-  const ours = Object.entries(BUGS).map(([name, { issue, releases }]) => ({ name, issue, releases }))
+  const ours = Object.entries({ ...BUGS, ...LESSER_BUGS }).map(([name, { issue, releases }]) => ({
+    name,
+    issue,
+    releases,
+  }))
   const byName = (a: { name: string }, b: { name: string }): number => (a.name < b.name ? -1 : 1)
   expect(told.toSorted(byName)).toEqual(ours.toSorted(byName))
 })

@@ -1,5 +1,8 @@
-import type { BugName } from './bugs.ts'
+import type { BUGS } from './bugs.ts'
+import type { LESSER_BUGS } from './lesser-bugs.ts'
 import type { Minor, Release } from './release-name.ts'
+
+export type BugName = keyof typeof BUGS | keyof typeof LESSER_BUGS
 
 /** Where users are asked who they are. */
 export interface AuthFacts {

@@ -4,6 +4,7 @@ import { defaultConfig } from '../recording/config.ts'
 import { parseConfig } from '../recording/recording-parse.ts'
 import { applySetting } from '../recording/settings.ts'
 import { BUGS } from './bugs.ts'
+import { LESSER_BUGS } from './lesser-bugs.ts'
 import { allReleases, factsOf, parseRelease } from './releases.ts'
 
 it('a patch is a release; a minor stands for its newest patch, but 3.4 for the one that Debian ships', () => {
@@ -28,7 +29,7 @@ it('what was recorded before patches could be named keeps the one that it was pl
 
 it('each bug names releases that there are, and one that lacks it', () => {
   const all = allReleases()
-  for (const [name, { releases }] of Object.entries(BUGS)) {
+  for (const [name, { releases }] of Object.entries({ ...BUGS, ...LESSER_BUGS })) {
     const ends = releases.split(/[ -]/)
     expect(
       ends.filter((end) => !(all as readonly string[]).includes(end)),

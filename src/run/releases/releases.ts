@@ -1,8 +1,9 @@
-import { bugsOf } from './bugs.ts'
+import { BUGS, isAmong } from './bugs.ts'
 import { ETCD_3_4 } from './etcd-3-4.ts'
 import { ETCD_3_5 } from './etcd-3-5.ts'
 import { ETCD_3_6 } from './etcd-3-6.ts'
 import { ETCD_3_7 } from './etcd-3-7.ts'
+import { LESSER_BUGS } from './lesser-bugs.ts'
 import type { MinorFacts, ReleaseFacts } from './release-facts.ts'
 import {
   type Minor,
@@ -13,8 +14,7 @@ import {
   type ReleaseName,
 } from './release-name.ts'
 
-export type { BugName } from './bugs.ts'
-export type { AuthFacts, MinorFacts, ReleaseFacts } from './release-facts.ts'
+export type { AuthFacts, BugName, MinorFacts, ReleaseFacts } from './release-facts.ts'
 export {
   allReleases,
   compareReleases,
@@ -37,6 +37,11 @@ const FACTS: Readonly<Record<Minor, MinorFacts>> = {
   '3.7': ETCD_3_7,
 }
 
+/** For the page, which needs no more, and so does without the table of all bugs. */
+export function minorFactsOf(name: ReleaseName): MinorFacts {
+  return FACTS[minorNameOf(name)]
+}
+
 const KNOWN = new Map<Release, ReleaseFacts>()
 
 /** The same object for the same release. */
@@ -44,9 +49,10 @@ export function factsOf(name: ReleaseName): ReleaseFacts {
   const release = releaseNamed(name)
   const known = KNOWN.get(release)
   if (known !== undefined) return known
-  const bugs = bugsOf(release)
+  const had = Object.entries({ ...BUGS, ...LESSER_BUGS }).filter(([, bug]) => isAmong(release, bug.releases))
+  const bugs = new Set(had.map(([bug]) => bug))
   const facts = {
-    ...FACTS[minorNameOf(release)],
+    ...minorFactsOf(release),
     release,
     version: release,
     has: (bug: Parameters<ReleaseFacts['has']>[0]) => bugs.has(bug),
@@ -66,8 +72,10 @@ export function minorOf(version: string): number {
 }
 
 /** How many voters a member must have been connected to, itself included, before it adds another to so many. */
-export function connectedToAdd(etcd: ReleaseFacts, voters: number): number {
-  return etcd.has('adding-needs-everybody') || voters === 1 ? voters : Math.floor((voters + 1) / 2) + 1
+export function connectedToAdd({ release }: Pick<ReleaseFacts, 'release'>, voters: number): number {
+  return isAmong(release, BUGS['adding-needs-everybody'].releases) || voters === 1
+    ? voters
+    : Math.floor((voters + 1) / 2) + 1
 }
 
 /** What differs from minor to minor, by the first one that has it. */

@@ -33,7 +33,7 @@ export function memberPlans(
   counted: readonly Name[],
   at: SimMicros,
   strict: boolean,
-  etcd: ReleaseFacts,
+  etcd: Pick<ReleaseFacts, 'release'>,
 ): readonly MemberPlan[] {
   const voters = cluster.standings.filter(({ standing }) => standing === 'voter')
   const n = voters.length
