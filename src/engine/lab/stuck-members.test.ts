@@ -246,3 +246,16 @@ etcdctl ${line} --endpoints=127.0.0.1:32379`)
     expect(['n1', 'n3'].map((name) => now.get(name)?.slowApplies)).toEqual([0, 1])
   })
 })
+
+test('a process that stands still ends no request, so a patient client’s write is done once', () => {
+  const { out, results } = play(`set release=3.7
+pause n1
+wait 3s
+etcdctl put a 1 --command-timeout=30s --endpoints=127.0.0.1:2379 &
+wait 16s
+resume n1
+wait 3s
+etcdctl get a -w fields`)
+  expect(results.map(({ stderr }) => stderr).join('')).toBe('')
+  expect(out.at(-1)).toContain('"Version" : 1\n')
+})

@@ -2,6 +2,7 @@ import { defined } from '../../base/assert.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import { isStream, type ClientRequest } from '../../run/input/client-request.ts'
 import type { Name } from '../../run/input/input.ts'
+import { playsAsBefore } from '../../run/recording/config.ts'
 import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { factsOf, type Release } from '../../run/releases/releases.ts'
 import type { SimMicros } from '../../run/position.ts'
@@ -133,6 +134,15 @@ export function timeOut(cluster: Cluster, request: number): void {
   const hasLeader = cluster.member(to).server?.nodeLead !== ID_NONE
   const byServer = accepted && endedByServer(what) && deadline < patientUntil
   const { release } = cluster.config
+  if (
+    byServer &&
+    cluster.at < patientUntil &&
+    !playsAsBefore(cluster.config) &&
+    !canEnd(cluster, to, request)
+  ) {
+    keepRequest(cluster, open.client, { ...open.opened, deadline: patientUntil })
+    return cluster.schedule(patientUntil, cluster.cause, { kind: 'client-timeout', request })
+  }
   // A client that stood still may have no time left to ask again.
   if (byServer && !hasLeader && cluster.at < patientUntil && factsOf(release).asksUnproposedAgain)
     return askAgain(cluster, open.client, open.opened)
@@ -149,6 +159,17 @@ export function timeOut(cluster: Cluster, request: number): void {
     revision: 0,
   })
   drive(cluster, cluster.member(to), (server) => cancelRequest(server, request))
+}
+
+/**
+ * Only a process that runs, and has got a request, ends it when its time is over. DIFF(etcd): one that gets to it later does not end it
+ * at all, and its client waits as long as it was going to.
+ */
+function canEnd({ flights, members }: Cluster, member: Name, request: number): boolean {
+  const isUnderWay = [...flights.values()].some(
+    (one) => one.type === 'ClientRequest' && one.request === request,
+  )
+  return !isUnderWay && !members.some(({ name, status }) => name === member && status === 'paused')
 }
 
 /** It was never proposed, so nothing can happen twice: the client's library sends it once more, for as long as nobody ends it. */
