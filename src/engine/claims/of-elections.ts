@@ -82,9 +82,14 @@ export const ofElections = {
   },
   'quorum-lost': ({ member, term, joint, active, quorum }, { sim }) => {
     const raft = raftOf(sim, member)
-    const heard = (raft?.voters ?? []).filter((id) => id === raft?.id || hears(sim, member, id))
+    const heardSince = (since: SimMicros): number =>
+      (raft?.voters ?? []).filter((id) => id === raft?.id || hears(sim, member, id, since)).length
+    // The tick with which the timeout began may have waited for the loop.
+    const began = timeoutBegan(sim, member)
+    const isCounted =
+      heardSince(began + sim.member(member).syncTakes) <= active && active <= heardSince(began)
     return (
-      (joint || heard.length === active || hadOtherTime(sim, member)) &&
+      (joint || isCounted || hadOtherTime(sim, member)) &&
       raft?.role === 'follower' &&
       raft.term === term &&
       raft.quorum === quorum &&
@@ -125,10 +130,10 @@ function hadOtherTime(sim: Simulation, member: Name): boolean {
   return false
 }
 
-/** Whether a leader has had an answer of a member in the last election timeout. */
-function hears(sim: Simulation, leader: Name, id: Id64): boolean {
+/** Whether a leader has had an answer of a member since then. */
+function hears(sim: Simulation, leader: Name, id: Id64, since: SimMicros): boolean {
   const { trace } = sim
-  const [from, since] = [sim.nameOf(id), timeoutBegan(sim, leader)]
+  const from = sim.nameOf(id)
   for (let i = trace.length - 1; i >= trace.firstHeld && trace.at(i).at > since; i--) {
     const event = trace.at(i)
     if (

@@ -102,6 +102,8 @@ export class Witness implements Seen {
   private readonly revisions = new Map<number, readonly number[]>()
   /** The term of what a member has applied, by index and member: its log forgets that. */
   private readonly appliedTerms = new Map<string, number>()
+  /** From whom each got its last snapshot. */
+  private readonly senders = new Map<Name, Name>()
   private readonly lost = new Map<string, By>()
   private readonly deadlines = new Map<number, SimMicros>()
   private readonly dropped = new Map<number, TraceOf<'proposal-dropped'>>()
@@ -246,6 +248,12 @@ export class Witness implements Seen {
       this.reads.set(event.request, this.committed.known)
     if (event.kind === 'role' && event.to === 'leader')
       this.leaders.set(event.term, [...(this.leaders.get(event.term) ?? []), event.member])
+    if (event.kind === 'snapshot-received') this.senders.set(event.member, event.from)
+    if (event.kind === 'snapshot-restored')
+      for (let index = 1; index <= event.index; index++) {
+        const term = this.appliedTerms.get(`${index} ${this.senders.get(event.member) ?? ''}`) ?? 0
+        this.appliedTerms.set(`${index} ${event.member}`, term)
+      }
     if (event.kind === 'applied') {
       const { member, index, term, revision } = event
       this.revisions.set(index, [...(this.revisions.get(index) ?? []), revision])
