@@ -1,11 +1,13 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ConfState } from '../../pb/raftpb.ts'
 import type { Name } from '../../run/input/input.ts'
+import { playsAsBefore } from '../../run/recording/config.ts'
 import { quorumIn } from '../../run/recording/quorum-in.ts'
 import { factsOf } from '../../run/releases/releases.ts'
 import type { SimMicros } from '../../run/position.ts'
 import type { MemberChange } from '../etcdserver/membership/membership.ts'
 import type { Cluster } from './cluster.ts'
+import { UNREACHABLE_AFTER_MICROS } from './links.ts'
 import type { SimMember } from './member.ts'
 
 /**
@@ -22,10 +24,27 @@ export function connectedSince(cluster: Cluster, one: SimMember, other: SimMembe
     const back = links.patientSince(other.name, one.name, started)
     return there === null || back === null ? null : Math.max(there, back)
   }
-  if (one.status !== 'running' || other.status !== 'running') return null
+  const started = playsAsBefore(cluster.config) ? bothRun(one, other) : heardSince(cluster.at, one, other)
+  if (started === null) return null
   const there = links.connectedSince(one.name, other.name, cluster.at)
   const back = links.connectedSince(other.name, one.name, cluster.at)
-  return there === null || back === null ? null : Math.max(one.startedAt, other.startedAt, there, back)
+  return there === null || back === null ? null : Math.max(started, there, back)
+}
+
+function bothRun(one: SimMember, other: SimMember): SimMicros | null {
+  return one.status === 'running' && other.status === 'running'
+    ? Math.max(one.startedAt, other.startedAt)
+    : null
+}
+
+/** Where silence breaks a connection: since when neither process has stood still for so long. null: one does now, or is down. */
+function heardSince(now: SimMicros, one: SimMember, other: SimMember): SimMicros | null {
+  const met = one.status === 'down' || other.status === 'down' ? null : metAt(one, other)
+  const silent = [one, other]
+    .flatMap(({ stood }) => stood ?? [])
+    .filter(({ from, until }) => (until ?? now) - from >= UNREACHABLE_AFTER_MICROS)
+  if (met === null || silent.some(({ until }) => until === null)) return null
+  return Math.max(met, ...silent.map(({ until }) => until ?? met))
 }
 
 /** When both processes ran for the first time: one that stands still keeps its connections, but takes no new ones. null: not yet. */

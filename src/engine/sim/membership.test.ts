@@ -489,7 +489,7 @@ it('no promise breaks and a copy goes the same way while members come and go', (
 })
 
 it('connects nobody anew to a process that stands still, and leaves the connections that it has', () => {
-  const sim = settled(3, { release: '3.5.37' })
+  const sim = settled(3, { release: '3.5.36' })
   const act = (kind: 'crash' | 'restart' | 'pause' | 'resume', member: Name): void => {
     sim.apply({ kind, member })
     runFor(sim, 6)
@@ -503,3 +503,17 @@ it('connects nobody anew to a process that stands still, and leaves the connecti
   act('resume', 'n3')
   expect(sim.connectedSince('n1', 'n3')).toBe(resumed)
 })
+
+it.each(['3.4.23', '3.5.37'] as const)(
+  'on %s gives up a process that stands still after five seconds',
+  (release) => {
+    const sim = settled(3, { release })
+    sim.apply({ kind: 'pause', member: 'n3' })
+    runFor(sim, 4)
+    expect(sim.connectedSince('n2', 'n3')).not.toBe(null)
+    runFor(sim, 2)
+    expect(sim.connectedSince('n2', 'n3')).toBe(null)
+    sim.apply({ kind: 'resume', member: 'n3' })
+    expect(sim.connectedSince('n2', 'n3')).toBe(sim.pos.at)
+  },
+)
