@@ -1,8 +1,10 @@
 import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
-import type { TextKey } from '../i18n/texts.ts'
+import type { AreaTexts } from '../i18n/catalogue.ts'
+import { help as en } from '../i18n/en/help.ts'
 import { useT } from '../i18n/use-t.ts'
+import { help as zh } from '../i18n/zh/help.ts'
 import { useApp } from '../session/session-context.tsx'
 import { releaseNamed } from '../run/releases/releases.ts'
 import type { ThemeChoice } from '../session/store/app-state.ts'
@@ -15,46 +17,49 @@ import { Legend } from './Legend.tsx'
 import { PictureButtons } from './PictureButtons.tsx'
 import { useChoice } from './use-choice.ts'
 
+const HELP: AreaTexts<typeof en> = { en, zh }
+
 interface Row {
   readonly keys: readonly string[]
-  readonly text: Extract<TextKey, `help.key${string}`>
+  readonly text: Extract<keyof typeof en, `key${string}`>
 }
 
 const TIME: readonly Row[] = [
-  { keys: ['␣'], text: 'help.keyPlay' },
-  { keys: ['←', '→'], text: 'help.keyStep' },
-  { keys: [',', '.'], text: 'help.keyStepEvent' },
-  { keys: ['Shift ←', 'Shift →'], text: 'help.keyStepMessage' },
-  { keys: ['Home', 'End'], text: 'help.keyEnds' },
-  { keys: ['j'], text: 'help.keyJump' },
-  { keys: ['Ctrl Z'], text: 'help.keyUndo' },
-  { keys: ['Ctrl Shift Z'], text: 'help.keyRedo' },
+  { keys: ['␣'], text: 'keyPlay' },
+  { keys: ['←', '→'], text: 'keyStep' },
+  { keys: [',', '.'], text: 'keyStepEvent' },
+  { keys: ['Shift ←', 'Shift →'], text: 'keyStepMessage' },
+  { keys: ['Home', 'End'], text: 'keyEnds' },
+  { keys: ['j'], text: 'keyJump' },
+  { keys: ['Ctrl Z'], text: 'keyUndo' },
+  { keys: ['Ctrl Shift Z'], text: 'keyRedo' },
 ]
 const CLUSTER: readonly Row[] = [
-  { keys: ['1', '…', '9'], text: 'help.keyDigits' },
-  { keys: ['Tab'], text: 'help.keyTab' },
-  { keys: ['k'], text: 'help.keyCrash' },
-  { keys: ['p'], text: 'help.keyPartition' },
-  { keys: ['w'], text: 'help.keyWhy' },
-  { keys: ['/'], text: 'help.keyConsole' },
-  { keys: ['Esc'], text: 'help.keyEscape' },
-  { keys: ['e'], text: 'help.keyShowAll' },
-  { keys: ['?'], text: 'help.keyHelp' },
+  { keys: ['1', '…', '9'], text: 'keyDigits' },
+  { keys: ['Tab'], text: 'keyTab' },
+  { keys: ['k'], text: 'keyCrash' },
+  { keys: ['p'], text: 'keyPartition' },
+  { keys: ['w'], text: 'keyWhy' },
+  { keys: ['/'], text: 'keyConsole' },
+  { keys: ['Esc'], text: 'keyEscape' },
+  { keys: ['e'], text: 'keyShowAll' },
+  { keys: ['?'], text: 'keyHelp' },
 ]
 
 const HALL: readonly Row[] = [
-  { keys: ['l'], text: 'help.keyHall' },
-  { keys: ['PgUp', 'PgDn'], text: 'help.keyHallNext' },
-  { keys: ['j'], text: 'help.keyHallScenes' },
-  { keys: ['h'], text: 'help.keyHallHide' },
-  { keys: ['b'], text: 'help.keyHallBlack' },
+  { keys: ['l'], text: 'keyHall' },
+  { keys: ['PgUp', 'PgDn'], text: 'keyHallNext' },
+  { keys: ['j'], text: 'keyHallScenes' },
+  { keys: ['h'], text: 'keyHallHide' },
+  { keys: ['b'], text: 'keyHallBlack' },
 ]
 
 /** Every key there is, where there is a keyboard, and what the page can be set to, while it is wanted. Opened by `?`; the platform's own dialog. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
+  const words = useT(HELP)
   const hasKeys = !useMedia(TOUCH)
-  const title = t(hasKeys ? 'shell.help' : 'help.titleTouch')
+  const title = hasKeys ? t('shell.help') : words('titleTouch')
   return (
     <Dialog label={title} className={styles.dialog} onClose={onClose} onClick={closeOutside}>
       <div className={styles.page}>
@@ -66,9 +71,9 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
         </header>
         {hasKeys && (
           <div className={styles.columns}>
-            <Keys title={t('help.keysGroupTime')} rows={TIME} />
-            <Keys title={t('help.keysGroupCluster')} rows={CLUSTER} />
-            <Keys title={t('help.keysGroupHall')} rows={HALL} />
+            <Keys title={words('keysGroupTime')} rows={TIME} />
+            <Keys title={words('keysGroupCluster')} rows={CLUSTER} />
+            <Keys title={words('keysGroupHall')} rows={HALL} />
           </div>
         )}
         <Legend />
@@ -85,15 +90,15 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
 
 /** What is etcd's own here, and what is simulated. */
 function Models() {
-  const t = useT()
+  const words = useT(HELP)
   const release = useApp(({ run }) => run.recording?.config.release ?? null)
   return release === null ? null : (
-    <p className={styles.models}>{t('help.models', { version: releaseNamed(release) })}</p>
+    <p className={styles.models}>{words('models', { version: releaseNamed(release) })}</p>
   )
 }
 
 function Keys({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
-  const t = useT()
+  const words = useT(HELP)
   return (
     <section>
       <h3>{title}</h3>
@@ -102,10 +107,10 @@ function Keys({ title, rows }: { readonly title: string; readonly rows: readonly
           <div key={row.text}>
             <dt>
               {row.keys.map((key) => (
-                <kbd key={key}>{key === '␣' ? t('help.keySpace') : key}</kbd>
+                <kbd key={key}>{key === '␣' ? words('keySpace') : key}</kbd>
               ))}
             </dt>
-            <dd>{t(row.text)}</dd>
+            <dd>{words(row.text)}</dd>
           </div>
         ))}
       </dl>
@@ -117,15 +122,16 @@ const THEMES: readonly ThemeChoice[] = ['auto', 'paper', 'night']
 
 function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   const t = useT()
+  const words = useT(HELP)
   const choose = useChoice()
   const [theme, reduced] = useApp((state) => [state.view.theme, state.view.motion === 'reduced'])
   const [letters, setLetters] = useState(letterKeys.on)
   const name = { auto: t('shell.themeAuto'), paper: t('shell.themePaper'), night: t('shell.themeNight') }
   return (
     <section className={styles.settings}>
-      <h3>{t('help.settingsTitle')}</h3>
+      <h3>{words('settingsTitle')}</h3>
       <div className={styles.choices}>
-        <span className={kit.segments} role="group" aria-label={t('help.themeLabel')}>
+        <span className={kit.segments} role="group" aria-label={words('themeLabel')}>
           {THEMES.map((choice) => (
             <button
               key={choice}
@@ -156,7 +162,7 @@ function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
                 setLetters(event.target.checked)
               }}
             />
-            {t('help.letterKeys')}
+            {words('letterKeys')}
           </label>
         )}
       </div>

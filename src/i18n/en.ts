@@ -1,5 +1,4 @@
 import { branches } from './en/branches.ts'
-import { help } from './en/help.ts'
 import { jump } from './en/jump.ts'
 import { lens } from './en/lens.ts'
 import { rules } from './en/rules.ts'
@@ -9,4 +8,4 @@ import { tape } from './en/tape.ts'
 import { why } from './en/why.ts'
 
 /** The page's own texts. Those of a lens come with the lens: see `AreaTexts`. */
-export const en = { shell, stage, tape, jump, branches, lens, why, help, rules } as const
+export const en = { shell, stage, tape, jump, branches, lens, why, rules } as const

@@ -1,7 +1,6 @@
 import type { Catalogue } from './catalogue.ts'
 import type { en } from './en.ts'
 import { branches } from './zh/branches.ts'
-import { help } from './zh/help.ts'
 import { jump } from './zh/jump.ts'
 import { lens } from './zh/lens.ts'
 import { rules } from './zh/rules.ts'
@@ -18,6 +17,5 @@ export const zh: { readonly [A in keyof typeof en]: Catalogue<(typeof en)[A]> } 
   branches,
   lens,
   why,
-  help,
   rules,
 }
