@@ -93,8 +93,5 @@ function gradeBy(text: string, aim: Aim | null, recording: Recording, until: Pos
 
 function differences(one: ClusterConfig, other: ClusterConfig): string[] {
   const keys = new Set([...Object.keys(one), ...Object.keys(other)]) as ReadonlySet<keyof ClusterConfig>
-  // How old a link is, is nothing that its sender has changed.
-  return [...keys].filter(
-    (key) => key !== 'asBefore' && JSON.stringify(one[key]) !== JSON.stringify(other[key]),
-  )
+  return [...keys].filter((key) => JSON.stringify(one[key]) !== JSON.stringify(other[key]))
 }

@@ -7,14 +7,14 @@ import { defined } from '../../base/assert.ts'
 import { refuse } from '../../base/result.ts'
 import type { Input } from '../../run/input/input.ts'
 import { endOf } from '../../run/position.ts'
-import { pageConfig } from '../../run/recording/config.ts'
+import { defaultConfig, pageConfig } from '../../run/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../run/recording/recording.ts'
 import { gradesCsv, readAttempt } from '../../story/attempts.ts'
 import { lineCompletions } from '../../story/completions.ts'
 import { parseCondition } from '../../story/condition.ts'
 import type { TaskWish } from '../../story/own-task.ts'
 import { proseText } from '../../story/page.ts'
-import { captionedPage } from '../../story/write-page.ts'
+import { captionedPage, clusterLines } from '../../story/write-page.ts'
 import { Player } from '../sim/player.ts'
 import { Budget, BudgetSpent } from './budget.ts'
 import { GoalWatch } from './goal-watch.ts'
@@ -232,4 +232,11 @@ test('every condition that is suggested can be read', () => {
   })
   expect(suggested).toContain('3 have color=red on disk')
   for (const text of suggested) expect(parseCondition(text).text).toBe(text)
+})
+
+test('a page can say that its cluster is of an older link of 3.4', () => {
+  const config = { ...defaultConfig(3, '3.4'), asBefore: true }
+  expect(clusterLines({ seed: 1, config })).toMatchObject({
+    value: expect.arrayContaining(['set asBefore=true']) as unknown,
+  })
 })

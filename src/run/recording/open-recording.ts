@@ -1,5 +1,7 @@
 import { ok, type Result } from '../../base/result.ts'
+import type { ClientRequest } from '../input/client-request.ts'
 import type { Input } from '../input/input.ts'
+import { USUAL_QUOTA_BYTES } from './config.ts'
 import { parseRecording } from './recording-parse.ts'
 import { RECORDING_VERSION, type LaterVersion, type Recording } from './recording.ts'
 
@@ -36,17 +38,30 @@ const CHANGES: Readonly<Record<LaterVersion, Change>> = {
   },
   // More of what etcd's patches mended is played; 3.4 has learnt what the newer releases had.
   5: {
-    isFelt: ({ inputs }) => {
-      const has = (is: (input: Input) => boolean): boolean => inputs.some(({ input }) => is(input))
-      const asks = (verb: string): boolean =>
-        has((input) => input.kind === 'client' && input.request.verb === verb)
-      return asks('member-update') || (asks('defragment') && has(({ kind }) => kind === 'disk-full'))
-    },
+    isFelt: meetsPatches,
     upgrade: (recording) =>
       recording.config.release.startsWith('3.4.')
         ? { ...recording, config: { ...recording.config, asBefore: true } }
         : recording,
   },
+}
+
+/** Whether a recording does something that version 5 plays by the patch of its release, or has learnt from real servers. */
+function meetsPatches({ config, inputs }: Recording): boolean {
+  const does = (...kinds: Input['kind'][]): boolean => inputs.some(({ input }) => kinds.includes(input.kind))
+  const requests = inputs.flatMap(({ input }) => (input.kind === 'client' ? [input.request] : []))
+  const asks = (...verbs: ClientRequest['verb'][]): boolean =>
+    requests.some(({ verb }) => verbs.includes(verb))
+  return (
+    asks('member-update', 'member-promote', 'auth-enable') ||
+    requests.some(
+      (one) => (one.verb === 'lease-keep-alive' && one.once) || (one.verb === 'member-add' && one.learner),
+    ) ||
+    (asks('defragment') && does('disk-full')) ||
+    (asks('txn') && config.quotaBytes < USUAL_QUOTA_BYTES) ||
+    (config.release === '3.5.37' && does('partition', 'cut')) ||
+    (!config.release.startsWith('3.4.') && does('pause'))
+  )
 }
 
 export interface OpenedRecording {

@@ -107,7 +107,7 @@ const SINCE: Readonly<Record<LaterVersion, string>> = {
   2: 'messages that were dropped or delayed by hand are let through',
   3: 'a process that ends breaks its clients’ connections, a wall is noticed after five seconds, and a leader beside a slow disk goes on sending heartbeats',
   4: '`endpoint status` says the term of the last applied entry, which a candidate’s own term may be ahead of',
-  5: 'a defragmentation fails on a full disk, and older patches list a learner with a new address as a voter',
+  5: 'learners, users, full disks and silent members behave as in the real patch release',
 }
 
 const PLAIN: Readonly<Record<PlainRefusal, string>> = {

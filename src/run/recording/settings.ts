@@ -89,7 +89,7 @@ const SETTINGS = {
   rulesOff: { read: readRules, parse: parseRules },
   // Only the engine unpacks it, and refuses what it cannot.
   dataDirs: { read: (reader, value, path) => reader.text(value, path, 2 ** 24), before: undefined },
-  asBefore: { read: (reader, value, path) => truth().read(reader, value, path), before: undefined },
+  asBefore: { ...truth(), before: undefined },
 } as const satisfies { readonly [K in keyof ClusterConfig]-?: Setting<ClusterConfig[K]> }
 
 /** What etcd uses where our defaults are smaller for a reader's sake. */
