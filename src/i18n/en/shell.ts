@@ -25,7 +25,7 @@ export const shell = {
   invariantsWatched: (p: { n: number }) => `${p.n} invariants watched`,
   unjudged: 'not judged',
   unjudgedWhy:
-    'Nobody knows what was promised before these data dirs were copied, so no invariant is checked',
+    'Nobody knows what was promised before these data dirs were copied, so it is only checked that the members agree',
   unjudgedTampered:
     'Somebody took from a disk what its member had promised, so only one thing is still checked: whether the members hold the same keys',
   invariantsHold: (p: { n: number }) => `${p.n} invariants are checked at every step, and all of them hold`,

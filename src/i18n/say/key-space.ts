@@ -6,7 +6,7 @@ export const keySpaceSentences = {
     en: (e) =>
       p`${b`Lease ${key(e.lease)} has run out`}: ${member(e.member)} has counted its ${e.ttl} s and seen no renewal. It asks all to revoke it${e.keys === 0 ? '' : e.keys === 1 ? ', and its key goes with it' : `, and its ${e.keys} keys go with it`}.`,
     zh: (e) =>
-      p`${b`租约 ${key(e.lease)} 已到期`}：${member(e.member)} 数满了 ${e.ttl} 秒，没有见到续约。它请大家撤销它${e.keys === 0 ? '' : `，它的 ${e.keys} 个键也跟着删掉`}。`,
+      p`${b`租约 ${key(e.lease)} 已到期`}：${member(e.member)} 数满了 ${e.ttl} 秒，没有见到续约，于是提议撤销这个租约${e.keys === 0 ? '' : `，绑定的 ${e.keys} 个键也随之删除`}。`,
   },
   compacted: {
     en: (e) =>

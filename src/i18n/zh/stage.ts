@@ -62,7 +62,7 @@ export const stage: Catalogue<typeof en> = {
   meansVotes: '它得的票\n一格是一票',
   meansTerm: '它的任期\n一个任期一种颜色',
   meansSnapshot: '快照\n代替已丢弃的条目',
-  meansCheck: '还能领导多久\n除非过半成员响应',
+  meansCheck: '得不到过半响应\n还能领导多久',
   meansFounding: '最早的条目\n记着有哪些成员',
   signLog: '它的日志',
   votesOf: (p) => `已收到 ${p.n} 票，需要 ${p.quorum} 票`,

@@ -177,7 +177,7 @@ export function ReceivedStrip({ children, around }: StripPlace) {
   const { source, lifted } = useStory((now) => now.context)
   const { isAway, recording, until, way } = useMine()
   const isOver = way !== null && (way.solved !== null || lifted !== null)
-  const [name, setName] = useState(() => sender() ?? remembered('name') ?? '')
+  const [name, setName] = useState(() => remembered('name') ?? '')
   const [isCopied, setCopied] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const send = useRef<HTMLButtonElement>(null)

@@ -121,7 +121,7 @@ export const own: Catalogue<typeof en> = {
   actionAt: (p) => `${p.what}（${p.s} 秒）`,
   fromStart: '从头看一遍',
   findName: '查找姓名',
-  sameAs: (p) => `与 ${p.who} 的运行相同`,
+  sameAs: (p) => `与 ${p.who} 的操作完全相同`,
   didNothing: '没有任何操作',
   saveCsv: '保存 CSV',
   pastedOrder: '按粘贴的顺序',
