@@ -1,3 +1,4 @@
+import { isKeyRequest } from '../run/input/client-request.ts'
 import type { Input } from '../run/input/input.ts'
 import { comparePos, type Pos, type SimMicros } from '../run/position.ts'
 import type { Recording } from '../run/recording/recording.ts'
@@ -92,7 +93,7 @@ const BREAKS: readonly Input['kind'][] = [
   'bit-rot',
 ]
 
-/** Where a run is cut unless its author says otherwise: behind the last thing that broke something, else before the last thing. */
+/** Where a run is cut unless its author says otherwise: behind the last thing that broke something, else before the last thing that is no read or write. */
 export function likelyCut({ inputs }: Recording): number {
   const broke = inputs.findLastIndex(
     ({ input }) =>
@@ -100,5 +101,7 @@ export function likelyCut({ inputs }: Recording): number {
       (input.kind === 'disk-full' && input.full) ||
       (input.kind === 'loss' && input.permille > 0),
   )
-  return broke < 0 ? Math.max(0, inputs.length - 1) : broke + 1
+  if (broke >= 0) return broke + 1
+  const last = inputs.findLastIndex(({ input }) => input.kind !== 'client' || !isKeyRequest(input.request))
+  return last < 0 ? inputs.length : last
 }

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
+import { isKeyRequest } from '../../run/input/client-request.ts'
 import { inputText } from '../../run/input/input-text.ts'
 import { endOf } from '../../run/position.ts'
 import { GREETING } from '../../run/recording/opening.ts'
@@ -228,7 +229,11 @@ export function TaskStrip() {
         {none}
       </Strip>
     )
-  if (actions === given)
+  // Reads and writes alone break nothing, unless they make a task after all.
+  const isWhole = recording?.inputs
+    .slice(given)
+    .every(({ input }) => input.kind === 'client' && isKeyRequest(input.request))
+  if (actions === given || (isWhole === true && offer?.made == null))
     return (
       <Strip strong={t('breakFirst')} note={t('breakHow')}>
         {none}

@@ -46,7 +46,8 @@ export const own = {
     'Click a member and crash it, or cut a link. What you have done becomes the beginning of the task.',
   mendFirst: 'Now mend it:',
   mendWhy: 'that proves it can be done.',
-  mendHow: 'Use the picture or the console. What you do from here on is your solution.',
+  mendHow:
+    'Use the picture or the console. You may break more first: your solution begins after the last fault.',
   unsolved: 'Your solution reaches no goal yet.',
   unsolvedHow: 'Go on mending, or move the handle to let the task begin elsewhere.',
   solvable: 'It can be solved.',

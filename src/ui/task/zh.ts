@@ -45,7 +45,7 @@ export const own: Catalogue<typeof en> = {
   breakHow: '点一个成员让它宕机，或者断开一条链路。你做过的事就是题目的开头。',
   mendFirst: '现在把它修好，',
   mendWhy: '证明这道题有解。',
-  mendHow: '在画面上或控制台里操作都可以。接下来做的就是你的解法。',
+  mendHow: '在画面上或控制台里操作都可以。也可以先再制造几个故障：最后一个故障之后做的，才是你的解法。',
   unsolved: '你的解法还没有达成任何目标。',
   unsolvedHow: '接着修，或者拖动滑块，让题目从别处开始。',
   solvable: '这道题有解。',
