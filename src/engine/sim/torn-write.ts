@@ -27,10 +27,14 @@ const SECTOR_BYTES = 512
 export function tear(cluster: Cluster, member: SimMember): void {
   if (member.server === null) return
   const { disk } = member
-  const log = disk
+  const unsynced = disk
     .list((path) => path.endsWith('.wal'))
     .filter(({ bytes, durableBytes }) => bytes > durableBytes)
-    .map(({ path, bytes, durableBytes }) => ({ path, bytes: halfOf(durableBytes, bytes) }))
+  // At a cut etcd syncs the old segment before the new one gets its name: a torn segment never has one behind it.
+  const log = unsynced.slice(0, 1).map(({ path, bytes, durableBytes }) => ({
+    path,
+    bytes: unsynced.length > 1 ? bytes - durableBytes : halfOf(durableBytes, bytes),
+  }))
   const pages = disk.has(DB_PATH) ? halfOf(0, disk.unsyncedBytes(DB_PATH)) : 0
   const surviving = pages === 0 ? log : [...log, { path: DB_PATH, bytes: pages }]
   crashProcess(cluster, member, surviving)
