@@ -88,3 +88,18 @@ test('the newest 3.6 breaks promises only by One transaction, two outcomes', () 
   expect(metTwoOutcomes(swarmRun(1, asked))).toBe(true)
   expect(swarmRun(1, { ...asked, sparesTwoOutcomes: true })).toMatchObject({ violations: [], apart: '' })
 })
+
+test.each([
+  [4688, '3.7.4', 'a write is torn while the log is cut'],
+  [4490, '3.6.17', 'a backup of a joint configuration is restored'],
+  [958, '3.5.37', 'a learner is left behind by a restore'],
+] as const)('seed %i on %s, where the simulation itself was wrong, is clean: %s', (seed, release, _) => {
+  const asked = {
+    micros: 60_000_000,
+    config: null,
+    rulesOff: [],
+    release,
+    sparesTwoOutcomes: release !== '3.7.4',
+  }
+  expect(swarmRun(seed, asked)).toMatchObject({ violations: [], apart: '' })
+})

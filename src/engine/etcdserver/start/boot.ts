@@ -1,4 +1,4 @@
-import { hexOf, ID_NONE } from '../../../base/id64.ts'
+import { hexOf, ID_NONE, type Id64 } from '../../../base/id64.ts'
 import { ok, refuse, type Result } from '../../../base/result.ts'
 import type { HardState } from '../../../pb/raftpb.ts'
 import { encodeMetadata } from '../../../pb/walpb.ts'
@@ -36,7 +36,13 @@ export function bootOrReopen(
   if (options.etcd.members === 'backend') {
     const [{ confState }, { membership }] = [found.backend, found.known]
     const isOwn = confState?.voters.every((id) => membership.member(id) !== undefined) === true
-    const isJoint = isOwn && confState.votersOutgoing.length > 0
+    // A restore gives some members their old ids again, and others new ones.
+    const knows = (id: Id64): boolean =>
+      Object.values(confState ?? {})
+        .flat()
+        .includes(id)
+    const isJoint =
+      isOwn && confState.votersOutgoing.length > 0 && membership.voters.every(({ id }) => knows(id))
     storage.setConfState(isJoint ? confState : membership.confState)
   }
   return ok({ node: new RawNode(raftConfig(options, storage)), found })
