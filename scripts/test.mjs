@@ -19,12 +19,15 @@ const bin = (name) => join(root, 'node_modules', '.bin', name)
 /** Too dear for the eight minutes of `npm test`. */
 const ONLY_LONG = [
   'src/cli/why-fuzz.test.ts',
+  'src/engine/sim/backend-life.test.ts',
   'src/engine/sim/power-cut.test.ts',
   'src/engine/sim/faults/disk-faults.test.ts',
   'src/ui/opening/telling.test.ts',
   'src/worker/lens/disk.test.ts',
   'tests/pacing-view.test.ts',
   'tests/replay-in-lab.test.ts',
+  'tests/signs.test.ts',
+  'tests/stops.test.ts',
 ]
 
 const STAGES = {

@@ -89,17 +89,25 @@ test('the newest 3.6 breaks promises only by One transaction, two outcomes', () 
   expect(swarmRun(1, { ...asked, sparesTwoOutcomes: true })).toMatchObject({ violations: [], apart: '' })
 })
 
-test.each([
-  [4688, '3.7.4', 'a write is torn while the log is cut'],
-  [4490, '3.6.17', 'a backup of a joint configuration is restored'],
-  [958, '3.5.37', 'a learner is left behind by a restore'],
-] as const)('seed %i on %s, where the simulation itself was wrong, is clean: %s', (seed, release, _) => {
-  const asked = {
-    micros: 60_000_000,
-    config: null,
-    rulesOff: [],
-    release,
-    sparesTwoOutcomes: release !== '3.7.4',
-  }
-  expect(swarmRun(seed, asked)).toMatchObject({ violations: [], apart: '' })
-})
+const ONCE_WRONG = [
+  // a write is torn while the log is cut
+  [4688, '3.7.4'],
+  // a backup of a joint configuration is restored
+  [4490, '3.6.17'],
+  // a learner is left behind by a restore
+  [958, '3.5.37'],
+] as const
+
+test.each(process.env.LONG === '1' ? ONCE_WRONG : ONCE_WRONG.slice(1, 2))(
+  'seed %i on %s, where the simulation itself was wrong, is clean',
+  (seed, release) => {
+    const asked = {
+      micros: 60_000_000,
+      config: null,
+      rulesOff: [],
+      release,
+      sparesTwoOutcomes: release !== '3.7.4',
+    }
+    expect(swarmRun(seed, asked)).toMatchObject({ violations: [], apart: '' })
+  },
+)
