@@ -78,7 +78,7 @@ test(
     )
     const before = await traceHashOf(page)
     await button(page, 'Ada').click()
-    await expect(page.locator('.own-note')).toContainText('Ada, in the picture: restart n2')
+    await expect(page.locator('.own-note')).toHaveText(/^Ada, in the picture: restart n2 \(\d+\.\d s\)$/)
     await page.getByLabel('Find a name').fill('ada')
     await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
     await expect.poll(() => traceHashOf(page)).not.toBe(before)

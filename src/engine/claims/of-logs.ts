@@ -33,7 +33,7 @@ export const ofLogs = {
         ({ index, term, committed: was }) =>
           (committed.term(index) === term || seen.lostTo(index, term) !== null) === (was === true) ||
           // What was committed there may be the other leader's entry.
-          (was !== true && seen.hadTwoLeaders(term)),
+          (was !== true && seen.hasTwin({ index, term })),
       )
     )
   },

@@ -34,8 +34,8 @@ export interface Seen {
   passedOn(request: number): Passed | undefined
   /** Who led a term; null for a term before the run. */
   leaderOf(term: number): Name | null
-  /** In such a term an index does not name one entry. */
-  hadTwoLeaders(term: number): boolean
+  /** Two leaders of one term have each made an entry at this index. */
+  hasTwin(entry: LogPoint): boolean
   /** Whether that leader made an entry. null stands for one before the run, or for either of two that led its term. */
   isMaker(leader: Name | null, entry: LogPoint): boolean
   /** The revision at which the members stood when they had applied an entry. */
@@ -196,12 +196,12 @@ export class Witness implements Seen {
     return this.leaders.get(term)?.at(-1) ?? null
   }
 
-  hadTwoLeaders(term: number): boolean {
-    return (this.leaders.get(term)?.length ?? 0) > 1
+  hasTwin(entry: LogPoint): boolean {
+    return (this.leaders.get(entry.term) ?? []).filter((leader) => this.isMaker(leader, entry)).length > 1
   }
 
   isMaker(leader: Name | null, { index, term }: LogPoint): boolean {
-    if (!this.hadTwoLeaders(term)) return leader === this.leaderOf(term)
+    if ((this.leaders.get(term)?.length ?? 0) < 2) return leader === this.leaderOf(term)
     return leader === null || this.entries.has(`${index} ${term} ${leader}`)
   }
 

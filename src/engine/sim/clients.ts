@@ -165,11 +165,11 @@ export function timeOut(cluster: Cluster, request: number): void {
  * Only a process that runs, and has got a request, ends it when its time is over. DIFF(etcd): one that gets to it later does not end it
  * at all, and its client waits as long as it was going to.
  */
-function canEnd({ flights, members }: Cluster, member: Name, request: number): boolean {
-  const isUnderWay = [...flights.values()].some(
+function canEnd(cluster: Cluster, member: Name, request: number): boolean {
+  const isUnderWay = [...cluster.flights.values()].some(
     (one) => one.type === 'ClientRequest' && one.request === request,
   )
-  return !isUnderWay && !members.some(({ name, status }) => name === member && status === 'paused')
+  return !isUnderWay && cluster.member(member).status !== 'paused'
 }
 
 /** It was never proposed, so nothing can happen twice: the client's library sends it once more, for as long as nobody ends it. */
