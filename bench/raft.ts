@@ -4,7 +4,7 @@ import { id64, type Id64 } from '../src/base/id64.ts'
 import { Rng } from '../src/base/rng.ts'
 import { RawNode, type RaftConfig } from '../src/engine/raft/raw-node.ts'
 import { MemoryStorage } from '../src/engine/raft/storage.ts'
-import { PLAIN_OPTIONS } from '../src/engine/raft/test-kit/plain-options.ts'
+import { PLAIN_OPTIONS } from '../tests/support/plain-options.ts'
 import type { Row } from './engine.ts'
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Random command lines of etcdctl and etcdutl, sensible and not. Each kind makes a case of a session (`src/cli/etcdctl-case.ts`) from a
+ * Random command lines of etcdctl and etcdutl, sensible and not. Each kind makes a case of a session (`tests/support/etcdctl-transcript/etcdctl-case.ts`) from a
  * random generator and from what the session has so far: `{ endpoints, peers, leases, members, isAsked }`.
  */
 const KEYS = ['a', 'ab', 'b', 'c', 'app/x', 'app/y', 'ключ', 'l1\nl2', 'q"q']

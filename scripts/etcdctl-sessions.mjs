@@ -11,8 +11,8 @@ import { freePorts } from './free-ports.mjs'
 register()
 const { Rng } = await import('../src/base/rng.ts')
 const { MINORS } = await import('../src/run/releases/releases.ts')
-const { etcdctlTranscript } = await import('../src/cli/etcdctl-transcript.ts')
-const { printSession } = await import('../src/cli/session-file.ts')
+const { etcdctlTranscript } = await import('../tests/support/etcdctl-transcript/etcdctl-transcript.ts')
+const { printSession } = await import('../tests/support/etcdctl-transcript/session-file.ts')
 
 const NAMES = ['m1', 'm2', 'm3']
 const COMMAND_MS = 25_000
@@ -81,7 +81,7 @@ async function stop(child) {
   clearTimeout(patience)
 }
 
-/** @returns {Promise<import('../src/cli/etcdctl-case.ts').EtcdctlCase[]>} */
+/** @returns {Promise<import('../tests/support/etcdctl-transcript/etcdctl-case.ts').EtcdctlCase[]>} */
 async function record(cluster, rng, count) {
   const { shape } = cluster
   const endpoints = shape.members.map(({ client }) => `127.0.0.1:${client}`)

@@ -18,7 +18,7 @@ const bin = (name) => join(root, 'node_modules', '.bin', name)
 
 /** Too dear for the eight minutes of `npm test`. */
 const ONLY_LONG = [
-  'src/cli/why-fuzz.test.ts',
+  'tests/support/why-fuzz/why-fuzz.test.ts',
   'src/engine/sim/backend-life.test.ts',
   'src/engine/sim/power-cut.test.ts',
   'src/engine/sim/faults/disk-faults.test.ts',

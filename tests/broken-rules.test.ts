@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { askWhy } from '../src/cli/why-run.ts'
+import { askWhy } from './support/why-fuzz/why-run.ts'
 import { Player } from '../src/engine/sim/player.ts'
 import { CHECKERS } from '../src/engine/sim/checkers/index.ts'
 import { RULE_NAMES, type RuleName } from '../src/run/recording/config.ts'

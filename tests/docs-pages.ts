@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 
-import type { EtcdctlCase } from '../src/cli/etcdctl-case.ts'
-import { normalise } from '../src/cli/etcdctl-normal.ts'
+import type { EtcdctlCase } from './support/etcdctl-transcript/etcdctl-case.ts'
+import { normalise } from './support/etcdctl-transcript/etcdctl-normal.ts'
 import { commandOf } from '../src/docs-run/page-blocks.ts'
 import { JOINS, type PageBlock } from '../src/run/blocks.ts'
 

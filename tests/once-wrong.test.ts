@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { askWhy } from '../src/cli/why-run.ts'
+import { askWhy } from './support/why-fuzz/why-run.ts'
 import { LabRunner } from '../src/engine/lab/lab-runner.ts'
 import { Simulation } from '../src/engine/sim/simulation.ts'
 import { plain } from '../src/i18n/part.ts'

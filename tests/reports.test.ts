@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { main } from '../src/cli/main.ts'
-import { play, type Played, told } from '../src/engine/lab/test-kit/play.ts'
+import { play, type Played, told } from './support/play.ts'
 
 /** What operators reported, played or read as it came, and held against what real servers did. `fixtures/reports/README.md` lists all. */
 

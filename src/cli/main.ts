@@ -1,18 +1,18 @@
 import { checkDocsCommand } from './check-docs.ts'
 import { checkHistoryCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
-import { etcdctlTranscript } from './etcdctl-transcript.ts'
+import { etcdctlTranscript } from '../../tests/support/etcdctl-transcript/etcdctl-transcript.ts'
 import { exportCommand } from './export.ts'
 import { findCommand } from './find.ts'
 import { gradeCommand } from './grade.ts'
 import { inspectCommand } from './inspect.ts'
 import { badUsage, type Io } from './io.ts'
 import { linkCommand } from './link.ts'
-import { raftTranscript } from './raft-transcript.ts'
+import { raftTranscript } from '../../tests/support/raft-transcript/raft-transcript.ts'
 import { runCommand } from './run.ts'
 import { storyCommand } from './story.ts'
 import { swarmCommand } from './swarm.ts'
-import { whyFuzzCommand } from './why-fuzz.ts'
+import { whyFuzzCommand } from '../../tests/support/why-fuzz/why-fuzz.ts'
 
 type Command = (argv: readonly string[], io: Io) => number | Promise<number>
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { cluster, leader, runFor, runTo, runUntilLeader } from '../engine/sim/test-kit/runs.ts'
+import { cluster, leader, runFor, runTo, runUntilLeader } from '../../tests/support/runs.ts'
 import { Alerts, firing } from './alerts.ts'
 import { Scrapes } from './scrapes.ts'
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 
 import { hexOf } from '../base/id64.ts'
 import type { Simulation } from '../engine/sim/simulation.ts'
-import { cluster, followers, put, runFor, runUntilLeader } from '../engine/sim/test-kit/runs.ts'
+import { cluster, followers, put, runFor, runUntilLeader } from '../../tests/support/runs.ts'
 import { expose } from './expose.ts'
 import { Scrapes } from './scrapes.ts'
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { dialMarks, needleAngle, slotAngle, termAt } from './dial.ts'
 import type { Mark } from './mark.ts'
 import { ballotsOf, ringMarks, timerMarks } from './ring.ts'
-import { aMember, AT, TEXTS } from './test-kit/worlds.ts'
+import { aMember, AT, TEXTS } from '../../tests/support/worlds.ts'
 
 const marksOf = (over: Parameters<typeof aMember>[1], hi: number): readonly Mark[] =>
   dialMarks({

@@ -5,7 +5,7 @@ import { circlePath } from './geometry.ts'
 import { glyphOf, hueOf } from './glyphs.ts'
 import { flightPoint, trackOf } from './tracks.ts'
 import { flightInput, planStage } from './stage-scene.ts'
-import { aFlight, aStage, AT, calmWorld } from './test-kit/worlds.ts'
+import { aFlight, aStage, AT, calmWorld } from '../../tests/support/worlds.ts'
 
 const stage = aStage(
   calmWorld(5, [

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { glyphOf } from './glyphs.ts'
 import { dialSigns, fateSigns, messageSigns } from './legend.ts'
-import { TEXTS } from './test-kit/worlds.ts'
+import { TEXTS } from '../../tests/support/worlds.ts'
 
 test('every state of a member has a sign of its own', () => {
   const signs = dialSigns(TEXTS)

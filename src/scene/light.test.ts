@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Light } from './light.ts'
 import type { Mark } from './mark.ts'
 import { stageScene } from './stage-scene.ts'
-import { aFlight, aStage, calmWorld } from './test-kit/worlds.ts'
+import { aFlight, aStage, calmWorld } from '../../tests/support/worlds.ts'
 
 const SPEAKS: Light = {
   named: ['n1', 'n2'],

@@ -5,7 +5,7 @@ import type { WriteCame } from '../run/claims/claim.ts'
 import { layoutStage } from './layout.ts'
 import { dockPorts, portMarks, shownRequests, waitingOf, waitMarks } from './ports.ts'
 import { textWidth } from './text-width.ts'
-import { TEXTS } from './test-kit/worlds.ts'
+import { TEXTS } from '../../tests/support/worlds.ts'
 
 function request(number: number, byReader: boolean, state: RequestView['state']): RequestView {
   return {

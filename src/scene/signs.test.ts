@@ -5,7 +5,7 @@ import type { MemberView, WordView } from '../protocol/view/world.ts'
 import { READER } from '../run/input/client-name.ts'
 import type { Mark } from './mark.ts'
 import { planStage, stageScene } from './stage-scene.ts'
-import { aFlight, aMember, aStage, aWorld, AT } from './test-kit/worlds.ts'
+import { aFlight, aMember, aStage, aWorld, AT } from '../../tests/support/worlds.ts'
 
 const word = (key: string, pale = false): WordView => ({ key, value: '1', pale })
 const list = (words: readonly WordView[], more = 0): Partial<MemberView> => ({ list: { words, more } })

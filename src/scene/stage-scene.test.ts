@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { discDepth, distanceToLine, overlap, type Box } from './geometry.ts'
 import { crownBox } from './ring.ts'
 import { isCutOff, movingScene, planStage, stageScene, stillMarks, type StagePlan } from './stage-scene.ts'
-import { aFlight, aMember, aStage, aWorld, AT, calmWorld } from './test-kit/worlds.ts'
+import { aFlight, aMember, aStage, aWorld, AT, calmWorld } from '../../tests/support/worlds.ts'
 import { textWidth } from './text-width.ts'
 import { toSvgString } from './to-svg-string.ts'
 

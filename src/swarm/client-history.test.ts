@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { ask, cluster, get, runUntilLeader } from '../engine/sim/test-kit/runs.ts'
+import { ask, cluster, get, runUntilLeader } from '../../tests/support/runs.ts'
 import { ClientHistory, HISTORY_PROMISE } from './client-history.ts'
 import { swarmRun, type SwarmOptions } from './swarm-run.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { ID_NONE } from '../../base/id64.ts'
 import type { CommandShell } from '../../etcdctl/program.ts'
-import { play } from '../lab/test-kit/play.ts'
+import { play } from '../../../tests/support/play.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { curl } from './curl.ts'
 import { probe } from './probes.ts'

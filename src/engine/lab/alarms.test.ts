@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { play, runFor, told } from './test-kit/play.ts'
+import { play, runFor, told } from '../../../tests/support/play.ts'
 
 describe('the periodic corruption check', () => {
   const CHECKED = `set release=3.7

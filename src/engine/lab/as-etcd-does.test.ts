@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { play, runFor, told } from './test-kit/play.ts'
+import { play, runFor, told } from '../../../tests/support/play.ts'
 
 /** Each script once took another course here than on real servers (3.4.23). */
 

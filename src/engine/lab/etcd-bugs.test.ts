@@ -4,7 +4,7 @@ import { expect, it, test } from 'vitest'
 import { BUGS } from '../../run/releases/bugs.ts'
 import type { Release } from '../../run/releases/releases.ts'
 import { CHECKERS } from '../sim/checkers/index.ts'
-import { play } from './test-kit/play.ts'
+import { play } from '../../../tests/support/play.ts'
 
 /** Stories that were played on real servers of both releases, and ended there as they do here. */
 const STORIES: readonly (readonly [

@@ -6,7 +6,7 @@ import { type BugName, factsOf, type Release } from '../../run/releases/releases
 import { BoltDb } from '../backend/bolt-db.ts'
 import { openBolt } from '../backend/bolt-reader.ts'
 import { DB_PATH } from '../etcdserver/storage/backend.ts'
-import { play, type Played, runFor, told } from './test-kit/play.ts'
+import { play, type Played, runFor, told } from '../../../tests/support/play.ts'
 
 function played(release: Release, script: string): Played {
   const settings = script.startsWith('set ') ? script : `wait until leader\n${script}`

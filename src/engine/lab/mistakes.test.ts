@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { ReleaseName } from '../../run/releases/releases.ts'
-import { play } from './test-kit/play.ts'
+import { play } from '../../../tests/support/play.ts'
 
 const SAVED = 'etcdctl snapshot save ./s.db\netcdutl snapshot restore'
 

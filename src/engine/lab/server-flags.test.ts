@@ -7,7 +7,7 @@ import { openingOf } from '../../run/script/script-opening.ts'
 import { Simulation } from '../sim/simulation.ts'
 import { LabRunner } from './lab-runner.ts'
 import { serverStart } from './server-start.ts'
-import { play } from './test-kit/play.ts'
+import { play } from '../../../tests/support/play.ts'
 
 /** A flag of `etcd` does what it says, and here is what shows it; or it is refused in one sentence. */
 

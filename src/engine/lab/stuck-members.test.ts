@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { Scrapes } from '../../metrics/scrapes.ts'
 import { Membership } from '../etcdserver/membership/membership.ts'
 import { raftFaults } from '../sim/faults/raft.ts'
-import { play, told } from './test-kit/play.ts'
+import { play, told } from '../../../tests/support/play.ts'
 
 /** What a member believes that is stuck while the others go on, as real servers were seen to (3.5.33, 3.7.1, 3.7.4). */
 

@@ -8,7 +8,7 @@ import { stateOf } from '../../../tests/state-of.ts'
 import type { RaftEvent } from './raft-event.ts'
 import { RawNode } from './raw-node.ts'
 import { EMPTY_CONF_STATE, MemoryStorage } from './storage.ts'
-import { PLAIN_OPTIONS } from './test-kit/plain-options.ts'
+import { PLAIN_OPTIONS } from '../../../tests/support/plain-options.ts'
 
 const IDS = [1, 2, 3].map(id64)
 

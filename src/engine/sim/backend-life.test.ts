@@ -15,7 +15,7 @@ import {
   runFor,
   runUntil,
   runUntilLeader,
-} from './test-kit/runs.ts'
+} from '../../../tests/support/runs.ts'
 
 const BIG = 'x'.repeat(3000)
 

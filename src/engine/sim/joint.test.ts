@@ -13,7 +13,7 @@ import {
   runUntil,
   runUntilLeader,
   watch,
-} from './test-kit/runs.ts'
+} from '../../../tests/support/runs.ts'
 import { endOf } from '../../run/position.ts'
 import { MINORS, releaseNamed, type ReleaseName } from '../../run/releases/releases.ts'
 import type { Name } from '../../run/input/input.ts'

@@ -13,7 +13,7 @@ import {
   runFor,
   runUntil,
   runUntilLeader,
-} from './test-kit/runs.ts'
+} from '../../../tests/support/runs.ts'
 
 const LEASE = 'beef'
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import { printFields } from '../../run/events/log-fields.ts'
 import { MINORS, releaseNamed, type ReleaseName } from '../../run/releases/releases.ts'
-import { cluster, eventsOf, followers, put, runFor, runUntilLeader } from './test-kit/runs.ts'
+import { cluster, eventsOf, followers, put, runFor, runUntilLeader } from '../../../tests/support/runs.ts'
 
 /** The lines of one member that takes a snapshot, without raft's own. */
 function linesOf(release: ReleaseName): readonly string[] {

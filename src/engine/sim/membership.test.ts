@@ -19,7 +19,7 @@ import {
   runUntil,
   runUntilLeader,
   watch,
-} from './test-kit/runs.ts'
+} from '../../../tests/support/runs.ts'
 import type { Simulation } from './simulation.ts'
 import { refusesInWords } from '../lab/refuses-in-words.ts'
 

@@ -3,7 +3,7 @@ import { stateOf } from '../../../tests/state-of.ts'
 import { Rng } from '../../base/rng.ts'
 import { comparePos, endOf, START, type Pos } from '../../run/position.ts'
 import { Player } from './player.ts'
-import { randomInputs, recording } from './test-kit/runs.ts'
+import { randomInputs, recording } from '../../../tests/support/runs.ts'
 import { refusesInWords } from '../lab/refuses-in-words.ts'
 
 const same = (a: Player, b: Player): void => {

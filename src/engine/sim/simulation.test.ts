@@ -16,7 +16,7 @@ import {
   runTo,
   runUntil,
   runUntilLeader,
-} from './test-kit/runs.ts'
+} from '../../../tests/support/runs.ts'
 
 const valueOn = (member: SimMember, key: string): string | null => {
   const kv = member.server?.kv.range(utf8(key)).kvs[0]

@@ -19,7 +19,7 @@ import {
   runUntil,
   runUntilLeader,
   watch,
-} from './test-kit/runs.ts'
+} from '../../../tests/support/runs.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 1024 }
 

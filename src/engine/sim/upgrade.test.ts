@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { defaultConfig } from '../../run/recording/config.ts'
 import { releaseNamed, type ReleaseName } from '../../run/releases/releases.ts'
 import { Simulation } from './simulation.ts'
-import { runFor, runTo } from './test-kit/runs.ts'
+import { runFor, runTo } from '../../../tests/support/runs.ts'
 
 const NAMES = ['n1', 'n2', 'n3']
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { calmWorld } from '../../scene/test-kit/worlds.ts'
+import { calmWorld } from '../../../tests/support/worlds.ts'
 import { canLose, reachedBy, together } from './reach.ts'
 import type { LinksView, World } from './world.ts'
 

@@ -6,7 +6,7 @@ import { markTerms } from '../../i18n/mark-terms.ts'
 import { terms as en } from '../../i18n/en/terms.ts'
 import { terms as zh } from '../../i18n/zh/terms.ts'
 import type { MemberView } from '../../protocol/view/world.ts'
-import { aMember, aWorld } from '../../scene/test-kit/worlds.ts'
+import { aMember, aWorld } from '../../../tests/support/worlds.ts'
 import { shownFor } from './shown-for.ts'
 
 const WORD = { key: 'color', value: 'red', pale: false }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { texts } from '../../i18n/texts.ts'
-import { aMember, aWorld, calmWorld } from '../../scene/test-kit/worlds.ts'
+import { aMember, aWorld, calmWorld } from '../../../tests/support/worlds.ts'
 import { actionsOn } from './stage-actions.ts'
 import { wallInput } from './stage-inputs.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { ArmedTool } from '../../session/machines/mode-events.ts'
 import type { Session } from '../../session/session.ts'
-import { calmWorld } from '../../scene/test-kit/worlds.ts'
+import { calmWorld } from '../../../tests/support/worlds.ts'
 import { chooseMember, drawWall } from './use-tool.ts'
 
 const world = calmWorld(3)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { Lit } from '../../story/lit.ts'
 import type { Part } from '../../i18n/part.ts'
-import { aMember, aWorld } from '../../scene/test-kit/worlds.ts'
+import { aMember, aWorld } from '../../../tests/support/worlds.ts'
 import { figureOf, type StoryFigure } from './figure-of.ts'
 
 const RUNS = [{ index: 1, term: 2 }]

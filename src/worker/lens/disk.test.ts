@@ -12,7 +12,7 @@ import {
   runFor,
   runUntil,
   runUntilLeader,
-} from '../../engine/sim/test-kit/runs.ts'
+} from '../../../tests/support/runs.ts'
 import type { Simulation } from '../../engine/sim/simulation.ts'
 import type { RecordItem, StripItem } from '../../protocol/view/bytes.ts'
 import type { DiskFilesView, DiskQuestion, PowerView, ReplayView } from '../../protocol/view/disk.ts'

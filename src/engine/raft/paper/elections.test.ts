@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
 import { type MessageType } from '../../../pb/raftpb.ts'
-import { network, numberOf } from '../test-kit/raft-network.ts'
+import { network, numberOf } from '../../../../tests/support/raft-network.ts'
 
 /** The Raft paper, one test a sentence, each under its section and in our own words. */
 

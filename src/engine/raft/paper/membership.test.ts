@@ -1,7 +1,13 @@
 import { quorumOf } from '../../../base/quorum.ts'
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
-import { change, EXPLICIT, network, numberOf, type RaftNetwork } from '../test-kit/raft-network.ts'
+import {
+  change,
+  EXPLICIT,
+  network,
+  numberOf,
+  type RaftNetwork,
+} from '../../../../tests/support/raft-network.ts'
 
 /** The Raft paper §6 and the dissertation's chapter 4, one test a sentence, in our own words. */
 

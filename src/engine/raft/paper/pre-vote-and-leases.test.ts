@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
-import { network, numberOf } from '../test-kit/raft-network.ts'
+import { network, numberOf } from '../../../../tests/support/raft-network.ts'
 
 /** The Raft dissertation §3.10, §6.2, §6.4 and §9.6, one test a sentence, in our own words. */
 

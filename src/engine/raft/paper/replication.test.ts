@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Entry } from '../../../pb/raftpb.ts'
-import { network, numberOf, type RaftNetwork } from '../test-kit/raft-network.ts'
+import { network, numberOf, type RaftNetwork } from '../../../../tests/support/raft-network.ts'
 
 /** The Raft paper, one test a sentence, each under its section and in our own words. */
 

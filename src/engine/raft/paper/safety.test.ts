@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
-import { network } from '../test-kit/raft-network.ts'
+import { network } from '../../../../tests/support/raft-network.ts'
 
 /** The Raft paper, one test a sentence, each under its section and in our own words. */
 

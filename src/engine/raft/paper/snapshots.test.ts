@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
 import { EMPTY_CONF_STATE } from '../storage.ts'
-import { change, network, numberOf, type RaftNetwork } from '../test-kit/raft-network.ts'
+import { change, network, numberOf, type RaftNetwork } from '../../../../tests/support/raft-network.ts'
 
 /** The Raft paper §7, one test a sentence, in our own words. */
 

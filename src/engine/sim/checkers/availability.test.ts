@@ -4,7 +4,7 @@ import type { MemberRequest } from '../../../run/input/client-request.ts'
 import type { Input, Name } from '../../../run/input/input.ts'
 import { endOf } from '../../../run/position.ts'
 import type { RecordedInput } from '../../../run/recording/recording.ts'
-import { cluster, followers, leader, runFor, runUntilLeader, watch } from '../test-kit/runs.ts'
+import { cluster, followers, leader, runFor, runUntilLeader, watch } from '../../../../tests/support/runs.ts'
 import type { Simulation } from '../simulation.ts'
 
 /** Promises of availability: each is broken by switching off what keeps it, and seen. */

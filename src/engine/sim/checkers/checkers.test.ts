@@ -11,7 +11,7 @@ import {
   runUntil,
   runUntilLeader,
   watch,
-} from '../test-kit/runs.ts'
+} from '../../../../tests/support/runs.ts'
 import type { Simulation } from '../simulation.ts'
 import { durability } from './durability.ts'
 import { electionSafety } from './election-safety.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { play } from '../../lab/test-kit/play.ts'
+import { play } from '../../../../tests/support/play.ts'
 
 const BEGUN = 'set release=3.7\ncampaign n1\nwait 1s'
 

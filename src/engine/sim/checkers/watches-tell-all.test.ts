@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { utf8 } from '../../../base/bytes.ts'
 import type { TraceEvent } from '../../../run/events/trace.ts'
-import { play, told } from '../../lab/test-kit/play.ts'
+import { play, told } from '../../../../tests/support/play.ts'
 import { findRequest } from '../requests.ts'
 import { watchesTellAll } from './watches-tell-all.ts'
 

@@ -17,7 +17,7 @@ import {
   runFor,
   runUntil,
   runUntilLeader,
-} from '../test-kit/runs.ts'
+} from '../../../../tests/support/runs.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000 }
 

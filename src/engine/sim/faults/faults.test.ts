@@ -13,7 +13,7 @@ import {
   runTo,
   runUntil,
   runUntilLeader,
-} from '../test-kit/runs.ts'
+} from '../../../../tests/support/runs.ts'
 import { refusesInWords } from '../../lab/refuses-in-words.ts'
 
 function led(members = 3): Simulation {

@@ -1,0 +1,104 @@
+import { parseId64, ID_NONE } from '../../../src/base/id64.ts'
+import { alarmOf } from '../../../src/engine/etcdserver/payload.ts'
+import { snapDbPath } from '../../../src/engine/etcdserver/storage/snap-dir.ts'
+import { snapName } from '../../../src/engine/snap/snap-file.ts'
+import type { SimFlight } from '../../../src/engine/sim/flight.ts'
+import type { Holds } from './check.ts'
+import { hasEntry, isCovered, isDbReplaced, messageBehind, stepOf, termAt } from './raft-of.ts'
+
+/** Snapshots, files, and the key space that lies in them. */
+export const ofDisks = {
+  'snapshot-taken': ({ member, index, term, since, applied }, seen) =>
+    // A snapshot that it has just received may have replaced its log.
+    (isCovered(seen.sim, member, index)
+      ? seen.written(index, term) !== undefined
+      : termAt(seen.sim, member, index) === term) &&
+    (seen.sim.member(member).server?.applied ?? 0) >= index &&
+    // The one before it may be of the same step.
+    seen.before(member).snapshot <= since &&
+    applied === index - since,
+  'snapshot-saved': ({ member, index, term, compacted }, { sim, before }) => {
+    const { server, disk } = sim.member(member)
+    return (
+      disk.paths().some((path) => path.endsWith(snapName(term, index))) &&
+      (server?.node.storage.firstIndex() ?? 0) ===
+        (compacted === 0 ? before(member).firstIndex : compacted + 1)
+    )
+  },
+  'snapshot-sent': ({ member, to, first, index, term, ahead }, { sim }) => {
+    const carries = ({ type, from, to: there, message }: SimFlight): boolean => {
+      const at = message?.snapshot?.metadata
+      return type === 'MsgSnap' && from === member && there === to && at?.index === index && at.term === term
+    }
+    const { server } = sim.member(member)
+    const { progress = [], lastIndex = 0 } = server?.node.status() ?? {}
+    const isAhead = progress.some(({ id, match }) => sim.nameOf(id) === to && match > lastIndex)
+    return (
+      isAhead === (ahead === true) &&
+      server?.node.storage.firstIndex() === first &&
+      [...sim.flights.values()].some(carries)
+    )
+  },
+  'snapshot-received': ({ member, from, index, term, ...event }, { sim }) =>
+    sim.member(member).disk.has(snapDbPath(index)) &&
+    messageBehind(event, sim)?.from === from &&
+    hasEntry(sim, from, { index, term }),
+  'snapshot-restored': ({ member, index, term, holds, revision }, seen) => {
+    const { sim } = seen
+    const server = sim.member(member).server
+    return (
+      server !== null &&
+      // The db that came with it may be ahead of it.
+      seen.stoodAt(Math.max(index, holds), revision) &&
+      server.node.storage.firstIndex() === index + 1 &&
+      termAt(sim, member, index) === term
+    )
+  },
+  'wal-cut': ({ member, path }, { sim, before }) => {
+    const isWal = (one: string): boolean => one.endsWith('.wal')
+    return !before(member).disk.has(path) && sim.member(member).disk.paths().findLast(isWal) === path
+  },
+  purged: ({ member, path }, { sim, before }) =>
+    before(member).disk.has(path) && !sim.member(member).disk.has(path),
+  'lease-expired': ({ id, member, lease, ttl, keys, ...pos }, { sim }) => {
+    const lessor = sim.member(member).server?.api.lessor
+    const known = lessor?.lookup(parseId64(lease) ?? ID_NONE)
+    // A lone voter that applies before it has saved revokes it in the same step.
+    const isRevoked = stepOf(pos, sim).some(
+      (event) => event.kind === 'applied' && event.entry === 'lease-revoke' && event.id > id,
+    )
+    if (lessor?.isPrimary !== true) return false
+    return known === undefined ? isRevoked : known.ttl === ttl && known.keys.size === keys
+  },
+  'leases-restarted': (claim, { sim }) => {
+    const lessor = sim.member(claim.member).server?.api.lessor
+    const since = stepOf(claim, sim).filter(
+      (event) => event.id > claim.id && event.kind === 'applied' && event.entry === 'lease-grant',
+    )
+    return lessor?.isPrimary === true && lessor.size === claim.leases + since.length
+  },
+  alarm: ({ member, subject, alarm, raised, left }, { sim }) => {
+    const alarms = sim.member(member).server?.api.alarms ?? []
+    const stands = alarms.some(
+      (one) => alarmOf(one, (id) => sim.nameOf(id)) === subject && one.alarm === alarm,
+    )
+    return stands === raised && alarms.length === left
+  },
+  defragmented: ({ id, member, stage, before, after, ...pos }, seen) => {
+    const { server } = seen.sim.member(member)
+    const total = server?.backend.size.total ?? 0
+    // What waited for it is applied in the same step, and may need room.
+    const isFollowed = stepOf(pos, seen.sim).some(
+      (event) => event.kind === 'applied' && event.member === member && event.id > id,
+    )
+    return (
+      (server?.api.defrag != null) === (stage === 'begun') &&
+      (total === after || (isFollowed && total > after) || isDbReplaced({ id, member, ...pos }, seen.sim)) &&
+      before === (stage === 'begun' ? after : seen.before(member).db)
+    )
+  },
+  compacted: ({ member, revision, auto }, { sim }) => {
+    const server = sim.member(member).server
+    return server?.kv.compactRev === revision && auto === (server.compactor.asked?.revision === revision)
+  },
+} satisfies Partial<Holds>

@@ -1,0 +1,148 @@
+import { isBehind } from '../../../src/run/events/is-behind.ts'
+import type { Id64 } from '../../../src/base/id64.ts'
+import type { Name } from '../../../src/run/input/input.ts'
+import type { SimMicros } from '../../../src/run/position.ts'
+import type { Simulation } from '../../../src/engine/sim/simulation.ts'
+import type { Holds } from './check.ts'
+import { hasEntry, messageBehind, nameOf, raftOf } from './raft-of.ts'
+
+/** Who asks for votes, who gets them, who leads. */
+export const ofElections = {
+  'timer-fired': ({ member, ticks }, seen) => seen.before(member).raft?.randomizedElectionTimeout === ticks,
+  campaign: ({ cause, member, type, term, joint, quorum, voters, last }, { sim, before }) => {
+    const raft = raftOf(sim, member)
+    const was = before(member).raft
+    return (
+      raft !== null &&
+      (type === 'pre') === (raft.role === 'pre-candidate') &&
+      (type === 'transfer') === (messageBehind({ cause }, sim)?.type === 'MsgTimeoutNow') &&
+      was?.lastIndex === last.index &&
+      was.lastTerm === last.term &&
+      // A pre-candidate asks about a term that it is not in yet.
+      raft.term + (type === 'pre' ? 1 : 0) === term &&
+      raft.votersOutgoing.length > 0 === joint &&
+      raft.quorum === quorum &&
+      raft.voters.length === voters
+    )
+  },
+  vote: (claim, seen) => {
+    const { member, candidate, term, pre, granted, reason, own, theirs, votedFor, leaseTicksLeft } = claim
+    const raft = raftOf(seen.sim, member)
+    if (raft?.term !== claim.ownTerm || (raft.role === 'leader') !== claim.leads) return false
+    if (raft.lastIndex !== own.index || !hasEntry(seen.sim, member, own)) return false
+    const asked = messageBehind(claim, seen.sim)
+    if (
+      asked?.from !== candidate ||
+      asked.to !== member ||
+      asked.type !== (pre ? 'MsgPreVote' : 'MsgVote') ||
+      asked.term !== term ||
+      asked.index !== theirs.index ||
+      asked.logTerm !== theirs.term ||
+      granted !== (reason === null)
+    )
+      return false
+    const behind = isBehind(theirs, own)
+    if (granted)
+      return (
+        (!behind || seen.sim.config.rulesOff.includes('stale-log-vote-check')) &&
+        (raft.term < term
+          ? pre
+          : raft.term === term && [candidate, pre ? null : candidate].includes(nameOf(seen.sim, raft.vote)))
+      )
+    switch (reason) {
+      case 'stale-log':
+        return behind && (pre || raft.term === term)
+      case 'already-voted':
+        return raft.term === term && votedFor !== candidate && nameOf(seen.sim, raft.vote) === votedFor
+      case 'has-leader':
+        return raft.term === term && nameOf(seen.sim, raft.lead) !== null
+      case 'lower-term':
+        return raft.term > term
+      case 'in-lease':
+        return (
+          raft.term < term &&
+          nameOf(seen.sim, raft.lead) !== null &&
+          raft.electionTimeout - raft.electionElapsed === leaseTicksLeft
+        )
+      case null:
+        return false
+    }
+  },
+  election: ({ member, result, pre, term, joint, grants, quorum }, { sim, before }) => {
+    const raft = raftOf(sim, member)
+    const was = before(member).raft
+    // Whose own vote is enough asks, wins and leads in one step.
+    if (raft?.quorum !== 1 && pre !== (was?.role === 'pre-candidate')) return false
+    const had = was?.votes.filter(([, granted]) => granted).length ?? 0
+    if (grants !== had + (result === 'won' ? 1 : 0)) return false
+    if (raft === null || raft.quorum !== quorum || raft.votersOutgoing.length > 0 !== joint) return false
+    if (result === 'lost')
+      return raft.role === 'follower' && (joint || grants < quorum) && raft.term + (pre ? 1 : 0) === term
+    return grants >= quorum && raft.term === term && (pre || raft.role === 'leader')
+  },
+  'quorum-lost': ({ member, term, joint, active, quorum }, { sim }) => {
+    const raft = raftOf(sim, member)
+    const heardSince = (since: SimMicros): number =>
+      (raft?.voters ?? []).filter((id) => id === raft?.id || hears(sim, member, id, since)).length
+    // The tick with which the timeout began may have waited for the loop.
+    const began = timeoutBegan(sim, member)
+    const isCounted =
+      heardSince(began + sim.member(member).syncTakes) <= active && active <= heardSince(began)
+    return (
+      (joint || isCounted || hadOtherTime(sim, member)) &&
+      raft?.role === 'follower' &&
+      raft.term === term &&
+      raft.quorum === quorum &&
+      raft.votersOutgoing.length > 0 === joint &&
+      (joint || active < quorum)
+    )
+  },
+  role: ({ member, from, to, term }, seen) => {
+    const raft = raftOf(seen.sim, member)
+    return raft?.role === to && raft.term === term && seen.before(member).raft?.role === from
+  },
+  transfer: ({ member, to, stage }, { sim }) => {
+    const raft = raftOf(sim, member)
+    return (
+      raft?.role === 'leader' &&
+      (stage === 'begun'
+        ? nameOf(sim, raft.leadTransferee) === to
+        : nameOf(sim, raft.leadTransferee) === null)
+    )
+  },
+} satisfies Partial<Holds>
+
+/** When a member's last election timeout began, by its own clock. */
+function timeoutBegan(sim: Simulation, member: Name): SimMicros {
+  const { electionMs, heartbeatMs } = sim.config
+  return sim.pos.at - (electionMs / heartbeatMs) * sim.member(member).tickMicros
+}
+
+/** Whether the last check was not one election timeout ago: by another clock, or before a handover, which begins the time anew. */
+function hadOtherTime(sim: Simulation, member: Name): boolean {
+  const { trace } = sim
+  const since = timeoutBegan(sim, member)
+  for (let i = trace.length - 1; i >= trace.firstHeld && trace.at(i).at > since; i--) {
+    const event = trace.at(i)
+    if (event.kind === 'input' && event.input.kind === 'clock' && event.input.member === member) return true
+    if (event.kind === 'transfer' && event.member === member) return true
+  }
+  return false
+}
+
+/** Whether a leader has had an answer of a member since then. */
+function hears(sim: Simulation, leader: Name, id: Id64, since: SimMicros): boolean {
+  const { trace } = sim
+  const from = sim.nameOf(id)
+  for (let i = trace.length - 1; i >= trace.firstHeld && trace.at(i).at > since; i--) {
+    const event = trace.at(i)
+    if (
+      event.kind === 'received' &&
+      event.to === leader &&
+      event.from === from &&
+      /^Msg(App|Heartbeat)Resp$/.test(event.type)
+    )
+      return true
+  }
+  return false
+}

@@ -1,0 +1,241 @@
+import { expect, test } from 'vitest'
+
+import type { Rule } from '../../../src/run/claims/card.ts'
+import { defaultConfig } from '../../../src/run/recording/config.ts'
+import { parseLabScript } from '../../../src/run/script/lab-script.ts'
+import type { TraceFacts } from '../../../src/run/events/trace.ts'
+import { LabRunner } from '../../../src/engine/lab/lab-runner.ts'
+import { Player } from '../../../src/engine/sim/player.ts'
+import { Simulation } from '../../../src/engine/sim/simulation.ts'
+import { refutedBy } from './rules.ts'
+import { Witness, type Seen, type Was } from './witness.ts'
+
+/** n1 leads and has written, leased, deleted and compacted; n3 is cut off, and asks in vain whether it could win. */
+const SCRIPT = `wait 50ms
+campaign n1
+wait 500ms
+etcdctl lease grant 100
+etcdctl put a ${'x'.repeat(20000)}
+partition n3 | n1 n2
+etcdctl put a 1
+etcdctl compaction 3
+wait 3s`
+
+const config = { ...defaultConfig(3, '3.4'), preVote: true }
+const LAST = 12
+const own = { term: 2, index: LAST }
+const vote = {
+  kind: 'vote',
+  member: 'n2',
+  candidate: 'n3',
+  term: 2,
+  pre: false,
+  granted: true,
+  reason: null,
+  own,
+  theirs: own,
+  votedFor: null,
+  ownTerm: 2,
+  leads: false,
+  leaseTicksLeft: 0,
+} as const
+const committed = {
+  kind: 'committed',
+  member: 'n1',
+  from: LAST,
+  to: LAST,
+  term: 2,
+  leads: true,
+  runs: [],
+  stored: [],
+  voters: 3,
+} as const
+const refusal = {
+  kind: 'member-refused',
+  member: 'n1',
+  request: 9,
+  what: { verb: 'member-promote', id: '1' },
+  subject: 'n3',
+  reason: 'unhealthy',
+  index: 0,
+  voters: 3,
+  after: 3,
+  quorum: 2,
+  started: 3,
+  connected: ['n1', 'n2', 'n3'],
+  needs: 3,
+  missing: [],
+  match: 1,
+  last: 100,
+  percent: 1,
+} as const
+const configured = {
+  kind: 'configured',
+  member: 'n1',
+  index: 1,
+  change: 'added',
+  subject: 'n2',
+  voters: 3,
+  quorum: 2,
+  learners: 0,
+} as const
+const sent = {
+  kind: 'sent',
+  msg: 1,
+  type: 'MsgAppResp',
+  from: 'n2',
+  to: 'n1',
+  term: 2,
+  index: 0,
+  logTerm: 0,
+  commit: 0,
+  entries: 0,
+  entriesTerm: 0,
+  reject: false,
+  reads: false,
+  arrivesAt: 0,
+  diesAt: -1,
+  why: null,
+  request: 0,
+} as const
+const campaign = {
+  kind: 'campaign',
+  member: 'n3',
+  type: 'election',
+  term: 2,
+  joint: false,
+  quorum: 2,
+  voters: 3,
+  last: own,
+} as const
+const progress = {
+  kind: 'progress',
+  member: 'n1',
+  peer: 'n2',
+  before: null,
+  state: 'StateProbe',
+  match: 1,
+  next: 2,
+  paused: true,
+  inflight: 1,
+} as const
+const done = {
+  kind: 'client-done',
+  client: 'c1',
+  request: 2,
+  status: 'ok',
+  what: { verb: 'put', key: 'a', value: '1' },
+  text: '',
+  revision: 0,
+  value: null,
+} as const
+const dies = (text: string): TraceFacts => ({ kind: 'stopped', member: 'n2', why: 'fatal', text })
+
+/** Beside the events, checkers watch over these. */
+type Watched = 'majority-wins' | 'log-matching' | 'read-index'
+
+/** What never happens, if the rule is true. */
+const BROKEN: Readonly<Record<Exclude<Rule, Watched>, TraceFacts>> = {
+  'one-vote': { ...vote, votedFor: 'n1' },
+  'pre-vote': { ...campaign, member: 'n2' },
+  'up-to-date': { ...vote, theirs: { term: 1, index: 99 } },
+  'known-leader': vote,
+  'old-term': { ...vote, granted: false, reason: 'lower-term' },
+  'leaders-lease': { ...vote, granted: false, reason: 'in-lease' },
+  'cannot-win': {
+    kind: 'election',
+    member: 'n1',
+    result: 'lost',
+    pre: false,
+    term: 2,
+    joint: false,
+    grants: 1,
+    quorum: 2,
+  },
+  'leaders-log': {
+    kind: 'truncated',
+    member: 'n2',
+    from: LAST,
+    last: LAST,
+    oldTerm: 2,
+    newTerm: 3,
+    entries: [],
+  },
+  commit: { ...committed, to: LAST + 1 },
+  'own-term': { ...committed, to: 3 },
+  'check-quorum': { kind: 'quorum-lost', member: 'n1', term: 2, joint: false, active: 1, quorum: 2 },
+  'later-term': { kind: 'term', member: 'n1', from: 1, to: 2, by: 'n2', message: 'MsgVote' },
+  'fsync-first': { ...sent, index: LAST + 1 },
+  'no-answer': { ...done, request: 99 },
+  'an-error': { ...done, status: 'error', text: 'Error: etcdserver: no' },
+  'leader-appends': {
+    kind: 'appended',
+    member: 'n2',
+    first: LAST,
+    last: LAST,
+    term: 2,
+    own: true,
+    entries: [],
+  },
+  lease: { kind: 'applied', member: 'n1', index: 9, term: 2, entry: 'lease-revoke', revision: 1 },
+  'leases-anew': { kind: 'leases-restarted', member: 'n2', leases: 1 },
+  compaction: { kind: 'compacted', member: 'n1', revision: 2, auto: false },
+  defragmentation: { kind: 'defragmented', member: 'n1', stage: 'done', before: 1, after: 1 },
+  quota: { kind: 'alarm', member: 'n1', subject: 'n1', alarm: 'NOSPACE', raised: true, left: 1 },
+  'through-the-log': { ...configured, index: LAST + 1 },
+  learner: { ...configured, change: 'learner-added' },
+  removed: { ...configured, change: 'removed' },
+  'strict-check': refusal,
+  'ready-learner': { ...refusal, reason: 'learner-not-ready', percent: 95 },
+  'valid-change': { ...refusal, reason: 'id-exists' },
+  joint: { ...committed, to: LAST + 1 },
+  handover: { ...sent, type: 'MsgTimeoutNow', from: 'n1', to: 'n3' },
+  'told-to-campaign': { ...campaign, type: 'transfer' },
+  probe: progress,
+  replicate: { ...progress, state: 'StateReplicate', inflight: 513 },
+  snapshot: { kind: 'snapshot-sent', member: 'n1', to: 'n2', index: 1, term: 1, first: LAST + 9 },
+  'snapshot-stands': {
+    kind: 'snapshot-restored',
+    db: { total: 20480, inUse: 16384 },
+    member: 'n2',
+    index: LAST + 1,
+    term: 2,
+    holds: 0,
+    revision: 0,
+  },
+  'kept-promise': dies('panic: tocommit(9) is out of range'),
+  'empty-dir': dies('discovery failed: member 1 has already been bootstrapped'),
+  'no-room': dies('write member/snap/db: no space left on device'),
+  'only-copy': dies('panic: freepages: failed to get all reachable pages'),
+  'hard-state': dies('panic: 1 state.commit 9 is out of range [1, 2]'),
+  'torn-end': dies('discovery failed: walpb: crc mismatch'),
+}
+
+test('each general sentence is refuted by an event that breaks it, and by nothing that happened', () => {
+  const lines = parseLabScript(SCRIPT)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabRunner(Simulation.create(1, config))
+  runner.runScript(lines.value)
+  const recording = { version: 1 as const, seed: 1, config, inputs: runner.inputs }
+  const witness = new Witness(Player.start(recording).sim)
+  const refuted: string[] = []
+  Player.start(recording).runTo({ ...runner.pos, seq: Infinity }, (sim) =>
+    witness.observe(sim, (events) => refuted.push(...events.flatMap((event) => refutedBy(event, witness)))),
+  )
+  expect(refuted).toEqual([])
+  expect(witness.sim.member('n1').server?.node.status()).toMatchObject({ role: 'leader', lastIndex: LAST })
+  // As if the step had brought a term, and an entry were open that somebody waits for.
+  const moved: Seen = Object.assign(Object.create(witness) as Witness, {
+    before: (name: string): Was => {
+      const was = witness.before(name)
+      return { ...was, raft: was.raft === null ? null : { ...was.raft, term: 1 } }
+    },
+    entryOf: (request: number) => (request === 99 ? { term: 2, index: LAST + 1 } : witness.entryOf(request)),
+  })
+  const { at, seq } = witness.sim.pos
+  for (const [rule, facts] of Object.entries(BROKEN))
+    expect([rule, refutedBy({ id: 1e6, at, seq, cause: -1, ...facts }, moved)]).toEqual([
+      rule,
+      expect.arrayContaining([rule]),
+    ])
+})

@@ -1,0 +1,308 @@
+import { isBehind } from '../../../src/run/events/is-behind.ts'
+import { ID_NONE } from '../../../src/base/id64.ts'
+import { bugsAgainst, missingFor, type Rule } from '../../../src/run/claims/card.ts'
+import type { Name } from '../../../src/run/input/input.ts'
+import type { TraceEvent, TraceKind, TraceOf } from '../../../src/run/events/trace.ts'
+import { factsOf } from '../../../src/run/releases/releases.ts'
+import type { RaftStatus } from '../../../src/engine/raft/status.ts'
+import type { CheckerKind } from '../../../src/engine/sim/checkers/checker.ts'
+import { checkQuorum } from '../../../src/engine/sim/checkers/check-quorum.ts'
+import { electionSafety } from '../../../src/engine/sim/checkers/election-safety.ts'
+import { leaderCompleteness } from '../../../src/engine/sim/checkers/leader-completeness.ts'
+import { linearizability } from '../../../src/engine/sim/checkers/linearizability.ts'
+import { logMatching } from '../../../src/engine/sim/checkers/log-matching.ts'
+import { whileDisksAreTrusted } from '../../../src/engine/sim/checkers/trusted-disks.ts'
+import { revisionMadeBy } from './of-facts.ts'
+import { isDbReplaced, nameOf, raftOf, stepOf, termAt } from './raft-of.ts'
+import type { Seen } from './witness.ts'
+
+/** True of each event of a kind, in every run. */
+type Always = { readonly [K in TraceKind]?: (event: TraceOf<K>, seen: Seen) => boolean }
+
+/** When each general sentence is true. `i18n/why/rules.ts` has the sentences. */
+const CHECKS: Readonly<Record<Rule, Always>> = {
+  'one-vote': {
+    vote: ({ granted, pre, votedFor, candidate, own, theirs }) =>
+      !granted || pre || ((votedFor === null || votedFor === candidate) && !isBehind(theirs, own)),
+    sent: ({ type, reject, from, to, term }, { sim }) => {
+      if (type !== 'MsgVoteResp' || reject) return true
+      const kept = sim.member(from).server?.node.storage.hardState
+      return kept === undefined || kept.term > term || (kept.term === term && nameOf(sim, kept.vote) === to)
+    },
+  },
+  'pre-vote': {
+    campaign: ({ type, member, quorum }, seen) =>
+      type !== 'election' ||
+      seen.sim.member(member).server?.options.config.preVote === false ||
+      quorum === 1 ||
+      seen.before(member).raft?.role === 'pre-candidate',
+  },
+  'up-to-date': {
+    vote: ({ granted, reason, own, theirs }) =>
+      granted ? !isBehind(theirs, own) : reason !== 'stale-log' || isBehind(theirs, own),
+  },
+  'known-leader': {
+    vote: ({ granted, pre, member, candidate, votedFor }, { sim }) =>
+      !granted || pre || votedFor === candidate || nameOf(sim, raftOf(sim, member)?.lead ?? ID_NONE) === null,
+  },
+  'old-term': {
+    vote: (event, seen) => event.reason !== 'lower-term' || hasNotMoved(event.member, seen),
+  },
+  'leaders-lease': {
+    vote: (event, seen) => event.reason !== 'in-lease' || hasNotMoved(event.member, seen),
+  },
+  'majority-wins': {},
+  'cannot-win': {
+    election: ({ result, member }, { sim }) => result === 'won' || raftOf(sim, member)?.role === 'follower',
+  },
+  'log-matching': {},
+  'leaders-log': {
+    truncated: ({ member, from, newTerm, entries }, { sim, committed }) =>
+      termAt(sim, member, from) === newTerm &&
+      entries.every(({ index, term }) => committed.term(index) !== term),
+  },
+  commit: { committed: isStoredByMajorities },
+  'own-term': {
+    committed: ({ leads, member, to, term }, { sim }) => !leads || termAt(sim, member, to) === term,
+  },
+  'check-quorum': {
+    'quorum-lost': ({ member }, { sim }) => raftOf(sim, member)?.role === 'follower',
+  },
+  'later-term': {
+    term: ({ member, to, by }, { sim }) => {
+      const raft = raftOf(sim, member)
+      return by === null || raft === null || raft.term > to || raft.role !== 'leader'
+    },
+  },
+  'fsync-first': {
+    sent: ({ type, reject, from, index }, { sim }) =>
+      type !== 'MsgAppResp' || reject || index <= (sim.member(from).server?.durable ?? index),
+  },
+  'no-answer': {
+    'client-done': ({ status, request }, seen) => {
+      const entry = seen.entryOf(request)
+      if (status !== 'ok' || entry === null) return true
+      return seen.committed.term(entry.index) === entry.term || isCommittedWhenMade(seen)
+    },
+  },
+  'an-error': {
+    'client-done': ({ status, request, text }, seen) => {
+      if (status !== 'error' && status !== 'unavailable') return true
+      const entry = seen.entryOf(request)
+      const isTooLate = /space exceeded|timed out|deadline exceeded|interrupted/.test(text)
+      return entry === null || isTooLate || revisionMadeBy(entry.index, seen.end) === 0
+    },
+  },
+  'leader-appends': {
+    appended: ({ own, member }, { sim }) => !own || raftOf(sim, member)?.role === 'leader',
+    'client-done': ({ status, request, what }, seen) =>
+      status !== 'ok' || !['put', 'del'].includes(what.verb) || seen.entryOf(request) !== null,
+  },
+  'read-index': {},
+  lease: {
+    applied: ({ entry, index, term, member }, seen) => {
+      const id = seen.written(index, term, member)?.subject
+      const lessor = seen.sim.member(member).server?.api.lessor
+      return entry !== 'lease-revoke' || lessor?.all.every((lease) => lease.id !== id) !== false
+    },
+  },
+  'leases-anew': {
+    'leases-restarted': ({ member }, { sim }) => {
+      const { server, clock } = sim.member(member)
+      const now = clock.shows(sim.pos.at)
+      const leases = server?.api.lessor.all ?? []
+      return leases.every(({ ttl, expiry }) => expiry !== null && expiry >= now + ttl * 1_000_000)
+    },
+  },
+  compaction: {
+    compacted: ({ id, member, revision, ...pos }, { sim }) => {
+      const isOvertaken = stepOf(pos, sim).some((event) => event.kind === 'compacted' && event.id > id)
+      if (isOvertaken) return true
+      const kv = sim.member(member).server?.kv
+      const all = Uint8Array.of(0)
+      return kv === undefined || kv.range(all, all, revision).error === null
+    },
+  },
+  defragmentation: {
+    // A small file without free room may even grow by a page.
+    defragmented: ({ id, stage, member, ...pos }, { sim }) => {
+      // What waited for it is applied in the same step, and a release that commits then frees pages again.
+      const isFollowed =
+        sim.member(member).server?.options.etcd.has('saves-index-before-rows') === true &&
+        stepOf(pos, sim).some((event) => event.kind === 'applied' && event.id > id)
+      const { total, inUse } = sim.member(member).server?.backend.size ?? { total: 0, inUse: 0 }
+      return (
+        stage === 'begun' ||
+        isFollowed ||
+        isDbReplaced({ id, member, ...pos }, sim) ||
+        total - inUse <= 3 * 4096
+      )
+    },
+  },
+  quota: {
+    alarm: ({ raised, member }, { sim }) => !raised || sim.member(member).server?.api.alarms.length !== 0,
+  },
+  'through-the-log': {
+    configured: ({ member, index }, { sim }) => (raftOf(sim, member)?.committed ?? index) >= index,
+  },
+  learner: {
+    configured: ({ member, change, subject }, { sim }) =>
+      change !== 'learner-added' ||
+      raftOf(sim, member)?.voters.every((id) => nameOf(sim, id) !== subject) !== false,
+  },
+  removed: {
+    configured: ({ member, change, subject }, { sim }) =>
+      change !== 'removed' ||
+      sim.member(member).server?.membership.members.every(({ id }) => nameOf(sim, id) !== subject) !== false,
+  },
+  'strict-check': {
+    'member-refused': ({ reason, what, started, quorum, after, connected, needs }) => {
+      if (reason === 'not-enough-started') return after === 0 || started < quorum
+      const left = connected.length - (what.verb === 'member-remove' ? 1 : 0)
+      return reason !== 'unhealthy' || left < (what.verb === 'member-remove' ? quorum : needs)
+    },
+  },
+  'ready-learner': {
+    'member-refused': ({ reason, what, percent }) =>
+      what.verb !== 'member-promote' ||
+      reason === 'not-found' ||
+      reason === 'not-a-learner' ||
+      (reason === 'learner-not-ready') === percent < 90,
+  },
+  'valid-change': {
+    'member-refused': ({ reason, index }) =>
+      !['id-exists', 'peer-url-exists', 'too-many-learners'].includes(reason) || index > 0,
+  },
+  joint: { committed: isStoredByMajorities },
+  handover: {
+    sent: ({ type, from, to, term }, { sim }) => {
+      if (type !== 'MsgTimeoutNow') return true
+      const raft = raftOf(sim, from)
+      // A loop that was stuck sends it late, when the log of then is gone with the leadership.
+      if (raft?.term !== term) return true
+      const match = raft.progress.find(({ id }) => nameOf(sim, id) === to)?.match
+      return match === undefined || match === raft.lastIndex
+    },
+  },
+  'told-to-campaign': {
+    campaign: ({ type, member }, { sim }) =>
+      type !== 'transfer' || raftOf(sim, member)?.role !== 'pre-candidate',
+  },
+  probe: { progress: ({ state, inflight }) => state !== 'StateProbe' || inflight === 0 },
+  replicate: { progress: ({ inflight }, { sim }) => inflight <= sim.config.maxInflightMsgs },
+  snapshot: {
+    'snapshot-sent': ({ member, to, first, ahead }, { sim }) => {
+      const raft = raftOf(sim, member)
+      // It leaves when the loop is free. Who has stepped down by then has forgotten what it knew of the follower.
+      if (raft?.role !== 'leader') return true
+      const known = raft.progress.find(({ id }) => nameOf(sim, id) === to)
+      // Who is ahead gets one for another reason, which its sentence names.
+      if (known === undefined || ahead === true) return true
+      // An answer that was under way may show that the follower has caught up in the meantime.
+      return known.state === 'StateSnapshot' ? known.match + 1 < first : known.match + 1 >= first
+    },
+  },
+  'snapshot-stands': {
+    'snapshot-restored': ({ member, index }, { sim }) =>
+      (sim.member(member).server?.applied ?? index) >= index,
+  },
+  'kept-promise': dies(/^panic: tocommit/, ({ tampered }) => tampered),
+  'empty-dir': dies(/already been bootstrapped/, ({ tampered }) => tampered),
+  'no-room': dies(/no space left on device/, ({ full }) => full),
+  'only-copy': dies(/database|freepages|v3 backend|mvccpb|smaller revision/, ({ tampered }) => tampered),
+  'hard-state': dies(/state\.commit/, ({ tampered }) => tampered),
+  'torn-end': dies(/crc mismatch/, ({ tampered }) => tampered),
+}
+
+type Check = readonly [rule: Rule, isTrue: (event: TraceEvent, seen: Seen) => boolean]
+
+const BY_KIND = new Map<TraceKind, Check[]>()
+for (const [rule, always] of Object.entries(CHECKS) as readonly [Rule, Always][])
+  for (const [kind, isTrue] of Object.entries(always) as readonly [TraceKind, Check[1]][])
+    BY_KIND.set(kind, [...(BY_KIND.get(kind) ?? []), [rule, isTrue]])
+
+/** Rules that an event refutes. On disks that somebody has damaged, only how a process dies is still ruled. */
+export function refutedBy(event: TraceEvent, seen: Seen): readonly Rule[] {
+  const checks = seen.sim.tampered && event.kind !== 'stopped' ? [] : (BY_KIND.get(event.kind) ?? [])
+  return checks.flatMap(([rule, isTrue]) => (isTrue(event, seen) ? [] : [rule]))
+}
+
+/** Promises that are watched anyway, and the rules that break with them. */
+export const PROMISES: ReadonlyMap<CheckerKind, readonly Rule[]> = new Map([
+  [electionSafety, ['majority-wins', 'later-term']],
+  [leaderCompleteness, ['up-to-date', 'leaders-log', 'commit']],
+  [logMatching, ['log-matching']],
+  [checkQuorum, ['check-quorum']],
+  [linearizability, ['read-index']],
+])
+
+/** Watches every rule through one run. */
+export class RuleWatch {
+  private readonly checkers = [...PROMISES].map(
+    ([kind, rules]) => [whileDisksAreTrusted(kind).create(), rules] as const,
+  )
+
+  /** Which rules the events of a step refute. */
+  observe(events: readonly TraceEvent[], seen: Seen): readonly Rule[] {
+    const broken = this.checkers.flatMap(([checker, rules]) =>
+      checker.observe(events, seen.sim).length > 0 ? rules : [],
+    )
+    const refuted = new Set([...broken, ...events.flatMap((event) => refutedBy(event, seen))])
+    // Of these the page says itself that they may not hold.
+    const { config } = seen.sim
+    return [...refuted].filter(
+      (rule) => missingFor(rule, config).length + bugsAgainst(rule, config).length === 0,
+    )
+  }
+}
+
+/** To older releases the entry of a lone voter is committed before its disk has it; the promise of durability judges that. */
+function isCommittedWhenMade({ sim }: Seen): boolean {
+  return sim.leastVoters === 1 && factsOf(sim.config.release).has('applies-before-save')
+}
+
+function hasNotMoved(member: Name, seen: Seen): boolean {
+  const [before, after] = [seen.before(member).raft, raftOf(seen.sim, member)]
+  return before === null || after === null || (before.term === after.term && before.vote === after.vote)
+}
+
+/**
+ * By those who counted before the step, since the entry may have changed the members; or by the new ones, where an earlier entry did so in
+ * this step.
+ */
+function isStoredByMajorities(
+  { leads, member, from, to, ...pos }: TraceOf<'committed'>,
+  seen: Seen,
+): boolean {
+  const raft = raftOf(seen.sim, member)
+  if (!leads || raft === null) return true
+  const durable = seen.sim.member(member).server?.durable ?? 0
+  const isStoredBy = (counting: RaftStatus | null): boolean =>
+    [counting?.voters ?? [], counting?.votersOutgoing ?? []].every((voters) => {
+      const stored = voters.filter((id) => reaches(raft, id, to, durable))
+      return stored.length * 2 > voters.length || voters.length === 0
+    })
+  const isEarlierChange = (event: TraceEvent): boolean =>
+    event.kind === 'applied' && event.member === member && event.entry === 'conf-change' && event.index < from
+  return (
+    isStoredBy(seen.before(member).raft) || (stepOf(pos, seen.sim).some(isEarlierChange) && isStoredBy(raft))
+  )
+}
+
+function reaches({ id: own, progress }: RaftStatus, id: string, index: number, durable: number): boolean {
+  // Who is no longer known was removed by this very entry.
+  return (id === own ? durable : (progress.find((peer) => peer.id === id)?.match ?? index)) >= index
+}
+
+interface Machine {
+  readonly tampered: boolean
+  readonly full: boolean
+}
+
+/** A process dies with such a line only when something was done to its disk. */
+function dies(line: RegExp, why: (machine: Machine) => boolean): Always {
+  return {
+    stopped: ({ text, member }, { sim }) =>
+      !line.test(text) || why({ tampered: sim.tampered, full: sim.member(member).disk.full }),
+  }
+}
