@@ -17,7 +17,7 @@ const AT_THE_START: Rolldown.CodeSplittingOptions = { groups: [{ name: 'start', 
 
 /** What needs nothing of Vite's, and imports nothing that does. In tests Node runs it as it is, which is faster. */
 const LEFT_TO_NODE =
-  /\/src\/(?!.*(\.test\.ts|our-pages\/|load-guide|story-texts))(base|pb|run|story|protocol|metrics|pasted|find|why|history|engine|etcdctl|shell|worker|swarm|cli|i18n|scene)\/.*\.ts$/
+  /\/(?!.*(\.test\.ts|our-pages\/|load-guide|story-texts))(tests\/support|src\/(base|pb|run|story|protocol|metrics|pasted|find|why|history|engine|etcdctl|shell|worker|swarm|cli|i18n|scene))\/.*\.ts$/
 
 /**
  * One build for every place: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque

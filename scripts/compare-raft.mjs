@@ -26,7 +26,7 @@ export function compareRaft({ scripts, seed }) {
     if (asked.status !== 0) return { directives: 0, same: false, said: asked.said }
     const answered = readdirSync(dir).map((file) => readFileSync(join(dir, file), 'utf8'))
     const directives = answered.reduce((sum, text) => sum + (text.match(/^----$/gm)?.length ?? 0), 0)
-    const ours = run(process.execPath, [pathOf('../bin/etcdscope.js'), 'raft-transcript', dir])
+    const ours = run(process.execPath, [pathOf('devtool.mjs'), 'raft-transcript', dir])
     return { directives, same: ours.status === 0, said: ours.said }
   } finally {
     rmSync(dir, { recursive: true, force: true })

@@ -73,18 +73,6 @@ const MAY_IMPORT = {
     'engine/mvcc',
     'engine/etcdserver',
   ],
-  // Holds what is said of a run against the run.
-  // What a disk held before a step.
-  'engine/claims': [
-    'base',
-    'pb',
-    'run',
-    'engine/raft',
-    'engine/disk',
-    'engine/snap',
-    'engine/etcdserver',
-    'engine/sim',
-  ],
   'engine/lab': ['base', 'pb', 'run', 'etcdctl', 'engine/sim', 'engine/etcdserver', 'engine/backend'],
   // curl, and what a member answers over HTTP.
   'engine/gateway': ['base', 'pb', 'run', 'metrics', 'etcdctl', 'engine/etcdserver', 'engine/sim'],
@@ -153,9 +141,6 @@ const MAY_IMPORT = {
     'run',
     'history',
     'etcdctl',
-    'engine/raft',
-    // The swarm compares the members' key spaces.
-    'engine/mvcc',
     'engine/sim',
     'engine/lab',
     'engine/etcdserver',
@@ -173,8 +158,7 @@ const MAY_IMPORT = {
     'ui/embedding',
     // Titles, in both languages.
     'i18n',
-    // `why-fuzz` asks what a reader of the page can ask.
-    'engine/claims',
+    // `inspect` and `link` report the same views as the page.
     'protocol',
     'why',
     'worker',
@@ -361,6 +345,12 @@ async function violations() {
   const forbidden = [
     { name: 'no circle, not even of types', severity, from: {}, to: { circular: true } },
     {
+      name: 'only tests import from tests/',
+      severity,
+      from: { path: '^src/', pathNot: TESTS },
+      to: { path: '^tests/' },
+    },
+    {
       name: 'lenses are strangers',
       severity,
       from: { path: '^src/ui/lens/([^/]+)/' },
@@ -387,7 +377,7 @@ async function violations() {
     })),
   ]
   const result = await cruise(
-    ['src'],
+    ['src', 'tests/support'],
     {
       ruleSet: { forbidden },
       validate: true,

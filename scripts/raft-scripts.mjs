@@ -4,7 +4,7 @@ import { register } from 'tsx/esm/api'
 
 /**
  * `node scripts/raft-scripts.mjs DIR [SCRIPTS] [SEED]`: random scripts in the syntax of the raft library's own interaction tests, without
- * answers. The library writes its own into them (`go test -rewrite` with a `datadriven` runner), and `etcdscope raft-transcript DIR`
+ * answers. The library writes its own into them (`go test -rewrite` with a `datadriven` runner), and `npm run -s devtool -- raft-transcript DIR`
  * compares ours. Nothing in them depends on chance: whoever ticks has a fixed election timeout.
  */
 register()

@@ -11,6 +11,7 @@ import { readGuide } from '../src/cli/our-pages.ts'
 import { LAB_VERBS } from '../src/run/script/lab-script.ts'
 import { plainText, splitWords } from '../src/run/script/lab-words.ts'
 import { SETTING_KEYS } from '../src/run/recording/settings.ts'
+import { devtool } from './support/devtool.ts'
 
 /** What the documentation says is there, works. */
 
@@ -113,13 +114,14 @@ describe('every example can be run as it stands:', () => {
 
   const commands = papers.flatMap((file) => blocks(file, 'sh').flatMap((text) => text.trim().split('\n')))
   test.each([...new Set(commands)])('%s', async (command) => {
-    const [, line = ''] = /^npm run -s etcdscope -- (.+)$/.exec(command) ?? []
+    const [, tool, line = ''] = /^npm run -s (etcdscope|devtool) -- (.+)$/.exec(command) ?? []
     const words = splitWords(line)
     const argv = words.ok
       ? words.value.map((token) => (token.kind === 'word' ? (plainText(token.word) ?? '') : token.text))
       : []
     let [out, err] = ['', '']
-    const exit = await main(argv, { out: (text) => void (out += text), err: (text) => void (err += text) })
+    const run = tool === 'devtool' ? devtool : main
+    const exit = await run(argv, { out: (text) => void (out += text), err: (text) => void (err += text) })
     expect({ exit, err: exit === 0 ? '' : err }).toEqual({ exit: 0, err: '' })
     expect(out).not.toBe('')
     // A line of a lab script that failed.

@@ -16,7 +16,7 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
 const code = files.filter(
   (file) => /\.(ts|tsx|mjs|js|css)$/.test(file) && !file.startsWith('tests/fixtures/'),
 )
-const source = code.filter((file) => file.startsWith('src/'))
+const source = code.filter((file) => /^(src|tests\/support)\//.test(file))
 const read = (file: string): string => readFileSync(root + file, 'utf8')
 
 /** Files that are longer than they should be, and known to be: only ever shorter. A line here is a debt. */

@@ -264,14 +264,6 @@ test('the address of a scene, a lesson or an exercise plays its run, up to the s
   expect(await etcdscope('run', '#exercise=undisturbed')).toMatchObject({ err: '', exit: 0 })
 })
 
-test('raft scripts tell their failures as JSON, too', async () => {
-  const script = file('script.txt', 'committed cfg=(1, 2, 3) idx=(12, 5, 6)\n----\nwrong\n')
-  const { out, exit } = await etcdscope('raft-transcript', script, '--json')
-  expect(exit).toBe(1)
-  expect(JSON.parse(out)).toMatchObject({ passed: 0, failed: 1, files: [{ file: script, passed: false }] })
-  expect(await etcdscope('raft-transcript', '--frob')).toMatchObject({ exit: 2 })
-})
-
 test('a link says what its moment shows, and is found out when that is no longer so', async () => {
   const script = file(
     'link.lab',

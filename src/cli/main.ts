@@ -1,29 +1,22 @@
 import { checkDocsCommand } from './check-docs.ts'
 import { checkHistoryCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
-import { etcdctlTranscript } from '../../tests/support/etcdctl-transcript/etcdctl-transcript.ts'
+import { type Command, dispatch } from './dispatch.ts'
 import { exportCommand } from './export.ts'
 import { findCommand } from './find.ts'
 import { gradeCommand } from './grade.ts'
 import { inspectCommand } from './inspect.ts'
-import { badUsage, type Io } from './io.ts'
+import type { Io } from './io.ts'
 import { linkCommand } from './link.ts'
-import { raftTranscript } from '../../tests/support/raft-transcript/raft-transcript.ts'
 import { runCommand } from './run.ts'
 import { storyCommand } from './story.ts'
 import { swarmCommand } from './swarm.ts'
-import { whyFuzzCommand } from '../../tests/support/why-fuzz/why-fuzz.ts'
-
-type Command = (argv: readonly string[], io: Io) => number | Promise<number>
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   run: runCommand,
   swarm: swarmCommand,
-  'why-fuzz': whyFuzzCommand,
   export: exportCommand,
   inspect: inspectCommand,
-  'raft-transcript': raftTranscript,
-  'etcdctl-transcript': etcdctlTranscript,
   story: storyCommand,
   find: findCommand,
   grade: gradeCommand,
@@ -35,11 +28,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
 const USAGE = `etcdscope run [RECORDING.json | LINK] [--script FILE] [--seed N] [--members N | --data-dir PATH… [--force-new-cluster NAME]] [--until 30s] [--set key=value]… [--save FILE] [--metrics DIR] [--json]
 etcdscope swarm [--seeds 1..1000] [--time 60s] [--release 3.6.8] [--off RULE]… [--tamper | --upgrade] [--config FILE] [--jobs N] [--json]
 etcdscope swarm merge FILE… [--json]
-etcdscope why-fuzz [--seeds 1..100] [--release 3.6.8] [--off RULE]… [--jobs N] [--json]
 etcdscope export (RECORDING.json | LINK | --script FILE | --data-dir PATH…) [--at T] [--member NAME|all] --out DIR [--json]
 etcdscope inspect (PATH… [--plan] | --text FILE | -) [--release 3.7] [--json]
-etcdscope raft-transcript PATH… [--rewrite [--out DIR]] [--json]
-etcdscope etcdctl-transcript SESSION [--json]
 etcdscope story [FILE… | NAME…] [--lang zh] [--release 3.7] [--seed-shift N] [--quick] [--json]
 etcdscope find (TEXT… | -) [--lang zh] [--json]
 etcdscope grade LINK… | --file LINKS.txt [--json | --csv]
@@ -50,16 +40,6 @@ etcdscope check-history FILE [--json]
 `
 
 /** The `etcdscope` command; returns the exit code: 0, 1 when what was asked failed, 2 for bad usage. */
-export async function main(argv: readonly string[], io: Io): Promise<number> {
-  const [name, ...rest] = argv
-  if (name === undefined)
-    return badUsage(io, `a command is missing: the commands are ${Object.keys(COMMANDS).join(', ')}`)
-  if (name === 'help' || argv.some((word) => word === '--help' || word === '-h')) {
-    io.out(USAGE)
-    return 0
-  }
-  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
-  return command === undefined
-    ? badUsage(io, `there is no command "${name}": the commands are ${Object.keys(COMMANDS).join(', ')}`)
-    : command(rest, io)
+export function main(argv: readonly string[], io: Io): Promise<number> {
+  return dispatch(COMMANDS, USAGE, argv, io)
 }

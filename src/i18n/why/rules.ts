@@ -2,7 +2,7 @@ import type { Lang } from '../../base/lang.ts'
 import { RULES, type Rule } from '../../run/claims/card.ts'
 
 interface RuleWords {
-  /** True of every run: `engine/claims/rules.ts` holds it. */
+  /** True of every run: `tests/support/claims/rules.ts` holds it. */
   readonly rule: string
   /** Where etcd departs from the paper. */
   readonly departs?: string

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { main } from '../../../src/cli/main.ts'
+import { whyFuzzCommand } from './why-fuzz.ts'
 
 /** Seeds in which something false was said, when they were drawn. */
 test.each([
@@ -36,7 +36,7 @@ test.each([
   ['30428', 'the voters change between two commits of one step'],
 ])('why-fuzz --seeds %s says nothing false: %s', async (seeds) => {
   let said = ''
-  await main(['why-fuzz', '--seeds', ...seeds.split(' ')], {
+  await whyFuzzCommand(['--seeds', ...seeds.split(' ')], {
     out: (text) => (said += text),
     err: (text) => (said += text),
   })

@@ -54,7 +54,7 @@ const REPORTS: Reports<WhyReport> = {
   isOver: () => false,
 }
 
-/** `etcdscope why-fuzz`: asks *why?* of random runs, and holds every claim of every answer against the run. */
+/** `devtool why-fuzz`: asks *why?* of random runs, and holds every claim of every answer against the run. */
 export async function whyFuzzCommand(argv: readonly string[], io: Io): Promise<number> {
   const plan = planOf(argv)
   if (!plan.ok) return badUsage(io, plan.error)
