@@ -95,7 +95,7 @@ export default defineConfig({
         'typescript/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
       },
     },
-    { files: ['*.config.ts'], rules: { 'import/no-default-export': 'off' } },
+    { files: ['**/*.config.ts'], rules: { 'import/no-default-export': 'off' } },
     {
       files: ['src/**/*.test.{ts,tsx}', 'tests/**', 'e2e/**'],
       rules: {

@@ -57,6 +57,7 @@ export default defineConfig({
   server: { host: '127.0.0.1' },
   test: {
     include: ['src/**/*.test.{ts,tsx}', 'tests/**/*.test.ts'],
+    exclude: ['tests/conformance/**'],
     setupFiles: ['tests/setup.ts'],
     environment: 'node',
     testTimeout: 120_000,

@@ -10,7 +10,7 @@ import { etcdBuilds } from './etcd-builds.mjs'
 import { runSequences } from './etcd-sequences.mjs'
 import { compareSession, releasesWithout } from './etcdctl-sessions.mjs'
 import { freePorts } from './free-ports.mjs'
-import { bothSay, whyNoReaders } from './independent-readers.mjs'
+import { bothSay } from '../tests/conformance/independent-readers.mjs'
 import { addCommand } from './npm-package.mjs'
 
 /**
@@ -55,7 +55,7 @@ if (!hasTool('etcd', '--version') || !hasTool('etcdctl', 'version')) {
   process.exit(failed > 0 ? 1 : 0)
 }
 
-const noReaders = whyNoReaders()
+const noReaders = null
 if (noReaders !== null) console.log(`No second reader of the exports: ${noReaders}`)
 const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-etcd-'))
 /** Bundled once: `bin/etcdscope.js` would do it anew for each of some seventy calls. */

@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 
+import { SHELL_SCRIPTS } from '../../tests/support/shell-scripts.ts'
 import { isUnfinished, parse } from './parse.ts'
 import { Endless, Shell, ShellState } from './shell.ts'
 import { NotHere } from './syntax.ts'
@@ -18,28 +18,8 @@ function run(script: string): { out: string; lacks: string[] } {
   return said
 }
 
-const SCRIPTS = [
-  `for i in 1 2; do echo $i; done 2>&1 | wc -l; for i in 1; do echo $i; done >/dev/null`,
-  `printf '[%s]' a"b c"'d e' f\\ g "" '' "\\$x \\" \\n" # no word`,
-  `A="x  y"; E=; printf '[%s]' $A "$A" p$A"q" $E "$E" \${A}z \${NONE:-other way} $ a#b`,
-  `A=1 B=2; export C=$A$B D="$(echo 3  4)"; echo "$C $D" \`echo 5\` $((16*1024-A+2))`,
-  `echo one \\\n  two | \n cut -d' ' -f2`,
-  `false && echo no || echo yes; true || echo no && echo yes; false; echo $?`,
-  `for i in {1..3} $(seq 4 5); do\n echo -n $i\ndone; while true; do echo once; break; done`,
-  `A=1; cat <<EOF | grep -c .\n$A\n\n"x"\nEOF\ncat <<'END'\n$A\nEND\ncat <<< "$A"`,
-  `echo '{"a":12,"revision":34}' | egrep -o '"revision":[0-9]*' | egrep -o '[0-9].*'`,
-  `printf 'a+b\\nAB\\nc|d\\n' | grep -i 'a+\\|^ab'; echo x | grep y || echo none; echo a.b | grep -Fv a.`,
-  `echo a,b,c,d | cut -d, -f1,3-; echo 'x  y z' | awk '{print $2}'; seq 5 | head -3 | tail -n 2 | wc -l`,
-  `A=$(false) || echo failed; A=$(true) && echo fine; false; B=1 && echo set; [ "" ] || echo empty`,
-  `echo a | grep -c b || echo none; cat <<EOF\n{"a":"x\\"y\\$"}\nEOF`,
-  `echo -n föö | base64; echo Zm9v | base64 -d; echo -e 'a\\tb' >/dev/null 2>&1`,
-]
-
-test.skipIf(process.platform !== 'linux').each(SCRIPTS)('as bash: %s', (script) => {
-  expect(run(script)).toEqual({
-    out: spawnSync('bash', ['--norc', '-c', script], { encoding: 'utf8' }).stdout,
-    lacks: [],
-  })
+test.each(SHELL_SCRIPTS)('prints what bash prints: %s', (script, out) => {
+  expect(run(script)).toEqual({ out, lacks: [] })
 })
 
 test('a program or a flag that is not here is named, and what it was to read is shown', () => {

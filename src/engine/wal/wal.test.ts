@@ -1,8 +1,3 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { utf8 } from '../../base/bytes.ts'
 import { id64, ID_NONE, parseId64 } from '../../base/id64.ts'
@@ -349,56 +344,3 @@ test('a clone and its origin go their own ways', () => {
   expect(reopened(otherDisk).entries).toEqual([entry(1), entry(2, 'of the clone')])
   expect(reopened(disk).entries).toEqual([entry(1), entry(2), entry(3)])
 })
-
-const waldump = fileURLToPath(new URL('../../../../shared/tools/waldump.py', import.meta.url))
-const hasReader = existsSync(waldump) && hasPython()
-
-function hasPython(): boolean {
-  try {
-    execFileSync('python3', ['--version'], { stdio: 'ignore' })
-    return true
-  } catch {
-    return false
-  }
-}
-
-test.skipIf(!hasReader)(
-  'the facts’ own reader reads a log that was written here (needs python3 and waldump.py)',
-  () => {
-    const disk = new Disk()
-    const wal = Wal.create(disk, METADATA, 1000)
-    for (let i = 1; i <= 40; i++) {
-      wal.save(state(2, i, id64(0xa1)), [entry(i, '', 2)])
-      wal.sync()
-    }
-    wal.saveSnapshot(40, 2)
-    wal.sync()
-    const dir = mkdtempSync(join(tmpdir(), 'etcdscope-wal-'))
-    for (const { path } of disk.list()) {
-      mkdirSync(dirname(join(dir, path)), { recursive: true })
-      writeFileSync(join(dir, path), disk.read(path))
-    }
-    const dump = JSON.parse(execFileSync('python3', [waldump, dir, '--json'], { encoding: 'utf8' })) as Dump
-    rmSync(dir, { recursive: true })
-    expect(dump.problem ?? null).toBeNull()
-    const records = dump.files.flatMap((file) => file.records)
-    const indexes = records.flatMap(({ type, data }) => (type === 'entry' ? [data?.Index] : []))
-    expect(dump.files.length).toBe(allSegments(disk).length)
-    expect(dump.files.length).toBeGreaterThan(1)
-    expect(indexes).toEqual(Array.from({ length: 40 }, (_, i) => i + 1))
-    expect(records.filter(({ type }) => type === 'state').at(-1)?.data).toEqual({
-      term: 2,
-      vote: 'a1',
-      commit: 40,
-    })
-    expect(records.at(-1)).toMatchObject({ type: 'snapshot', data: { index: 40, term: 2 } })
-  },
-)
-
-/** What `waldump.py --json` prints, as far as it is looked at here. */
-interface Dump {
-  readonly problem?: unknown
-  readonly files: readonly {
-    readonly records: readonly { readonly type: string; readonly data: { readonly Index?: number } | null }[]
-  }[]
-}

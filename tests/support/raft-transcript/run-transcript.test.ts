@@ -1,36 +1,15 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { InteractionEnv } from './interaction-env.ts'
 import { runTranscript } from './run-transcript.ts'
+import { diffOf, textFiles } from './script-files.ts'
 
 const OWN = fileURLToPath(new URL('testdata/', import.meta.url))
-const SHARED = fileURLToPath(new URL('../../../../shared/fixtures/raft/', import.meta.url))
-
-function textFiles(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.txt'))
-    .sort()
-}
-
-function diffOf(file: string): string {
-  const { failures, broken } = runTranscript(readFileSync(file, 'utf8'))
-  const diffs = failures.map(({ directive, diff }) => `${directive.line}: ${directive.name}\n${diff}`)
-  return diffs.join('') + (broken === null ? '' : `broken at ${broken.line}: ${broken.reason}`)
-}
 
 describe('our own transcripts', () => {
   it.each(textFiles(OWN))('%s comes out as it was reviewed', (file) => {
     expect(diffOf(OWN + file)).toBe('')
   })
-})
-
-describe("the library's transcripts", () => {
-  if (existsSync(SHARED))
-    it.each(textFiles(SHARED))('%s comes out word for word', (file) => {
-      expect(diffOf(SHARED + file)).toBe('')
-    })
-  else it.skip('are not here: ../shared/fixtures/raft beside the checkout is missing', () => undefined)
 })
 
 describe('the transcript runner', () => {

@@ -1,9 +1,4 @@
 import fc from 'fast-check'
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { encodeKvStore } from '../../mvcc/encode-kv-store.ts'
 
@@ -217,23 +212,3 @@ describe('the v2 store', () => {
     expect(decodeV2Store(utf8('{"Root":')).ok).toBe(false)
   })
 })
-
-const boltdump = fileURLToPath(new URL('../../../../../shared/tools/boltdump.py', import.meta.url))
-
-it.skipIf(!existsSync(boltdump))(
-  'the facts’ own reader reads a db that was written here (needs python3)',
-  () => {
-    const kv = new KvStore()
-    for (let i = 0; i < 500; i++) kv.put(utf8(`k${i % 9}`), utf8(`v${i}`))
-    kv.compact(300)
-    const dir = mkdtempSync(join(tmpdir(), 'etcdscope-db-'))
-    writeFileSync(join(dir, 'db'), imageOf(kv).bytes())
-    const text = execFileSync('python3', [boltdump, join(dir, 'db')], { encoding: 'utf8' })
-    rmSync(dir, { recursive: true })
-    expect(text).toMatch(/meta \{'page': 0.*'ok': True\}/)
-    expect(text).toMatch(
-      new RegExp(`bucket key +root=\\d+ inline=False rows=${[...kv.changes(0)].length}\\n`),
-    )
-    expect(text).toContain('"key": "k4", "create_revision": 6, "mod_revision": 501,')
-  },
-)

@@ -3,12 +3,19 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
-const hasHugo = spawnSync('hugo', ['version']).status === 0
+import { need } from './install.ts'
+import { hugo } from './programs.ts'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const SVG =
   '<svg width="720" height="378"><title>Five &quot;members&quot;.</title><desc>It is cut.</desc></svg>'
+
+let hugoPath = ''
+beforeEach(async (context) => {
+  hugoPath = await need(context, hugo)
+})
 
 /** Builds a site with the module mounted, and one page. */
 function built(page: string): { html: string; errors: string; files: readonly string[] } {
@@ -29,38 +36,35 @@ function built(page: string): { html: string; errors: string; files: readonly st
     mkdirSync(dirname(join(place, path)), { recursive: true })
     writeFileSync(join(place, path), text)
   }
-  const { status, stdout, stderr } = spawnSync('hugo', { cwd: place, encoding: 'utf8' })
+  const { status, stdout, stderr } = spawnSync(hugoPath, { cwd: place, encoding: 'utf8' })
   const html = status === 0 ? readFileSync(join(place, 'public/index.html'), 'utf8') : ''
   const files = status === 0 ? readdirSync(join(place, 'public'), { recursive: true, encoding: 'utf8' }) : []
   rmSync(place, { recursive: true })
   return { html, errors: stdout + stderr, files }
 }
 
-test.skipIf(!hasHugo)(
-  'the shortcode loads the script of the named version once, and puts in each picture with its words',
-  () => {
-    const { html, files } = built(
-      '{{< etcdscope scene="two-leaders" step="2" version="0.1.0" />}}\n\n{{< etcdscope src="outage.md" release="3.6" />}}',
-    )
-    expect(html.match(/(?<=<script src=")[^"]+/g)).toEqual(['/etcdscope-0.1.0/etcd-scope.js'])
-    expect(html).toContain(
-      '<etcd-scope scene="two-leaders" step="2"><img src="/etcdscope-0.1.0/guide/en/two-leaders-2.svg" width="720" height="378"',
-    )
-    expect(html).toMatch(
-      /<etcd-scope release="3.6" src="\/outage.md"><img src="\/outage.svg".* alt="Five &#34;members&#34;."><p>It is cut.<\/p>/,
-    )
-    expect(files).toContain('outage.md')
-  },
-)
+test('the shortcode loads the script of the named version once, and puts in each picture with its words', () => {
+  const { html, files } = built(
+    '{{< etcdscope scene="two-leaders" step="2" version="0.1.0" />}}\n\n{{< etcdscope src="outage.md" release="3.6" />}}',
+  )
+  expect(html.match(/(?<=<script src=")[^"]+/g)).toEqual(['/etcdscope-0.1.0/etcd-scope.js'])
+  expect(html).toContain(
+    '<etcd-scope scene="two-leaders" step="2"><img src="/etcdscope-0.1.0/guide/en/two-leaders-2.svg" width="720" height="378"',
+  )
+  expect(html).toMatch(
+    /<etcd-scope release="3.6" src="\/outage.md"><img src="\/outage.svg".* alt="Five &#34;members&#34;."><p>It is cut.<\/p>/,
+  )
+  expect(files).toContain('outage.md')
+})
 
-test.skipIf(!hasHugo)('a scene that is none fails the build', () => {
+test('a scene that is none fails the build', () => {
   expect(built('{{< etcdscope scene="two-leadres" />}}')).toMatchObject({
     html: '',
     errors: expect.stringContaining('has no "two-leadres"') as string,
   })
 })
 
-test.skipIf(!hasHugo)('a bug has its picture, and of the guide only what a page names is published', () => {
+test('a bug has its picture, and of the guide only what a page names is published', () => {
   const { html, files, errors } = built('{{< etcdscope bug="stale-read" />}}')
   expect(html).toContain('<img src="/etcdscope/guide/en/bug-stale-read-card.svg" width="720"')
   expect(errors).not.toContain('no still picture')

@@ -1,20 +1,11 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 /**
- * Readers of WAL and bbolt files that were written by somebody else, in python: `waldump.py` and `boltdump.py` in the tools beside the
- * checkout (`ETCDSCOPE_TOOLS` names another place). What they find in a data dir must be what `etcdscope inspect --json` tells of it.
+ * `waldump.py` and `boltdump.py` read WAL and bbolt files and share no code with the engine. What they find in a data directory must be
+ * what `etcdscope inspect --json` reports.
  */
-const TOOLS = process.env.ETCDSCOPE_TOOLS ?? fileURLToPath(new URL('../../shared/tools', import.meta.url))
-
-/** Why they cannot be asked; null when they can. */
-export function whyNoReaders() {
-  if (!existsSync(`${TOOLS}/waldump.py`) || !existsSync(`${TOOLS}/boltdump.py`)) {
-    return 'waldump.py and boltdump.py are not here (../shared/tools beside the checkout, or ETCDSCOPE_TOOLS)'
-  }
-  return spawnSync('python3', ['--version']).status === 0 ? null : 'there is no python3'
-}
+const TOOLS = fileURLToPath(new URL('readers', import.meta.url))
 
 /** What both say of a member's data dir, as two equal records, where they agree. `facts`: `dirs.<member>` of `inspect --json`. */
 export function bothSay(dir, facts) {
@@ -22,8 +13,9 @@ export function bothSay(dir, facts) {
   return { theirs, ours: { ...ourWal(facts), db: facts.db === null ? null : ourDb(facts.db) } }
 }
 
-function dump(tool, dir) {
-  const { stdout, stderr } = spawnSync('python3', [`${TOOLS}/${tool}`, dir, '--json'], {
+/** The `--json` output of one of the readers. */
+export function dump(tool, dir) {
+  const { stdout, stderr } = spawnSync('python3', ['-B', `${TOOLS}/${tool}`, dir, '--json'], {
     encoding: 'utf8',
     maxBuffer: 1 << 29,
   })

@@ -1,0 +1,190 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterAll, beforeEach, expect, test } from 'vitest'
+
+import { bytesSource } from '../../src/base/byte-source.ts'
+import { utf8 } from '../../src/base/bytes.ts'
+import { id64 } from '../../src/base/id64.ts'
+import { main } from '../../src/cli/main.ts'
+import { filesIn } from '../../src/engine/datadir/inspect.ts'
+import { usedBytes } from '../../src/engine/datadir/used-bytes.ts'
+import { Disk } from '../../src/engine/disk/disk.ts'
+import { Membership } from '../../src/engine/etcdserver/membership/membership.ts'
+import { commitChanges, createdDb } from '../../src/engine/etcdserver/storage/backend-changes.ts'
+import { BackendImage } from '../../src/engine/etcdserver/storage/backend-image.ts'
+import { NOTHING_HELD } from '../../src/engine/etcdserver/storage/backend.ts'
+import { KvStore } from '../../src/engine/mvcc/kv-store.ts'
+import { allSegments } from '../../src/engine/wal/segments.ts'
+import { Wal } from '../../src/engine/wal/wal.ts'
+import { encodeMetadata } from '../../src/pb/walpb.ts'
+import { etcdscope, parseWithIds } from './cli.ts'
+import { bothSay, dump } from './independent-readers.mjs'
+import { lowerPriority, need } from './install.ts'
+import { RELEASES, system } from './programs.ts'
+
+lowerPriority()
+beforeEach((context) => need(context, system('python3')))
+const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-readers-'))
+afterAll(() => rmSync(scratch, { recursive: true, force: true }))
+
+/** The sample unpacked, its zeros as holes. */
+function unpacked(sample: string): string {
+  const archive = readFileSync(new URL(`../fixtures/datadir/${sample}.tar.gz`, import.meta.url))
+  const files = filesIn(sample, bytesSource(archive))
+  if (!files.ok) throw new Error(files.error)
+  const root = mkdtempSync(join(scratch, 'sample-'))
+  for (const { path, source } of files.value) {
+    const target = join(root, path)
+    mkdirSync(dirname(target), { recursive: true })
+    writeFileSync(target, source.read(0, path.endsWith('.wal') ? usedBytes(source) : source.size))
+    truncateSync(target, source.size)
+  }
+  return root
+}
+
+/** Every member below `root` is read by both. */
+async function expectAgreement(root: string, members: readonly string[]): Promise<void> {
+  let inspected = ''
+  // The exit code is 1 for a damaged data directory.
+  await main(['inspect', root, '--json'], { out: (text) => (inspected += text), err: () => undefined })
+  const { dirs } = parseWithIds(inspected) as { dirs: Record<string, unknown> }
+  expect(Object.keys(dirs)).toEqual(members)
+  for (const member of members) {
+    const { theirs, ours } = bothSay(join(root, member), dirs[member])
+    expect(ours).toEqual(theirs)
+  }
+}
+
+test.each([
+  ['a-single', ['solo']],
+  ['b-three', ['m1', 'm2', 'm3']],
+  ['c-snapshots', ['snappy']],
+  ['c2-two-segments', ['segments']],
+])('the readers and etcdscope inspect agree on the sample %s', async (sample, members) => {
+  await expectAgreement(unpacked(sample), members)
+})
+
+test('they agree on a torn tail and on a flipped byte', async () => {
+  for (const damage of ['torn', 'flipped']) {
+    const root = unpacked('a-single')
+    const path = join(root, 'solo/member/wal/0000000000000000-0000000000000000.wal')
+    const wal = readFileSync(path)
+    if (damage === 'torn') writeFileSync(path, wal.subarray(0, 5484))
+    else {
+      wal[2900] = (wal[2900] ?? 0) ^ 0x40
+      writeFileSync(path, wal)
+    }
+    await expectAgreement(root, ['solo'])
+  }
+})
+
+const SMALL = ['snapshotCount=10', 'snapshotCatchUpEntries=5', 'walSegmentBytes=1500', 'maxWals=2']
+
+const EXPORTS = [
+  [
+    'a cluster through an election, a truncation, a snapshot that was received, and changes of its members',
+    `wait until leader
+${puts(20)}partition leader | follower
+heal
+crash n2
+${puts(40)}restart n2
+wait until healthy
+wait 6s
+etcdctl member add n4 --peer-urls=http://127.0.0.1:42380
+start n4
+wait until healthy
+${puts(12)}etcdctl member remove $n3
+wait 35s
+${puts(5)}crash n1
+`,
+  ],
+  [
+    'one with leases, transactions, deletes, a compaction and an alarm',
+    `wait until leader
+etcdctl lease grant 600
+printf 'ver("a") = "0"\\n\\nput a 1\\nput b 2\\n\\nput never x\\n' | etcdctl txn
+${puts(20)}etcdctl del k3
+etcdctl compaction 12
+wait 2s
+etcdctl put 键 "值 with spaces"
+etcdctl put big ${'x'.repeat(30_000)}
+etcdctl defrag
+stop n1
+`,
+  ],
+] as const
+
+test.each(RELEASES.flatMap((release) => EXPORTS.map(([name, script]) => [release, name, script] as const)))(
+  'they agree on an export of etcd %s: %s',
+  async (release, _, script) => {
+    const root = mkdtempSync(join(scratch, 'export-'))
+    const file = join(scratch, 'script')
+    writeFileSync(file, script)
+    const sets = [`release=${release}`, ...SMALL].flatMap((set) => ['--set', set])
+    const out = await etcdscope('export', '--script', file, ...sets, '--out', root, '--json')
+    const { members } = JSON.parse(out) as { members: { name: string }[] }
+    expect(members.length).toBeGreaterThanOrEqual(3)
+    await expectAgreement(
+      root,
+      members.map(({ name }) => name),
+    )
+  },
+)
+
+test('waldump.py reads a log of several segments that the engine wrote', () => {
+  const disk = new Disk()
+  const wal = Wal.create(disk, encodeMetadata({ nodeId: id64(0xa1), clusterId: id64(0xc0ffee) }), 1000)
+  for (let index = 1; index <= 40; index++) {
+    wal.save({ term: 2, vote: id64(0xa1), commit: index }, [
+      { type: 'EntryNormal', term: 2, index, data: utf8('') },
+    ])
+    wal.sync()
+  }
+  wal.saveSnapshot(40, 2)
+  wal.sync()
+  const dir = mkdtempSync(join(scratch, 'wal-'))
+  for (const { path } of disk.list()) {
+    mkdirSync(dirname(join(dir, path)), { recursive: true })
+    writeFileSync(join(dir, path), disk.read(path))
+  }
+  const { problem, files } = dump('waldump.py', dir) as {
+    problem: unknown
+    files: { records: { type: string; data: { Index?: number } | null }[] }[]
+  }
+  expect(problem).toBeNull()
+  const records = files.flatMap((file) => file.records)
+  const indexes = records.flatMap(({ type, data }) => (type === 'entry' ? [data?.Index] : []))
+  expect(files.length).toBe(allSegments(disk).length)
+  expect(files.length).toBeGreaterThan(1)
+  expect(indexes).toEqual(Array.from({ length: 40 }, (_, i) => i + 1))
+  expect(records.findLast(({ type }) => type === 'state')?.data).toEqual({ term: 2, vote: 'a1', commit: 40 })
+  expect(records.at(-1)).toMatchObject({ type: 'snapshot', data: { index: 40, term: 2 } })
+})
+
+test('boltdump.py reads a compacted backend of several pages that the engine wrote', () => {
+  const kv = new KvStore()
+  for (let i = 0; i < 500; i++) kv.put(utf8(`k${i % 9}`), utf8(`v${i}`))
+  kv.compact(300)
+  const cluster = {
+    membership: Membership.of([], []),
+    clusterVersion: '3.4.0',
+    storageVersion: null,
+    downgrade: null,
+  }
+  const stored = { ...NOTHING_HELD, ...cluster, kv: kv.clone(), consistentIndex: 7, raft: null }
+  const path = join(scratch, 'db')
+  writeFileSync(path, new BackendImage(commitChanges(createdDb(), NOTHING_HELD, stored), 7).bytes())
+  const { metas, buckets } = dump('boltdump.py', path) as {
+    metas: unknown[]
+    buckets: { name: string; rows: unknown[] }[]
+  }
+  const keys = buckets.find(({ name }) => name === 'key')
+  expect(metas[0]).toMatchObject({ page: 0, ok: true })
+  expect(keys).toMatchObject({ inline: false, count: [...kv.changes(0)].length })
+  expect(keys?.rows.at(-1)).toMatchObject({ key: 'k4', create_revision: 6, mod_revision: 501 })
+})
+
+function puts(count: number): string {
+  return Array.from({ length: count }, (_, i) => `etcdctl put k${i % 8} v${i}\n`).join('')
+}

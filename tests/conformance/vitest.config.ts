@@ -1,0 +1,22 @@
+import { fileURLToPath } from 'node:url'
+import { defineConfig } from 'vitest/config'
+
+import unit from '../../vite.config.ts'
+
+const { setupFiles = [], execArgv = [], server = {} } = unit.test ?? {}
+
+export default defineConfig({
+  root: fileURLToPath(new URL('../..', import.meta.url)),
+  test: {
+    include: ['tests/conformance/*.test.ts'],
+    setupFiles,
+    execArgv,
+    server,
+    // With an empty cache, a test also waits for the programs it needs to be built.
+    testTimeout: 30 * 60_000,
+    hookTimeout: 30 * 60_000,
+    // More workers than cores: most parts wait for real servers, and the others run at a lower priority.
+    maxWorkers: 6,
+    maxConcurrency: 4,
+  },
+})
