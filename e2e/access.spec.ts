@@ -1,29 +1,25 @@
 import AxeBuilder from '@axe-core/playwright'
 
 import { member, members } from './hands.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 for (const theme of ['paper', 'night'])
   for (const lang of ['en', 'zh'])
-    test(
-      `axe finds nothing: ${theme}, ${lang}`,
-      theme === 'paper' && lang === 'en' ? {} : LONG,
-      async ({ page, site }) => {
-        await page.goto(`${site}#v=1&play=0&t=3s&theme=${theme}&lang=${lang}`)
-        await expect(page.getByRole('button', { name: /^n\d[,，]/ }).first()).toBeVisible()
-        await clean(page)
-        // The pages behind are the same texts and tokens: half of the pairs show each of them.
-        if ((theme === 'paper') === (lang === 'zh')) return
-        await page
-          .getByRole('button', { name: /^n\d[,，]/ })
-          .first()
-          .click()
-        await clean(page)
-        await page.keyboard.press('?')
-        await expect(page.getByRole('dialog')).toBeVisible()
-        await clean(page)
-      },
-    )
+    test(`axe finds nothing: ${theme}, ${lang}`, async ({ page, site }) => {
+      await page.goto(`${site}#v=1&play=0&t=3s&theme=${theme}&lang=${lang}`)
+      await expect(page.getByRole('button', { name: /^n\d[,，]/ }).first()).toBeVisible()
+      await clean(page)
+      // The pages behind are the same texts and tokens: half of the pairs show each of them.
+      if ((theme === 'paper') === (lang === 'zh')) return
+      await page
+        .getByRole('button', { name: /^n\d[,，]/ })
+        .first()
+        .click()
+      await clean(page)
+      await page.keyboard.press('?')
+      await expect(page.getByRole('dialog')).toBeVisible()
+      await clean(page)
+    })
 
 test('axe finds nothing on a phone and in a frame', async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 })

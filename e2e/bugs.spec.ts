@@ -1,5 +1,5 @@
 import { servePlainPages } from './plain-pages.ts'
-import { docsOf, expect, LONG, test } from './site.ts'
+import { docsOf, expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -31,7 +31,7 @@ test('an operator types his release, plays a bug beside its fix, and comes back'
   await expect(page.getByText('3.7.4 has none of these 9.')).toBeVisible()
 })
 
-test('on a phone there is one run at a time, and a switch', LONG, async ({ page, site }) => {
+test('on a phone there is one run at a time, and a switch', async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(`${site}#scene=bug-stale-read&step=5`)
   const isShown = (name: string) =>
@@ -42,14 +42,14 @@ test('on a phone there is one run at a time, and a switch', LONG, async ({ page,
   await isShown('etcd 3.6.8')
 })
 
-test('Compare offers every patch release', LONG, async ({ page, site }) => {
+test('Compare offers every patch release', async ({ page, site }) => {
   await page.goto(`${site}#v=1&seed=3&members=3&release=3.6.8&t=3s&play=0`)
   await page.getByRole('button', { name: 'Compare' }).click()
   await page.getByLabel('any release').selectOption('3.6.9')
   await expect(page.getByRole('region', { name: 'B: etcd 3.6.9' })).toBeVisible()
 })
 
-test('in release notes a bug is a card, and a press plays it', LONG, async ({ page, site }) => {
+test('in release notes a bug is a card, and a press plays it', async ({ page, site }) => {
   await servePlainPages(page, site, 'bug-stale-read')
   const notes = await docsOf(
     `<!doctype html><html lang="en"><title>Notes</title><script src="${site}etcd-scope.js"></script><etcd-scope bug="stale-read"></etcd-scope>`,

@@ -3,7 +3,7 @@ import { encodeRecording } from '../src/run/recording/encode-recording.ts'
 import type { Recording } from '../src/run/recording/recording.ts'
 import { played } from '../tests/played.ts'
 import { WAYS } from './hands.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -27,52 +27,50 @@ for (const { name, use, press, choose } of WAYS)
   test.describe(name, () => {
     test.use(use)
 
-    test(
-      'a run is played again with pre-vote, the difference is found, and the second run kept',
-      name === 'by pointer' ? {} : LONG,
-      async ({ page, site }) => {
-        await page.goto(`${site}#v=1&t=12s&play=0&r=${encodeRecording(WALL)}`)
-        if (name === 'by touch') {
-          await press(page.getByRole('button', { name: 'Jump to' }))
-          await press(page.getByRole('button', { name: /^Play it again/ }))
-        } else await press(page.getByRole('button', { name: 'Compare' }))
-        const a = page.getByRole('region', { name: 'A: pre-vote off' })
-        const b = page.getByRole('region', { name: 'B: pre-vote on' })
-        await expect(a.getByRole('button', { name: led('[3-9]') })).toBeVisible()
-        await expect(b.getByRole('button', { name: led('2') })).toBeVisible()
-        await expect(page.getByText('n5 stands for term 3')).toBeVisible()
+    test('a run is played again with pre-vote, the difference is found, and the second run kept', async ({
+      page,
+      site,
+    }) => {
+      await page.goto(`${site}#v=1&t=12s&play=0&r=${encodeRecording(WALL)}`)
+      if (name === 'by touch') {
+        await press(page.getByRole('button', { name: 'Jump to' }))
+        await press(page.getByRole('button', { name: /^Play it again/ }))
+      } else await press(page.getByRole('button', { name: 'Compare' }))
+      const a = page.getByRole('region', { name: 'A: pre-vote off' })
+      const b = page.getByRole('region', { name: 'B: pre-vote on' })
+      await expect(a.getByRole('button', { name: led('[3-9]') })).toBeVisible()
+      await expect(b.getByRole('button', { name: led('2') })).toBeVisible()
+      await expect(page.getByText('n5 stands for term 3')).toBeVisible()
 
-        await press(page.getByRole('button', { name: 'Go to where they part' }))
-        for (const half of [a, b]) await expect(half.getByRole('button', { name: led('2') })).toBeVisible()
-        await expect(a.getByRole('button', { name: /^n5, candidate, term 3/ })).toBeVisible()
+      await press(page.getByRole('button', { name: 'Go to where they part' }))
+      for (const half of [a, b]) await expect(half.getByRole('button', { name: led('2') })).toBeVisible()
+      await expect(a.getByRole('button', { name: /^n5, candidate, term 3/ })).toBeVisible()
 
-        await choose(page.getByRole('radio', { name: 'check-quorum off' }))
-        await expect(page.getByRole('region', { name: 'B: check-quorum off' })).toBeVisible()
-        await choose(page.getByRole('radio', { name: 'pre-vote on' }))
-        await expect(b).toBeVisible()
-        await press(page.getByRole('button', { name: 'Keep B' }))
-        await expect(b).toHaveCount(0)
-        await expect(page.getByRole('button', { name: led('2') })).toBeVisible()
-        await expect(page.getByRole('button', { name: /^n5, candidate/ })).toHaveCount(0)
-      },
-    )
+      await choose(page.getByRole('radio', { name: 'check-quorum off' }))
+      await expect(page.getByRole('region', { name: 'B: check-quorum off' })).toBeVisible()
+      await choose(page.getByRole('radio', { name: 'pre-vote on' }))
+      await expect(b).toBeVisible()
+      await press(page.getByRole('button', { name: 'Keep B' }))
+      await expect(b).toHaveCount(0)
+      await expect(page.getByRole('button', { name: led('2') })).toBeVisible()
+      await expect(page.getByRole('button', { name: /^n5, candidate/ })).toHaveCount(0)
+    })
 
-    test(
-      'Figure 8 with its rule off: the broken promise is seen, explained, and rewound to its cause',
-      name === 'by keyboard' ? {} : LONG,
-      async ({ page, site }) => {
-        await page.goto(`${site}#v=1&t=3.4s&speed=1&play=1&r=${encodeRecording(figure8())}`)
-        const words = page.getByRole('region', { name: 'Narration' }).first()
-        await expect(words).toContainText('A promise is broken')
-        await expect(words).toContainText('n3 leads term 5 without entry 9 of term 2, which was committed')
-        await press(words.getByRole('button', { name: 'Rewind to the cause' }))
-        await expect(page.getByText('Here the missing rule first makes a difference')).toBeVisible()
-        await press(page.getByRole('button', { name: 'Dismiss' }))
-        await expect(words).not.toContainText('A promise is broken')
-        await press(words.getByRole('button', { name: /^why/ }))
-        await expect(page.getByRole('article', { name: 'Why is entry 9 committed?' })).toBeVisible()
-      },
-    )
+    test('Figure 8 with its rule off: the broken promise is seen, explained, and rewound to its cause', async ({
+      page,
+      site,
+    }) => {
+      await page.goto(`${site}#v=1&t=3.4s&speed=1&play=1&r=${encodeRecording(figure8())}`)
+      const words = page.getByRole('region', { name: 'Narration' }).first()
+      await expect(words).toContainText('A promise is broken')
+      await expect(words).toContainText('n3 leads term 5 without entry 9 of term 2, which was committed')
+      await press(words.getByRole('button', { name: 'Rewind to the cause' }))
+      await expect(page.getByText('Here the missing rule first makes a difference')).toBeVisible()
+      await press(page.getByRole('button', { name: 'Dismiss' }))
+      await expect(words).not.toContainText('A promise is broken')
+      await press(words.getByRole('button', { name: /^why/ }))
+      await expect(page.getByRole('article', { name: 'Why is entry 9 committed?' })).toBeVisible()
+    })
   })
 
 /** A leader counts copies of an entry of an earlier term, as nobody may. */

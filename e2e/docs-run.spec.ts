@@ -5,7 +5,7 @@ import type { BlockAct } from '../src/run/blocks.ts'
 import type { Release } from '../src/run/releases/releases.ts'
 import { blocksOfPage, DOCS_PAGES, TYPED } from '../tests/docs-pages.ts'
 import { builtCluster } from './built-blocks.ts'
-import { docsOf, expect, LONG, test } from './site.ts'
+import { docsOf, expect, test } from './site.ts'
 
 const BLOCKS = [
   '$ etcdctl put color red\nOK',
@@ -70,32 +70,29 @@ test('the blocks of a page run on one cluster, under a strict policy, and nothin
   await docs.close()
 })
 
-test(
-  'from another origin they run, too, and See how plays the command to its answer',
-  LONG,
-  async ({ page, site }) => {
-    const docs = await docsOf(pageOf(site))
-    await page.goto(docs.url)
-    await page.getByRole('button', { name: 'Run etcdctl put color red' }).click()
-    await expect(page.getByRole('log')).toHaveText('OK')
-    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
-    await page.getByRole('button', { name: 'See how' }).click()
-    const picture = page.locator('etcd-scope')
-    await expect(picture).toBeInViewport({ ratio: 0.95 })
-    const revision = () =>
-      picture.evaluate(
-        async (element: HTMLElementTagNameMap['etcd-scope']) => (await element.state()).revision,
-      )
-    expect(await revision()).toBe(1)
-    await expect.poll(revision, { timeout: 30_000 }).toBe(2)
-    await page.getByRole('button', { name: 'Run etcdctl put color blue' }).click()
-    await expect(page.locator('etcd-run').last().locator('etcd-scope')).toHaveCount(1)
-    await expect(picture).toHaveCount(1)
-    await docs.close()
-  },
-)
+test('from another origin they run, too, and See how plays the command to its answer', async ({
+  page,
+  site,
+}) => {
+  const docs = await docsOf(pageOf(site))
+  await page.goto(docs.url)
+  await page.getByRole('button', { name: 'Run etcdctl put color red' }).click()
+  await expect(page.getByRole('log')).toHaveText('OK')
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  await page.getByRole('button', { name: 'See how' }).click()
+  const picture = page.locator('etcd-scope')
+  await expect(picture).toBeInViewport({ ratio: 0.95 })
+  const revision = () =>
+    picture.evaluate(async (element: HTMLElementTagNameMap['etcd-scope']) => (await element.state()).revision)
+  expect(await revision()).toBe(1)
+  await expect.poll(revision, { timeout: 30_000 }).toBe(2)
+  await page.getByRole('button', { name: 'Run etcdctl put color blue' }).click()
+  await expect(page.locator('etcd-run').last().locator('etcd-scope')).toHaveCount(1)
+  await expect(picture).toHaveCount(1)
+  await docs.close()
+})
 
-test('the built cluster, whose parts come late, answers every page as the whole one does', LONG, async () => {
+test('the built cluster, whose parts come late, answers every page as the whole one does', async () => {
   test.slow()
   for (const [name, { release }] of Object.entries(DOCS_PAGES)) {
     const blocks = blocksOfPage(name)
@@ -114,7 +111,7 @@ test('the built cluster, whose parts come late, answers every page as the whole 
   }
 })
 
-test('the first press on a page of etcd.io loads 130 kB at most', LONG, async () => {
+test('the first press on a page of etcd.io loads 130 kB at most', async () => {
   test.slow()
   for (const [name, { release }] of Object.entries(DOCS_PAGES)) {
     const [blocks, built] = [blocksOfPage(name), builtCluster()]

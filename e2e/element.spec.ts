@@ -1,4 +1,4 @@
-import { docsOf, expect, LONG, test } from './site.ts'
+import { docsOf, expect, test } from './site.ts'
 
 const PAGE = (site: string): string => `<!doctype html>
 <html lang="en"><title>A page of docs</title>
@@ -54,26 +54,22 @@ test('a picture further down stands there before the reader comes to it', async 
   await docs.close()
 })
 
-test(
-  'what the Embed dialog hands out shows the same moment in another page',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(`${site}#scene=two-leaders`)
-    await expect(page.locator('[data-story=here]')).toBeVisible()
-    const said = (await page.locator('[data-said]').textContent()) ?? ''
-    await page.getByRole('button', { name: 'Embed', exact: true }).click()
-    const dialog = page.getByRole('dialog', { name: 'Put this into your page' })
-    await expect(dialog.frameLocator('iframe').locator('[data-said]')).toHaveText(said)
-    await dialog.getByRole('checkbox', { name: 'Time', exact: true }).check()
-    await dialog.getByRole('button', { name: 'Custom element' }).click()
-    const code = (await dialog.locator('pre').textContent()) ?? ''
-    expect(code).toContain('scene="two-leaders" parts="stage+narration+tape"')
-    const docs = await docsOf(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
-    await page.goto(docs.url)
-    await page.getByRole('button', { name: 'Try it live' }).click()
-    const frame = page.frameLocator('etcd-scope >> iframe')
-    await expect(frame.locator('[data-said]')).toHaveText(said)
-    await expect(frame.getByRole('slider').first()).toBeVisible()
-    await docs.close()
-  },
-)
+test('what the Embed dialog hands out shows the same moment in another page', async ({ page, site }) => {
+  await page.goto(`${site}#scene=two-leaders`)
+  await expect(page.locator('[data-story=here]')).toBeVisible()
+  const said = (await page.locator('[data-said]').textContent()) ?? ''
+  await page.getByRole('button', { name: 'Embed', exact: true }).click()
+  const dialog = page.getByRole('dialog', { name: 'Put this into your page' })
+  await expect(dialog.frameLocator('iframe').locator('[data-said]')).toHaveText(said)
+  await dialog.getByRole('checkbox', { name: 'Time', exact: true }).check()
+  await dialog.getByRole('button', { name: 'Custom element' }).click()
+  const code = (await dialog.locator('pre').textContent()) ?? ''
+  expect(code).toContain('scene="two-leaders" parts="stage+narration+tape"')
+  const docs = await docsOf(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
+  await page.goto(docs.url)
+  await page.getByRole('button', { name: 'Try it live' }).click()
+  const frame = page.frameLocator('etcd-scope >> iframe')
+  await expect(frame.locator('[data-said]')).toHaveText(said)
+  await expect(frame.getByRole('slider').first()).toBeVisible()
+  await docs.close()
+})

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 
 import { readGuide } from '../src/cli/our-pages.ts'
 import { sourceOf } from '../src/story/source.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 /** Every story on the stage, one after the other, as a projector of 1366 × 768 shows it. */
 
@@ -22,7 +22,7 @@ function overflow(page: Page): Promise<readonly string[]> {
 }
 
 for (const lang of ['en', 'zh'] as const)
-  test(`every stop of every story is shown, and its words fit: ${lang}`, LONG, async ({ page, site }) => {
+  test(`every stop of every story is shown, and its words fit: ${lang}`, async ({ page, site }) => {
     test.setTimeout(1_200_000)
     await page.setViewportSize({ width: 1366, height: 768 })
     const problems: string[] = []

@@ -2,14 +2,14 @@ import type { Page } from '@playwright/test'
 
 import { main } from '../src/cli/main.ts'
 import { members, put } from './hands.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 const story = (page: Page) => page.getByRole('region', { name: 'Story' })
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
 /** The sentence stands, and the picture shows what it says. */
 const told = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 
-test('what a reader did outlives a reload, and a look at a lesson', LONG, async ({ page, site }) => {
+test('what a reader did outlives a reload, and a look at a lesson', async ({ page, site }) => {
   await page.goto(site)
   await put(page, 'hello', '1')
   await page.getByRole('tab', { name: 'Log' }).click()
@@ -44,30 +44,26 @@ test('the search comes when somebody types, and hands what a terminal printed to
   await expect(page.getByText('etcdctl member promote ID')).toBeVisible()
 })
 
-test(
-  'whoever types an error message finds its scene, and its address opens it',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(site)
-    await page.getByRole('searchbox').fill('database space exceeded')
-    await page
-      .getByRole('tabpanel', { name: 'Guide' })
-      .getByRole('listitem')
-      .getByRole('button')
-      .first()
-      .click()
-    await told(page)
-    await expect(page).toHaveURL(/#scene=no-space$/)
-    await next(page).click()
-    await expect(page).toHaveURL(/#scene=no-space&step=2$/)
-    await told(page)
-    const said = await page.locator('[data-said]').textContent()
-    await page.goto('about:blank')
-    await page.goto(`${site}#scene=no-space&step=2`)
-    await told(page)
-    await expect(page.locator('[data-said]')).toHaveText(said ?? '')
-  },
-)
+test('whoever types an error message finds its scene, and its address opens it', async ({ page, site }) => {
+  await page.goto(site)
+  await page.getByRole('searchbox').fill('database space exceeded')
+  await page
+    .getByRole('tabpanel', { name: 'Guide' })
+    .getByRole('listitem')
+    .getByRole('button')
+    .first()
+    .click()
+  await told(page)
+  await expect(page).toHaveURL(/#scene=no-space$/)
+  await next(page).click()
+  await expect(page).toHaveURL(/#scene=no-space&step=2$/)
+  await told(page)
+  const said = await page.locator('[data-said]').textContent()
+  await page.goto('about:blank')
+  await page.goto(`${site}#scene=no-space&step=2`)
+  await told(page)
+  await expect(page.locator('[data-said]')).toHaveText(said ?? '')
+})
 
 test('a lesson by keyboard alone: a question hides the future, answers play, Escape leaves', async ({
   page,
@@ -107,29 +103,28 @@ test('a lesson goes on paper: a picture for each step, the questions, and the an
   await expect(page.locator('#root')).toBeHidden()
 })
 
-test(
-  'a new cluster is made without a word of the address, and its link says the same',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(site)
-    await page.getByRole('button', { name: 'New cluster…' }).click()
-    const dialog = page.getByRole('dialog', { name: 'New cluster' })
-    const start = dialog.getByRole('button', { name: 'Start' })
-    await dialog.getByLabel('Members').selectOption({ label: '3: any one may fail' })
-    await dialog.getByLabel('Election time-out').fill('400')
-    await expect(dialog.getByRole('status')).toContainText('500 ms or more')
-    await expect(start).toBeDisabled()
-    await dialog.getByLabel('Election time-out').fill('2000')
-    await start.click()
-    await expect(dialog).toHaveCount(0)
-    await expect(members(page)).toHaveCount(3)
-    await expect(page).toHaveURL(/&members=3&.*set\.electionMs=2000/)
-    await page.reload()
-    await expect(members(page)).toHaveCount(3)
-    await page.goBack()
-    await expect(members(page)).toHaveCount(5)
-  },
-)
+test('a new cluster is made without a word of the address, and its link says the same', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site)
+  await page.getByRole('button', { name: 'New cluster…' }).click()
+  const dialog = page.getByRole('dialog', { name: 'New cluster' })
+  const start = dialog.getByRole('button', { name: 'Start' })
+  await dialog.getByLabel('Members').selectOption({ label: '3: any one may fail' })
+  await dialog.getByLabel('Election time-out').fill('400')
+  await expect(dialog.getByRole('status')).toContainText('500 ms or more')
+  await expect(start).toBeDisabled()
+  await dialog.getByLabel('Election time-out').fill('2000')
+  await start.click()
+  await expect(dialog).toHaveCount(0)
+  await expect(members(page)).toHaveCount(3)
+  await expect(page).toHaveURL(/&members=3&.*set\.electionMs=2000/)
+  await page.reload()
+  await expect(members(page)).toHaveCount(3)
+  await page.goBack()
+  await expect(members(page)).toHaveCount(5)
+})
 
 test('a term in a sentence says what it is for, closes alone, and leads to where it happens', async ({
   page,
@@ -153,7 +148,7 @@ test('a term in a sentence says what it is for, closes alone, and leads to where
   await expect(card).toHaveCount(0)
 })
 
-test('one lecture leads from each of its scenes to the next', LONG, async ({ page, site }) => {
+test('one lecture leads from each of its scenes to the next', async ({ page, site }) => {
   await page.goto(`${site}#lens=guide&motion=reduced`)
   await page.getByRole('button', { name: /^One lecture/ }).click()
   await page
@@ -175,44 +170,42 @@ test('one lecture leads from each of its scenes to the next', LONG, async ({ pag
   })
 })
 
-test(
-  'an exercise is found, solved by pointer, and its link judged by the command line',
-  LONG,
-  async ({ page, site, context }) => {
-    await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-    await page.goto(site)
+test('an exercise is found, solved by pointer, and its link judged by the command line', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site)
+  await page.getByRole('searchbox').fill('n3 the leader')
+  await page
+    .getByRole('tabpanel', { name: 'Guide' })
+    .getByRole('button', { name: /^Make n3 the leader/ })
+    .click()
+  const exercise = page.getByRole('region', { name: 'Exercise' })
+  await expect(exercise).toContainText('all five members are up')
+  await expect(page).toHaveURL(/#exercise=n3-leads$/)
+  await exercise.getByRole('button', { name: 'Hint' }).click()
+  await expect(exercise).toContainText('vote for nobody else')
+
+  await page.getByRole('button', { name: /^n3, follower/ }).click()
+  await page.getByRole('tab', { name: 'Members' }).click()
+  await page.getByRole('button', { name: 'Hand over to n3' }).click()
+  await expect(exercise).toContainText('Solved.', { timeout: 20_000 })
+  await exercise.getByRole('button', { name: 'Copy my solution' }).click()
+  await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  let judged = ''
+  await main(['grade', `Ada ${link}`], { out: (text) => (judged += text), err: () => undefined })
+  expect(judged).toMatch(/^Ada +n3-leads +solved after \S+ s in 1 action\n$/)
+
+  await test.step('a reload goes on with it, and the guide remembers', async () => {
+    await page.reload()
+    await expect(exercise).toContainText('Solved.')
+    await page.getByRole('banner').getByRole('button', { name: 'Guide' }).click()
+    await expect(page.locator('[data-exercise]')).toHaveCount(0)
     await page.getByRole('searchbox').fill('n3 the leader')
-    await page
-      .getByRole('tabpanel', { name: 'Guide' })
-      .getByRole('button', { name: /^Make n3 the leader/ })
-      .click()
-    const exercise = page.getByRole('region', { name: 'Exercise' })
-    await expect(exercise).toContainText('all five members are up')
-    await expect(page).toHaveURL(/#exercise=n3-leads$/)
-    await exercise.getByRole('button', { name: 'Hint' }).click()
-    await expect(exercise).toContainText('vote for nobody else')
-
-    await page.getByRole('button', { name: /^n3, follower/ }).click()
-    await page.getByRole('tab', { name: 'Members' }).click()
-    await page.getByRole('button', { name: 'Hand over to n3' }).click()
-    await expect(exercise).toContainText('Solved.', { timeout: 20_000 })
-    await exercise.getByRole('button', { name: 'Copy my solution' }).click()
-    await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible()
-    const link = await page.evaluate(() => navigator.clipboard.readText())
-    let judged = ''
-    await main(['grade', `Ada ${link}`], { out: (text) => (judged += text), err: () => undefined })
-    expect(judged).toMatch(/^Ada +n3-leads +solved after \S+ s in 1 action\n$/)
-
-    await test.step('a reload goes on with it, and the guide remembers', async () => {
-      await page.reload()
-      await expect(exercise).toContainText('Solved.')
-      await page.getByRole('banner').getByRole('button', { name: 'Guide' }).click()
-      await expect(page.locator('[data-exercise]')).toHaveCount(0)
-      await page.getByRole('searchbox').fill('n3 the leader')
-      await expect(page.getByRole('button', { name: 'Make n3 the leader solved' })).toBeVisible()
-    })
-  },
-)
+    await expect(page.getByRole('button', { name: 'Make n3 the leader solved' })).toBeVisible()
+  })
+})
 
 test.describe('on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: 'zh-CN' })
@@ -234,7 +227,7 @@ test.describe('on a phone, in Chinese', () => {
     await expect(exercise.locator('[data-said]')).toBeVisible()
   })
 
-  test('what two taps need in time waits for the second one', LONG, async ({ page, site }) => {
+  test('what two taps need in time waits for the second one', async ({ page, site }) => {
     await page.goto(`${site}#exercise=three-disks`)
     await expect(page.locator('[data-exercise=trying]')).toBeVisible()
     await page.locator('[aria-keyshortcuts=e]').tap()
@@ -255,7 +248,7 @@ test.describe('on a phone, in Chinese', () => {
     await expect(page.getByRole('button', { name: '什么时候会读到旧值？' })).toBeInViewport({ ratio: 1 })
   })
 
-  test('a lesson by taps', LONG, async ({ page, site }) => {
+  test('a lesson by taps', async ({ page, site }) => {
     await page.goto(`${site}#lesson=why-a-majority&motion=reduced`)
     await told(page)
     for (let i = 0; i < 3; i++) {

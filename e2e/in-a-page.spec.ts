@@ -5,7 +5,7 @@ import { join } from 'node:path'
 
 import { makeOffline } from '../scripts/offline.mjs'
 import { serve } from '../scripts/serve.mjs'
-import { DIST, docsOf, expect, LONG, test } from './site.ts'
+import { DIST, docsOf, expect, test } from './site.ts'
 import { layoutShift } from './layout-shift.ts'
 
 /** What a guest in somebody's documentation owes its host. */
@@ -71,7 +71,7 @@ test('it is as wide as the text, where that is narrower than its column', async 
   await docs.close()
 })
 
-test('an embedded page registers no service worker, and stores nothing', LONG, async ({ page }) => {
+test('an embedded page registers no service worker, and stores nothing', async ({ page }) => {
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-guest-'))
   await cp(DIST, join(folder, 'etcdscope'), { recursive: true })
   makeOffline(join(folder, 'etcdscope'))
@@ -95,37 +95,35 @@ test('an embedded page registers no service worker, and stores nothing', LONG, a
   await Promise.all([served.close(), rm(folder, { recursive: true })])
 })
 
-test(
-  'at 640 px with a tape the members can be read, and their messages are no tab stops',
-  LONG,
-  async ({ page }) => {
-    const docs = await docsOf(
-      pageOf(
-        '<etcd-scope scene="two-leaders" step="3" parts="stage+narration+tape" load="now"></etcd-scope>' +
-          '<etcd-scope scene="write-path" step="3" parts="stage+narration+tape" load="now"></etcd-scope>',
-        'body{width:640px}',
-      ),
-    )
-    await page.goto(docs.url)
-    const frame = page.locator('iframe').first().contentFrame()
-    await expect(frame.locator('[data-story=here]')).toBeVisible()
-    // Only the second sentence speaks of messages.
-    await page.locator('etcd-scope').last().scrollIntoViewIfNeeded()
-    const messages = page
-      .locator('iframe')
-      .last()
-      .contentFrame()
-      .getByRole('group', { name: /messages/i })
-      .getByRole('button')
-    await expect.soft(messages.first()).toHaveAttribute('tabindex', '-1')
-    await expect
-      .poll(async () => (await frame.locator('[data-member=n1]').boundingBox())?.width)
-      .toBeGreaterThan(90)
-    await docs.close()
-  },
-)
+test('at 640 px with a tape the members can be read, and their messages are no tab stops', async ({
+  page,
+}) => {
+  const docs = await docsOf(
+    pageOf(
+      '<etcd-scope scene="two-leaders" step="3" parts="stage+narration+tape" load="now"></etcd-scope>' +
+        '<etcd-scope scene="write-path" step="3" parts="stage+narration+tape" load="now"></etcd-scope>',
+      'body{width:640px}',
+    ),
+  )
+  await page.goto(docs.url)
+  const frame = page.locator('iframe').first().contentFrame()
+  await expect(frame.locator('[data-story=here]')).toBeVisible()
+  // Only the second sentence speaks of messages.
+  await page.locator('etcd-scope').last().scrollIntoViewIfNeeded()
+  const messages = page
+    .locator('iframe')
+    .last()
+    .contentFrame()
+    .getByRole('group', { name: /messages/i })
+    .getByRole('button')
+  await expect.soft(messages.first()).toHaveAttribute('tabindex', '-1')
+  await expect
+    .poll(async () => (await frame.locator('[data-member=n1]').boundingBox())?.width)
+    .toBeGreaterThan(90)
+  await docs.close()
+})
 
-test('a picture without a client stands in the middle', LONG, async ({ page }) => {
+test('a picture without a client stands in the middle', async ({ page }) => {
   const docs = await docsOf(pageOf('<etcd-scope scene="first-election" signs="all" load="now"></etcd-scope>'))
   await page.goto(docs.url)
   const frame = page.frameLocator('iframe')
@@ -145,7 +143,7 @@ test('a picture without a client stands in the middle', LONG, async ({ page }) =
   await docs.close()
 })
 
-test('an element plays the story of a file, and says so when the file is missing', LONG, async ({ page }) => {
+test('an element plays the story of a file, and says so when the file is missing', async ({ page }) => {
   const docs = await docsOf(
     pageOf('<etcd-scope src="outage.md"></etcd-scope><etcd-scope src="gone/outage.md"></etcd-scope>'),
   )
@@ -161,7 +159,7 @@ test('an element plays the story of a file, and says so when the file is missing
   await docs.close()
 })
 
-test('markup that anybody may write loads no script of his', LONG, async ({ page }) => {
+test('markup that anybody may write loads no script of his', async ({ page }) => {
   const docs = await docsOf(
     `<img name="currentScript" src="/uploads/a">${pageOf('<etcd-scope scene="../../../uploads/x"></etcd-scope><etcd-scope scene="alive"></etcd-scope>')}<script src="etcdscope/etcd-run.js"></script><pre>etcdctl put a 1</pre>`,
   )

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-import { expect, LONG, test, traceHashOf } from './site.ts'
+import { expect, test, traceHashOf } from './site.ts'
 
 /** What has room, and what a click leaves behind: things that no single part of the page can know. */
 
@@ -35,7 +35,7 @@ test.describe('in a lecture hall', () => {
   const words = (page: Page) => page.locator('[data-room] [data-said]')
 
   for (const name of ['learner', 'later-term', 'quorum-lost'])
-    test(`the picture of ${name} is as wide at every stop`, LONG, async ({ page, site }) => {
+    test(`the picture of ${name} is as wide at every stop`, async ({ page, site }) => {
       const widths = new Set<number | undefined>()
       for (const step of [1, 2, 3, 4]) {
         await page.goto('about:blank')

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test'
 
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
 const told = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 const choices = (page: Page) => page.getByRole('group', { name: 'Answers' }).getByRole('button')
 
 for (const parts of ['stage+narration', 'stage+log+narration'])
-  test(`in the column of a text every answer can be read: ${parts}`, LONG, async ({ page, site }) => {
+  test(`in the column of a text every answer can be read: ${parts}`, async ({ page, site }) => {
     await page.setViewportSize({ width: 688, height: 459 })
     await page.goto(`${site}#lesson=the-leader-dies&step=4&embed=${parts}&controls=play`)
     await expect(choices(page)).toHaveCount(3)
@@ -40,13 +40,13 @@ async function walk(page: Page, on: () => Promise<void>, choose: (place: number)
 }
 
 const LESSONS = [
-  ['why-a-majority', 'the-life-of-a-write', {}],
-  ['the-leader-dies', 'who-may-lead', LONG],
-  ['the-network-breaks', 'what-a-client-may-believe', LONG],
+  ['why-a-majority', 'the-life-of-a-write'],
+  ['the-leader-dies', 'who-may-lead'],
+  ['the-network-breaks', 'what-a-client-may-believe'],
 ] as const
 
-for (const [lesson, after, tags] of LESSONS) {
-  test(`all of ${lesson} by pointer, to the lesson behind it`, tags, async ({ page, site }) => {
+for (const [lesson, after] of LESSONS) {
+  test(`all of ${lesson} by pointer, to the lesson behind it`, async ({ page, site }) => {
     await page.goto(`${site}#lesson=${lesson}&motion=reduced`)
     const said = await walk(
       page,
@@ -59,7 +59,7 @@ for (const [lesson, after, tags] of LESSONS) {
   })
 }
 
-test('all of who-may-lead by keyboard alone', LONG, async ({ page, site }) => {
+test('all of who-may-lead by keyboard alone', async ({ page, site }) => {
   await page.goto(`${site}#lesson=who-may-lead&motion=reduced`)
   const said = await walk(
     page,
@@ -71,25 +71,21 @@ test('all of who-may-lead by keyboard alone', LONG, async ({ page, site }) => {
   await expect(page).toHaveURL(/#lesson=the-network-breaks$/)
 })
 
-test(
-  'a question is asked of other runs until three answers in a row are right',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(`${site}#lesson=the-life-of-a-write&step=11&motion=reduced`)
+test('a question is asked of other runs until three answers in a row are right', async ({ page, site }) => {
+  await page.goto(`${site}#lesson=the-life-of-a-write&step=11&motion=reduced`)
+  await told(page)
+  await page.getByRole('button', { name: 'Ask me another' }).click()
+  for (let right = 1; right <= 3; right += 1) {
+    await expect(choices(page)).toHaveCount(2)
     await told(page)
-    await page.getByRole('button', { name: 'Ask me another' }).click()
-    for (let right = 1; right <= 3; right += 1) {
-      await expect(choices(page)).toHaveCount(2)
-      await told(page)
-      const asked = (await page.locator('[data-said]').textContent()) ?? ''
-      // A reader who has understood: the leader has to know of a majority.
-      await choices(page)
-        .nth(/knows of (three|four|five)/.test(asked) ? 0 : 1)
-        .click()
-      await told(page)
-      await expect(page.getByRole('banner')).toContainText(`${right} of 3 in a row`)
-      await next(page).click()
-    }
-    await expect(page.getByRole('banner')).toContainText('11 of 11')
-  },
-)
+    const asked = (await page.locator('[data-said]').textContent()) ?? ''
+    // A reader who has understood: the leader has to know of a majority.
+    await choices(page)
+      .nth(/knows of (three|four|five)/.test(asked) ? 0 : 1)
+      .click()
+    await told(page)
+    await expect(page.getByRole('banner')).toContainText(`${right} of 3 in a row`)
+    await next(page).click()
+  }
+  await expect(page.getByRole('banner')).toContainText('11 of 11')
+})

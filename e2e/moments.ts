@@ -3,8 +3,6 @@ import { longLog } from './long-log.ts'
 /** One fixed moment of one fixed run: how to get there, by what a reader or `window.etcdscope` can do. */
 export interface PictureMoment {
   readonly name: string
-  /** Takes so long to look at that `npm test` leaves it to `npm run test:browsers`. */
-  readonly long?: boolean
   /** The run, as the address says it; seed 7 with five members without. */
   readonly run?: string
   /** A run that no address can hold, as a saved recording: it is opened in the page. */
@@ -61,41 +59,36 @@ const LONG_KEY = `/registry/services/endpoints/kube-system/${'a-rather-long-name
 
 /** The pictures that are looked at, in the order of a run's life. */
 export const MOMENTS: readonly PictureMoment[] = [
-  { name: 'boot', long: true, lines: [], seeks: ['0.000s'] },
+  { name: 'boot', lines: [], seeks: ['0.000s'] },
   {
     name: 'election',
-    long: true,
     lines: ['wait until leader'],
     seeks: ['0.000s', 'next election'],
     steps: -3,
   },
-  { name: 'calm', long: true, lines: ['wait until leader', 'wait 4s'], seeks: [] },
+  { name: 'calm', lines: ['wait until leader', 'wait 4s'], seeks: [] },
   {
     name: 'write',
-    long: true,
     lines: ['wait until leader', 'wait 2s', 'etcdctl put colour red'],
     seeks: ['previous commit'],
     select: 'client:you',
   },
   {
     name: 'crash',
-    long: true,
     lines: ['wait until leader', 'wait 3s', 'crash leader'],
     seeks: [],
     select: 'member:n4',
   },
-  { name: 'partition', long: true, lines: TO_TWO_LOGS, seeks: ['previous election'], steps: 4 },
+  { name: 'partition', lines: TO_TWO_LOGS, seeks: ['previous election'], steps: 4 },
   { name: 'two-logs', lines: TO_TWO_LOGS, seeks: [] },
   {
     name: 'truncation',
-    long: true,
     lines: [...TO_TWO_LOGS, 'heal', 'wait 2s'],
     seeks: ['previous fault'],
     steps: 30,
   },
   {
     name: 'old-branches',
-    long: true,
     lines: ['wait until leader', 'wait 2s', 'crash leader', 'wait 3s'],
     seeks: [],
     back: [
@@ -103,19 +96,17 @@ export const MOMENTS: readonly PictureMoment[] = [
       { seek: '4s', lines: ['pause n2', 'wait 2s'] },
     ],
   },
-  { name: 'why', long: true, lines: TO_TWO_LOGS, seeks: ['previous election'], press: 'why?' },
-  { name: 'refusal', long: true, lines: TO_STALE_LOG, seeks: [] },
-  { name: 'three', long: true, run: 'seed=7&members=3', lines: ['wait until leader', 'wait 2s'], seeks: [] },
+  { name: 'why', lines: TO_TWO_LOGS, seeks: ['previous election'], press: 'why?' },
+  { name: 'refusal', lines: TO_STALE_LOG, seeks: [] },
+  { name: 'three', run: 'seed=7&members=3', lines: ['wait until leader', 'wait 2s'], seeks: [] },
   {
     name: 'seven',
-    long: true,
     run: 'seed=3&members=7',
     lines: ['wait until leader', 'wait 2s', 'partition n1 n2 n3 | n4 n5 n6 n7', 'wait 2s'],
     seeks: [],
   },
   {
     name: 'nine-walls',
-    long: true,
     run: 'seed=3&members=9',
     lines: ['wait until leader', 'wait 2s', 'partition n1 n2 n3 n4 | n5 n6 n7 n8 n9', 'wait 2s'],
     seeks: [],
@@ -123,13 +114,11 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'three-groups',
-    long: true,
     lines: ['wait until leader', 'wait 2s', 'partition n1 n2 | n3 n4 | n5', 'wait 700ms'],
     seeks: [],
   },
   {
     name: 'crowd',
-    long: true,
     run: 'seed=3&members=9&set.latencyMs=800&set.electionMs=5000&set.lossPermille=50&set.workload=60',
     lines: ['wait until leader', 'wait 3s'],
     seeks: [],
@@ -137,14 +126,12 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'paused-and-down',
-    long: true,
     lines: ['wait until leader', 'wait 2s', 'crash n1', 'pause n2', 'pause n3', 'wait 600ms'],
     seeks: [],
     select: 'member:n2',
   },
   {
     name: 'learner',
-    long: true,
     lines: [
       'wait until leader',
       'wait 2s',
@@ -161,14 +148,12 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'removed',
-    long: true,
     lines: ['wait until leader', 'wait 6s', 'etcdctl member remove $n5', 'wait 1s', 'crash n1', 'wait 500ms'],
     seeks: [],
     lens: 'members',
   },
   {
     name: 'joint',
-    long: true,
     lines: [
       'wait until leader',
       'wait 2s',
@@ -184,10 +169,9 @@ export const MOMENTS: readonly PictureMoment[] = [
     select: 'member:n1',
     lens: 'members',
   },
-  { name: 'term-40', long: true, lines: TO_TERM_40, seeks: [] },
+  { name: 'term-40', lines: TO_TERM_40, seeks: [] },
   {
     name: 'long-keys',
-    long: true,
     lines: [
       'wait until leader',
       `etcdctl put ${LONG_KEY} ${'v'.repeat(200)}`,
@@ -199,14 +183,12 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'long-log',
-    long: true,
     run: 'seed=7&set.workload=200',
     lines: ['wait until leader', 'wait 5s'],
     seeks: [],
   },
   {
     name: 'long-log-100000',
-    long: true,
     recording: longLog,
     lines: ['wait until leader', 'wait 2s', 'etcdctl put colour red', 'wait 100ms'],
     seeks: [],
@@ -214,14 +196,12 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'violation',
-    long: true,
     run: 'seed=2&members=3&set.rulesOff=majority-quorum',
     lines: ['wait until leader', 'wait 1s', 'partition n1 | n2 n3', 'campaign n1', 'wait 5s'],
     seeks: ['0.000s', 'next violation'],
   },
   {
     name: 'keys',
-    long: true,
     lines: [
       'wait until leader',
       'etcdctl put a 1',
@@ -241,7 +221,6 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'disk',
-    long: true,
     run: 'seed=7&set.walSegmentBytes=2048&set.snapshotCount=20&set.maxWals=2',
     lines: ['wait until leader', 'wait 14s', 'etcdctl put 颜色/背景/默认值/很长的键名 red'],
     seeks: [],
@@ -250,7 +229,6 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'console',
-    long: true,
     lines: [
       'wait until leader',
       'etcdctl put colour red',
@@ -267,7 +245,6 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'metrics',
-    long: true,
     lines: [
       'wait until leader',
       'wait 6s',
@@ -279,5 +256,5 @@ export const MOMENTS: readonly PictureMoment[] = [
     seeks: [],
     lens: 'metrics',
   },
-  { name: 'worker-dead', long: true, lines: ['wait until leader', 'wait 2s'], seeks: [], dies: true },
+  { name: 'worker-dead', lines: ['wait until leader', 'wait 2s'], seeks: [], dies: true },
 ]

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { deck, member, members, newLeader, pause, play } from './hands.ts'
-import { expect, LONG, test, traceHashOf } from './site.ts'
+import { expect, test, traceHashOf } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -27,10 +27,10 @@ for (const { on, viewport } of [
   { on: 'a screen', viewport: { width: 1366, height: 768 } },
   { on: 'a phone', viewport: { width: 390, height: 844 } },
 ])
-  test.describe(`on ${on}`, on === 'a phone' ? {} : LONG, () => {
+  test.describe(`on ${on}`, () => {
     test.use({ viewport })
 
-    test('a refusal lies over no member, and goes when the reader goes on', LONG, async ({ page, site }) => {
+    test('a refusal lies over no member, and goes when the reader goes on', async ({ page, site }) => {
       await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
       const leader = await newLeader(page)
       await pause(page)
@@ -67,7 +67,7 @@ for (const { on, viewport } of [
       })
     })
 
-    test('what is not found is said in passing, over no member', LONG, async ({ page, site }) => {
+    test('what is not found is said in passing, over no member', async ({ page, site }) => {
       await page.goto(`${site}#v=1&seed=7&set.workload=0&play=0`)
       await expect(members(page)).toHaveCount(5)
       await page.getByRole('button', { name: 'Jump to' }).click()
@@ -80,7 +80,7 @@ for (const { on, viewport } of [
       await expect(news).toHaveCount(0)
     })
 
-    test('whatever is said, the picture keeps its height', LONG, async ({ page, site }) => {
+    test('whatever is said, the picture keeps its height', async ({ page, site }) => {
       await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
       const leader = await newLeader(page)
       await pause(page)

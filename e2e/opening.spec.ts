@@ -5,7 +5,7 @@ import { FIRST_SCREENS, firstVisit, WAYS } from './first-visit.ts'
 import { members } from './hands.ts'
 import { problemsOf } from './picture-checks.ts'
 import { openPicturePage, turnTo } from './picture-page.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 test.use({ visits: 'first' })
 
@@ -61,23 +61,22 @@ test('a newcomer writes a word, crashes who answered, and is led to the whole in
   await expect(said(page)).toHaveCount(0)
 })
 
-test(
-  'whoever crashes three servers is told why nobody answers; E shows everything, and less again',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(site)
-    for (const name of ['n1', 'n2', 'n4']) await page.getByRole('button', { name: `Crash ${name}` }).click()
-    await expect(said(page)).toContainText('Now nobody answers, and nothing is lost.')
-    await press(page, 'Start one again')
-    await expect(said(page)).not.toContainText('nobody answers')
-    await page.keyboard.press('e')
-    await expect(members(page)).toHaveCount(5)
-    await page.keyboard.press('e')
-    await expect(servers(page)).toHaveCount(5)
-  },
-)
+test('whoever crashes three servers is told why nobody answers; E shows everything, and less again', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site)
+  for (const name of ['n1', 'n2', 'n4']) await page.getByRole('button', { name: `Crash ${name}` }).click()
+  await expect(said(page)).toContainText('Now nobody answers, and nothing is lost.')
+  await press(page, 'Start one again')
+  await expect(said(page)).not.toContainText('nobody answers')
+  await page.keyboard.press('e')
+  await expect(members(page)).toHaveCount(5)
+  await page.keyboard.press('e')
+  await expect(servers(page)).toHaveCount(5)
+})
 
-test('the first screen leads a beginner to the first lesson', LONG, async ({ page, site }) => {
+test('the first screen leads a beginner to the first lesson', async ({ page, site }) => {
   await page.goto(site)
   await page.getByRole('button', { name: 'Lessons' }).click()
   await expect(page.locator('[data-story=here]')).toContainText('One server')
@@ -85,7 +84,7 @@ test('the first screen leads a beginner to the first lesson', LONG, async ({ pag
   await expect(page.getByRole('tab')).toHaveCount(0)
 })
 
-test('the first screen leads a teacher to a task of his own', LONG, async ({ page, site }) => {
+test('the first screen leads a teacher to a task of his own', async ({ page, site }) => {
   await page.goto(site)
   await page.getByRole('button', { name: 'Make a task' }).click()
   await expect(page.getByRole('heading', { name: 'What shall they find out?' })).toBeVisible()
@@ -113,20 +112,16 @@ test.describe('without motion', () => {
 })
 
 for (const [name, way] of Object.entries(WAYS))
-  test(
-    `each picture of "${name}" fits every screen, and can be read and hit`,
-    LONG,
-    async ({ browser, site }) => {
-      test.slow()
-      const page = await openPicturePage(browser)
-      const first = { ...FIRST_SCREENS[0]!, theme: 'paper', lang: 'en' } as const
-      for await (const sentence of firstVisit(page, site, way, first))
-        for (const screen of FIRST_SCREENS)
-          for (const look of [first, { theme: 'night', lang: 'zh' } as const]) {
-            await turnTo(page, { ...look, ...screen })
-            const where = `${sentence}, ${screen.width}×${screen.height} ${look.lang}`
-            expect.soft(await problemsOf(page, screen.touch), where).toEqual([])
-          }
-      await page.context().close()
-    },
-  )
+  test(`each picture of "${name}" fits every screen, and can be read and hit`, async ({ browser, site }) => {
+    test.slow()
+    const page = await openPicturePage(browser)
+    const first = { ...FIRST_SCREENS[0]!, theme: 'paper', lang: 'en' } as const
+    for await (const sentence of firstVisit(page, site, way, first))
+      for (const screen of FIRST_SCREENS)
+        for (const look of [first, { theme: 'night', lang: 'zh' } as const]) {
+          await turnTo(page, { ...look, ...screen })
+          const where = `${sentence}, ${screen.width}×${screen.height} ${look.lang}`
+          expect.soft(await problemsOf(page, screen.touch), where).toEqual([])
+        }
+    await page.context().close()
+  })

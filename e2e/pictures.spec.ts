@@ -7,7 +7,7 @@ import { problemsOf } from './picture-checks.ts'
 import { exportProblems } from './picture-export.ts'
 import { languageProblems } from './picture-language.ts'
 import { openPicturePage, showMoment, turnTo, type Look } from './picture-page.ts'
-import { DIST, LONG } from './site.ts'
+import { DIST } from './site.ts'
 
 type Screen = Pick<Look, 'width' | 'height' | 'touch' | 'present'>
 
@@ -78,34 +78,30 @@ const test = base.extend<object, { pages: Pages }>({
 })
 
 for (const [i, moment] of MOMENTS.entries())
-  test(
-    `the picture of "${moment.name}" fits every screen, and can be read and hit`,
-    moment.long === true ? LONG : {},
-    async ({ pages }) => {
-      const address = await addressOf(moment)
-      const allOf = (screens: readonly Screen[]): readonly Look[] =>
-        screens.flatMap((screen, j) =>
-          (EVERY_LOOK ? LOOKS : [LOOKS[(i + j) % LOOKS.length]!]).map((look) => ({ ...screen, ...look })),
-        )
-      const first = LOOKS[i % LOOKS.length]!
-      pages.errors.length = 0
-      const page = await pages.of('')
-      await showMoment(page, pages.site, moment, address, { ...DESKS[0]!, ...first })
-      await expectAllGood(page, moment, allOf(DESKS))
-      expect.soft(await exportProblems(page), 'the saved picture').toEqual([])
-      await expectAllGood(page, moment, allOf(HANDS))
-      // What no address holds cannot be embedded, or opened on a projector.
-      if (moment.recording === undefined) {
-        await expectAllGood(page, moment, allOf([PROJECTOR]))
-        const frame = await pages.of(EMBED)
-        await showMoment(frame, pages.site, moment, address, { ...EMBEDDED[0]!, ...first }, EMBED)
-        await expectAllGood(frame, moment, allOf(EMBEDDED))
-      }
-      // A worker that died takes its page with it.
-      if (moment.dies === true) await pages.close()
-      else expect(pages.errors).toEqual([])
-    },
-  )
+  test(`the picture of "${moment.name}" fits every screen, and can be read and hit`, async ({ pages }) => {
+    const address = await addressOf(moment)
+    const allOf = (screens: readonly Screen[]): readonly Look[] =>
+      screens.flatMap((screen, j) =>
+        (EVERY_LOOK ? LOOKS : [LOOKS[(i + j) % LOOKS.length]!]).map((look) => ({ ...screen, ...look })),
+      )
+    const first = LOOKS[i % LOOKS.length]!
+    pages.errors.length = 0
+    const page = await pages.of('')
+    await showMoment(page, pages.site, moment, address, { ...DESKS[0]!, ...first })
+    await expectAllGood(page, moment, allOf(DESKS))
+    expect.soft(await exportProblems(page), 'the saved picture').toEqual([])
+    await expectAllGood(page, moment, allOf(HANDS))
+    // What no address holds cannot be embedded, or opened on a projector.
+    if (moment.recording === undefined) {
+      await expectAllGood(page, moment, allOf([PROJECTOR]))
+      const frame = await pages.of(EMBED)
+      await showMoment(frame, pages.site, moment, address, { ...EMBEDDED[0]!, ...first }, EMBED)
+      await expectAllGood(frame, moment, allOf(EMBEDDED))
+    }
+    // A worker that died takes its page with it.
+    if (moment.dies === true) await pages.close()
+    else expect(pages.errors).toEqual([])
+  })
 
 async function expectAllGood(page: Page, moment: PictureMoment, looks: readonly Look[]): Promise<void> {
   for (const look of looks) {

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 
 import { makeOffline } from '../scripts/offline.mjs'
 import { serve } from '../scripts/serve.mjs'
-import { DIST, docsOf, expect, LONG, test } from './site.ts'
+import { DIST, docsOf, expect, test } from './site.ts'
 
 const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
@@ -113,46 +113,44 @@ test('the element works in a page with a strict policy, without a single report,
   await docs.close()
 })
 
-test(
-  'a link that plays otherwise offers the release that made it, where the site keeps that one',
-  LONG,
-  async ({ page }) => {
-    const docs = await docsOf('<!doctype html><title>A page of docs</title>')
-    await symlink(DIST, join(docs.folder, 'etcdscope-0.0.8'), 'junction')
-    const asked: string[] = []
-    page.on('request', (request) => {
-      if (request.url().includes('/etcdscope-')) asked.push(new URL(request.url()).pathname)
-    })
-    await page.goto(`${docs.url}etcdscope/#v=1&seed=7&t=3s&play=0`)
-    await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
-    const link = await page.evaluate('etcdscope.link()')
-    const madeBy = (engine: string): string =>
-      String(link).replace(/engine=[^&]+&expect=[^&]+/, `engine=${engine}&expect=n1,9,99`)
-    const notice = page.getByRole('status').filter({ hasText: 'This link is of etcdscope' })
-    const open = async (address: string): Promise<void> => {
-      await page.goto('about:blank')
-      await page.goto(address)
-    }
+test('a link that plays otherwise offers the release that made it, where the site keeps that one', async ({
+  page,
+}) => {
+  const docs = await docsOf('<!doctype html><title>A page of docs</title>')
+  await symlink(DIST, join(docs.folder, 'etcdscope-0.0.8'), 'junction')
+  const asked: string[] = []
+  page.on('request', (request) => {
+    if (request.url().includes('/etcdscope-')) asked.push(new URL(request.url()).pathname)
+  })
+  await page.goto(`${docs.url}etcdscope/#v=1&seed=7&t=3s&play=0`)
+  await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
+  const link = await page.evaluate('etcdscope.link()')
+  const madeBy = (engine: string): string =>
+    String(link).replace(/engine=[^&]+&expect=[^&]+/, `engine=${engine}&expect=n1,9,99`)
+  const notice = page.getByRole('status').filter({ hasText: 'This link is of etcdscope' })
+  const open = async (address: string): Promise<void> => {
+    await page.goto('about:blank')
+    await page.goto(address)
+  }
 
-    await open(String(link))
-    await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
-    expect(asked, 'a link that plays as it did asks for nothing').toEqual([])
+  await open(String(link))
+  await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
+  expect(asked, 'a link that plays as it did asks for nothing').toEqual([])
 
-    await open(madeBy('0.0.7'))
-    await expect(notice).toBeVisible()
-    await expect.poll(() => asked).toHaveLength(2)
-    await expect(notice.getByRole('link')).toHaveCount(0)
+  await open(madeBy('0.0.7'))
+  await expect(notice).toBeVisible()
+  await expect.poll(() => asked).toHaveLength(2)
+  await expect(notice.getByRole('link')).toHaveCount(0)
 
-    await open(`${madeBy('0.0.8')}&lang=zh`)
-    await expect(page.getByRole('link', { name: '用 etcdscope 0.0.8 打开' })).toBeVisible()
-    await open(madeBy('0.0.8'))
-    await notice.getByRole('link', { name: 'Open it in etcdscope 0.0.8' }).click()
-    await expect(page).toHaveURL(
-      madeBy('0.0.8').replace(/^.*etcdscope\/(index\.html)?#/, `${docs.url}etcdscope-0.0.8/index.html#`),
-    )
-    await docs.close()
-  },
-)
+  await open(`${madeBy('0.0.8')}&lang=zh`)
+  await expect(page.getByRole('link', { name: '用 etcdscope 0.0.8 打开' })).toBeVisible()
+  await open(madeBy('0.0.8'))
+  await notice.getByRole('link', { name: 'Open it in etcdscope 0.0.8' }).click()
+  await expect(page).toHaveURL(
+    madeBy('0.0.8').replace(/^.*etcdscope\/(index\.html)?#/, `${docs.url}etcdscope-0.0.8/index.html#`),
+  )
+  await docs.close()
+})
 
 test('a part that does not load is said, and comes when it is tried again', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=2s`)
@@ -180,22 +178,20 @@ test('lines that do not load are refused, and run when they are sent again', asy
   expect(await act()).toContain('etcdctl version')
 })
 
-test(
-  'after one visit a released page works without a network, parts that come late as well',
-  LONG,
-  async ({ page }) => {
-    const folder = await mkdtemp(join(tmpdir(), 'etcdscope-release-'))
-    await cp(DIST, folder, { recursive: true })
-    makeOffline(folder)
-    const served = await serve({ root: folder, prefix: '/docs/etcdscope/' })
-    await page.goto(served.url)
-    await page.evaluate(() => navigator.serviceWorker.ready)
-    await served.close()
-    await page.goto('about:blank')
-    await page.goto(`${served.url}?from=lecture#v=1&t=2s`)
-    await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
-    await page.getByRole('tab', { name: 'Members' }).click()
-    await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
-    await rm(folder, { recursive: true })
-  },
-)
+test('after one visit a released page works without a network, parts that come late as well', async ({
+  page,
+}) => {
+  const folder = await mkdtemp(join(tmpdir(), 'etcdscope-release-'))
+  await cp(DIST, folder, { recursive: true })
+  makeOffline(folder)
+  const served = await serve({ root: folder, prefix: '/docs/etcdscope/' })
+  await page.goto(served.url)
+  await page.evaluate(() => navigator.serviceWorker.ready)
+  await served.close()
+  await page.goto('about:blank')
+  await page.goto(`${served.url}?from=lecture#v=1&t=2s`)
+  await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
+  await page.getByRole('tab', { name: 'Members' }).click()
+  await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
+  await rm(folder, { recursive: true })
+})

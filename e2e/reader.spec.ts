@@ -1,5 +1,5 @@
 import { deck, member, newLeader, pause, put } from './hands.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -14,7 +14,7 @@ test('a jump stands still at what it went to, and says so', async ({ page, site 
   )
 })
 
-test('time waits for who writes a command, and goes on with the line', LONG, async ({ page, site }) => {
+test('time waits for who writes a command, and goes on with the line', async ({ page, site }) => {
   await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
   await newLeader(page)
   await page.keyboard.press('/')
@@ -28,29 +28,28 @@ test('time waits for who writes a command, and goes on with the line', LONG, asy
   await expect(page.getByRole('tabpanel', { name: 'Console' })).toContainText('OK')
 })
 
-test(
-  'a leader that is cut off is written to from its own row, and an undo says what it took back',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
-    const leader = await newLeader(page)
-    await pause(page)
-    await member(page, leader).click()
-    await page.getByRole('button', { name: 'Isolate', exact: true }).click()
-    await page.getByRole('button', { name: 'Write…', exact: true }).click()
-    await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
-    await put(page, 'fruit', 'mango')
-    await expect(page.getByRole('region', { name: 'Narration' })).toContainText(`You ask ${leader}`)
-    await page.keyboard.press('Escape')
-    await page.keyboard.press('Control+z')
-    await expect(page.getByRole('region', { name: 'Narration' })).toContainText(/Undone: .*put fruit mango/)
-  },
-)
+test('a leader that is cut off is written to from its own row, and an undo says what it took back', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+  const leader = await newLeader(page)
+  await pause(page)
+  await member(page, leader).click()
+  await page.getByRole('button', { name: 'Isolate', exact: true }).click()
+  await page.getByRole('button', { name: 'Write…', exact: true }).click()
+  await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
+  await put(page, 'fruit', 'mango')
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(`You ask ${leader}`)
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('Control+z')
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(/Undone: .*put fruit mango/)
+})
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('the prompt’s keys stand side by side while a line waits', LONG, async ({ page, site }) => {
+  test('the prompt’s keys stand side by side while a line waits', async ({ page, site }) => {
     await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
     const leader = await newLeader(page)
     await pause(page)

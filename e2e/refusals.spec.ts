@@ -1,5 +1,5 @@
 import { members, newLeader } from './hands.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 const BAD_ADDRESSES = [
   { what: 'a recording that is none', hash: 'v=1&r=notARecording', says: /r=notARecording/ },
@@ -9,20 +9,16 @@ const BAD_ADDRESSES = [
   { what: 'a broken percent sign', hash: 'v=1&t=%E0%A4', says: /percent/ },
 ]
 
-for (const [i, { what, hash, says }] of BAD_ADDRESSES.entries())
-  test(
-    `${what} in the address gets one sentence, and the opening runs`,
-    i === 0 ? {} : LONG,
-    async ({ page, site }) => {
-      await page.goto(`${site}#${hash}&speed=1`)
-      await expect(page.getByRole('status').filter({ hasText: says })).toBeVisible()
-      await expect(members(page)).toHaveCount(5)
-      await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
-      await page.getByRole('button', { name: 'Dismiss' }).click()
-      await expect(page.getByText(says)).toHaveCount(0)
-      await newLeader(page)
-    },
-  )
+for (const { what, hash, says } of BAD_ADDRESSES)
+  test(`${what} in the address gets one sentence, and the opening runs`, async ({ page, site }) => {
+    await page.goto(`${site}#${hash}&speed=1`)
+    await expect(page.getByRole('status').filter({ hasText: says })).toBeVisible()
+    await expect(members(page)).toHaveCount(5)
+    await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+    await page.getByRole('button', { name: 'Dismiss' }).click()
+    await expect(page.getByText(says)).toHaveCount(0)
+    await newLeader(page)
+  })
 
 test('an unknown key is ignored, with one note for the console', async ({ page, site }) => {
   const notes: string[] = []

@@ -1,9 +1,9 @@
 import { servePlainPages } from './plain-pages.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
-test('a first lesson is calm, and E shows everything at the same stop', LONG, async ({ page, site }) => {
+test('a first lesson is calm, and E shows everything at the same stop', async ({ page, site }) => {
   await page.goto(`${site}#lesson=the-life-of-a-write&step=2&motion=reduced`)
   await expect(page.getByTestId('stage')).toContainText('its log')
   await expect(page.getByRole('tab')).toHaveCount(0)
@@ -27,60 +27,51 @@ test('a story’s first picture and sentence are there before the page is', asyn
   await expect(page.getByTestId('stage').locator('[data-member]')).toHaveCount(1)
 })
 
-test(
-  'the exercise after a first lesson has the tools that it needs, and no others',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(`${site}#exercise=as-many-as-you-can`)
-    await expect(page.locator('[data-exercise=trying]')).toBeVisible()
-    await expect(page.getByRole('tab')).toHaveCount(0)
-    await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Stop time'])
-    for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
-    await page.getByRole('button', { name: 'Write color red' }).click()
-    await expect(page.locator('[data-exercise=solved]')).toBeVisible()
-  },
-)
+test('the exercise after a first lesson has the tools that it needs, and no others', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#exercise=as-many-as-you-can`)
+  await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+  await expect(page.getByRole('tab')).toHaveCount(0)
+  await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Stop time'])
+  for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
+  await page.getByRole('button', { name: 'Write color red' }).click()
+  await expect(page.locator('[data-exercise=solved]')).toBeVisible()
+})
 
-test(
-  'a story that is opened from the guide has its picture while it is played',
-  LONG,
-  async ({ page, site }) => {
-    await servePlainPages(page, site, 'two-copies')
-    await page.route(/assets\/part-story-stager/, () => undefined)
-    await page.goto(`${site}#lens=guide`)
-    await page.getByRole('button', { name: 'Why not two copies?', exact: true }).click()
-    await expect(page.locator('.poster svg')).toContainText('n2')
-  },
-)
+test('a story that is opened from the guide has its picture while it is played', async ({ page, site }) => {
+  await servePlainPages(page, site, 'two-copies')
+  await page.route(/assets\/part-story-stager/, () => undefined)
+  await page.goto(`${site}#lens=guide`)
+  await page.getByRole('button', { name: 'Why not two copies?', exact: true }).click()
+  await expect(page.locator('.poster svg')).toContainText('n2')
+})
 
 test.describe('on a phone', () => {
   test.use(PHONE)
 
-  test(
-    'a story shows what it speaks of, and all that can be pressed is 44 px',
-    LONG,
-    async ({ page, site }) => {
-      await page.goto(`${site}#scene=two-trees&step=2`)
-      // Time goes on without the picture, too.
-      await page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]').tap()
-      await expect(page.locator('[data-story=here]')).toContainText('Green gets row 4')
-      await expect(page.getByRole('group', { name: 'What the story speaks of' })).toContainText('color=green')
-      const small = await page.locator('button:visible').evaluateAll((all) =>
-        all
-          // A word in a sentence is as high as its line.
-          .filter((one) => one.closest('p') === null && getComputedStyle(one).pointerEvents !== 'none')
-          .filter(
-            (one) => Math.min(one.getBoundingClientRect().width, one.getBoundingClientRect().height) < 43.5,
-          )
-          .map((one) => one.getAttribute('aria-label') ?? one.textContent),
-      )
-      expect(small).toEqual([])
-      await page.getByRole('button', { name: 'Show the picture' }).tap()
-      await expect(page.getByTestId('stage')).toBeVisible()
-    },
-  )
+  test('a story shows what it speaks of, and all that can be pressed is 44 px', async ({ page, site }) => {
+    await page.goto(`${site}#scene=two-trees&step=2`)
+    // Time goes on without the picture, too.
+    await page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]').tap()
+    await expect(page.locator('[data-story=here]')).toContainText('Green gets row 4')
+    await expect(page.getByRole('group', { name: 'What the story speaks of' })).toContainText('color=green')
+    const small = await page.locator('button:visible').evaluateAll((all) =>
+      all
+        // A word in a sentence is as high as its line.
+        .filter((one) => one.closest('p') === null && getComputedStyle(one).pointerEvents !== 'none')
+        .filter(
+          (one) => Math.min(one.getBoundingClientRect().width, one.getBoundingClientRect().height) < 43.5,
+        )
+        .map((one) => one.getAttribute('aria-label') ?? one.textContent),
+    )
+    expect(small).toEqual([])
+    await page.getByRole('button', { name: 'Show the picture' }).tap()
+    await expect(page.getByTestId('stage')).toBeVisible()
+  })
 
-  test('any stop of a story is three taps from the guide', LONG, async ({ page, site }) => {
+  test('any stop of a story is three taps from the guide', async ({ page, site }) => {
     await page.goto(`${site}#lens=guide`)
     const group = page.getByRole('region', { name: 'Keys' })
     await group.getByRole('button', { name: /more/ }).tap()
@@ -93,7 +84,7 @@ test.describe('on a phone', () => {
     await expect(page).toHaveURL(/scene=time-travel&step=3/)
   })
 
-  test('over a keyboard the console’s answer stays in sight', LONG, async ({ page, site }) => {
+  test('over a keyboard the console’s answer stays in sight', async ({ page, site }) => {
     await page.goto(`${site}#lens=console&speed=1`)
     const prompt = page.locator('#lens-body :is(input, textarea)').first()
     await prompt.tap()

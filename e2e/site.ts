@@ -8,9 +8,6 @@ import { serve } from '../scripts/serve.mjs'
 
 export const DIST = fileURLToPath(new URL('../dist/', import.meta.url))
 
-/** For tests that `npm test` leaves to `npm run test:browsers`: another way to what a shorter one proves. */
-export const LONG = { tag: '@long' }
-
 /**
  * `site`: address of the built page, served for this test alone. Any page error fails the test. `visits`: whether it is a reader's first
  * visit; whoever comes again sees everything at once.

@@ -21,9 +21,7 @@ import { expect, test } from './site.ts'
 test('a visitor sees an election, kills the leader, writes, partitions, heals, undoes, goes back, and shares', async ({
   page,
   site,
-  context,
 }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.goto(`${site}#seed=12&set.workload=0`)
 
   await test.step('a leader is elected before their eyes', async () => {

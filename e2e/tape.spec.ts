@@ -1,76 +1,74 @@
 import { crashLeader, deck, leadersOf, member, members, newLeader } from './hands.ts'
-import { expect, LONG, test } from './site.ts'
+import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test(
-  'the marks on the tape lead to their very moment, and the future that was seen stays on it',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(`${site}#v=1&seed=7`)
-    await expect(members(page)).toHaveCount(5)
-    const tape = page.getByRole('slider', { name: 'Time tape' })
-    const now = async (): Promise<number> => Number(await tape.getAttribute('aria-valuenow'))
-    const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
+test('the marks on the tape lead to their very moment, and the future that was seen stays on it', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7`)
+  await expect(members(page)).toHaveCount(5)
+  const tape = page.getByRole('slider', { name: 'Time tape' })
+  const now = async (): Promise<number> => Number(await tape.getAttribute('aria-valuenow'))
+  const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
 
-    const seen = await now()
-    const crash = page.getByRole('button', { name: new RegExp(`^Go to crash ${first}, `) })
-    const election = page.getByRole('button', { name: new RegExp(`^Go to t\\d ${first} elected, `) })
-    const note = page.getByText(`${first} crashed`)
+  const seen = await now()
+  const crash = page.getByRole('button', { name: new RegExp(`^Go to crash ${first}, `) })
+  const election = page.getByRole('button', { name: new RegExp(`^Go to t\\d ${first} elected, `) })
+  const note = page.getByText(`${first} crashed`)
+  await expect(note).toBeVisible()
+
+  await test.step('at the start all of it is still there, but not the note of what was not done yet', async () => {
+    await deck(page).getByRole('button', { name: 'To the start' }).click()
+    await expect.poll(now).toBe(0)
+    await expect(crash).toBeVisible()
+    const seenTo = async (): Promise<number> => Number(await tape.getAttribute('aria-valuemax'))
+    await expect.poll(seenTo).toBeGreaterThanOrEqual(seen)
+    await expect(note).toHaveCount(0)
+    // Its messages too, with the ballot's word: void begins where nobody has been. Those of a later term are further right.
+    const term = /Go to (t\d) /.exec((await election.getAttribute('aria-label')) ?? '')?.[1]
+    await expect(page.getByText(`vote ${term}`, { exact: true }).first()).toBeVisible()
+  })
+
+  await test.step('a mark is the very step: elected is elected, crashed is crashed', async () => {
+    await election.click()
+    await expect.poll(async () => (await leadersOf(page))[0]?.name).toBe(first)
+    await crash.click()
+    await expect(member(page, first)).toHaveAccessibleName(/down/)
     await expect(note).toBeVisible()
+  })
 
-    await test.step('at the start all of it is still there, but not the note of what was not done yet', async () => {
-      await deck(page).getByRole('button', { name: 'To the start' }).click()
-      await expect.poll(now).toBe(0)
-      await expect(crash).toBeVisible()
-      const seenTo = async (): Promise<number> => Number(await tape.getAttribute('aria-valuemax'))
-      await expect.poll(seenTo).toBeGreaterThanOrEqual(seen)
-      await expect(note).toHaveCount(0)
-      // Its messages too, with the ballot's word: void begins where nobody has been. Those of a later term are further right.
-      const term = /Go to (t\d) /.exec((await election.getAttribute('aria-label')) ?? '')?.[1]
-      await expect(page.getByText(`vote ${term}`, { exact: true }).first()).toBeVisible()
-    })
+  await test.step('undone from before it, the eye stays where it is and the mark is gone', async () => {
+    await election.focus()
+    await page.keyboard.press('Enter')
+    await expect.poll(async () => (await leadersOf(page))[0]?.name).toBe(first)
+    // The tape tells where it stands a little later than the stage.
+    const elected = Number(/([\d.]+) s/.exec((await election.getAttribute('aria-label')) ?? '')?.[1])
+    await expect.poll(now).toBe(Math.round(elected * 1000))
+    const here = await now()
+    await page.getByRole('button', { name: 'Undo', exact: true }).first().click()
+    await expect(crash).toHaveCount(0)
+    await expect.poll(now).toBe(here)
+  })
+})
 
-    await test.step('a mark is the very step: elected is elected, crashed is crashed', async () => {
-      await election.click()
-      await expect.poll(async () => (await leadersOf(page))[0]?.name).toBe(first)
-      await crash.click()
-      await expect(member(page, first)).toHaveAccessibleName(/down/)
-      await expect(note).toBeVisible()
-    })
-
-    await test.step('undone from before it, the eye stays where it is and the mark is gone', async () => {
-      await election.focus()
-      await page.keyboard.press('Enter')
-      await expect.poll(async () => (await leadersOf(page))[0]?.name).toBe(first)
-      // The tape tells where it stands a little later than the stage.
-      const elected = Number(/([\d.]+) s/.exec((await election.getAttribute('aria-label')) ?? '')?.[1])
-      await expect.poll(now).toBe(Math.round(elected * 1000))
-      const here = await now()
-      await page.getByRole('button', { name: 'Undo', exact: true }).first().click()
-      await expect(crash).toHaveCount(0)
-      await expect.poll(now).toBe(here)
-    })
-  },
-)
-
-test(
-  'time goes on until there is a leader, and stands there; a member stands for election when it is told to',
-  LONG,
-  async ({ page, site }) => {
-    await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&lens=members`)
-    await expect(members(page)).toHaveCount(5)
-    const until = async (what: string): Promise<void> => {
-      await page.keyboard.press('j')
-      await page.getByRole('group', { name: 'Go on until' }).getByRole('button', { name: what }).click()
-    }
-    await until('somebody leads')
-    const first = await newLeader(page)
-    await expect(deck(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-    const other = first === 'n2' ? 'n3' : 'n2'
-    await member(page, other).click()
-    await page.getByRole('button', { name: `Let ${other} stand for election now` }).click()
-    await until('everybody has caught up')
-    await expect(member(page, other)).toHaveAccessibleName(/term [3-9]/)
-  },
-)
+test('time goes on until there is a leader, and stands there; a member stands for election when it is told to', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&lens=members`)
+  await expect(members(page)).toHaveCount(5)
+  const until = async (what: string): Promise<void> => {
+    await page.keyboard.press('j')
+    await page.getByRole('group', { name: 'Go on until' }).getByRole('button', { name: what }).click()
+  }
+  await until('somebody leads')
+  const first = await newLeader(page)
+  await expect(deck(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  const other = first === 'n2' ? 'n3' : 'n2'
+  await member(page, other).click()
+  await page.getByRole('button', { name: `Let ${other} stand for election now` }).click()
+  await until('everybody has caught up')
+  await expect(member(page, other)).toHaveAccessibleName(/term [3-9]/)
+})
