@@ -7,10 +7,9 @@ import { RULE_NAMES, type RuleName } from '../src/run/recording/config.ts'
 import type { Recording } from '../src/run/recording/recording.ts'
 import { endOf, type Pos } from '../src/run/position.ts'
 import { firstRun, played } from './played.ts'
+import { seeds } from './support/seeds.ts'
 
 /** Without its rule each story breaks a promise; with the rule the same actions break none. */
-const SEEDS = process.env.LONG === undefined ? [1] : Array.from({ length: 40 }, (_, i) => i + 1)
-
 const BREAKS: Readonly<Record<RuleName, string>> = {
   'stale-log-vote-check': 'leader-completeness',
   'persist-vote': 'election-safety',
@@ -51,7 +50,7 @@ function brokenIn(recording: Recording, until: Pos): readonly string[] {
 }
 
 test.each(RULE_NAMES)('%s is needed', (rule) => {
-  for (const seed of SEEDS) {
+  for (const seed of seeds(1)) {
     const { recording, lines } =
       (rule === 'no-op' ? played(NO_OP, { seed }).runs[0] : undefined) ?? firstRun(`rule-${rule}`, seed)
     // A promise to do something in time breaks when that time is over.

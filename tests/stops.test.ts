@@ -20,18 +20,12 @@ import { stillsOf } from '../src/worker/guide/stills.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { ourStory, played } from './played.ts'
 
-/** What the stops of stories show. With `LONG=1` of all that it concerns; else of those in which it once was wrong. */
 const GUIDE = readGuide('en')
-const isLong = process.env.LONG === '1'
 const LECTURE = linksOf(GUIDE, 'one-lecture')
   .map(({ name }) => name)
-  .filter((name) =>
-    isLong ? calmAt(name, 0) === null : ['two-leaders', 'later-term', 'learner'].includes(name),
-  )
+  .filter((name) => calmAt(name, 0) === null)
 const MADE_ANEW = [...GUIDE.cards]
-  .filter(([name, { text }]) =>
-    isLong ? /force-new-cluster|snapshot restore|^wipe /m.test(text) : name === 'quorum-lost',
-  )
+  .filter(([, { text }]) => /force-new-cluster|snapshot restore|^wipe /m.test(text))
   .map(([name]) => name)
   .filter((name) => !/^(night|exercise)-/.test(name))
 

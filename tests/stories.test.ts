@@ -9,7 +9,6 @@ import { RunReader } from '../src/engine/story/run-reader.ts'
 import { comparePos } from '../src/run/position.ts'
 import type { StoryNow } from '../src/story/now.ts'
 import { parsePlace } from '../src/story/places.ts'
-import { checkStory } from '../src/engine/story/check-story.ts'
 import { openStory } from '../src/engine/story/play-story.ts'
 import { halfWords } from '../src/i18n/beside-words.ts'
 import { isAmong } from '../src/run/releases/bugs.ts'
@@ -22,12 +21,10 @@ import type { Block, Page } from '../src/story/page.ts'
 import { QUESTION_IDS } from '../src/story/questions/names.ts'
 import { writeQuestion } from '../src/story/questions/write-question.ts'
 import { SAYINGS } from '../src/pasted/sayings.ts'
-import { sourceOf } from '../src/story/source.ts'
 import { ourStory, played } from './played.ts'
 import { SENTENCES } from '../src/story/sentences.ts'
 import { SHOWN_WORDS } from '../src/story/shown.ts'
-
-/** Our own stories: their pages, and what their paper says of them. `npm run test:guide` plays them all. */
+import { seeds } from './support/seeds.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const names = readdirSync(`${root}guide/en`)
@@ -93,13 +90,10 @@ test('both languages stop at the same places, so a reader can change between the
   for (const name of names) expect([name, stopsOf('zh', name)]).toEqual([name, stopsOf('en', name)])
 })
 
-/** Every third, and with `LONG=1` all. A night has many minutes: `npm run test:guide` plays them. */
-const stories = [...readGuide('en').cards.values()]
-  .filter(({ name, links }) => links === null && sourceOf(name).kind !== 'drill')
-  .filter((_, i) => process.env.LONG === '1' || i % 3 === 0)
+const stories = [...readGuide('en').cards.values()].filter(({ links }) => links === null)
 
-test('stories play, and say what they check', { timeout: 600_000 }, () => {
-  expect(stories.filter(({ name }) => ourStory(name).stops.length === 0)).toEqual([])
+test.each(stories.map(({ name }) => name))('%s has at least one step', (name) => {
+  expect(ourStory(name).stops).not.toEqual([])
 })
 
 test('on the way to the next stop a sentence is true at every step, or pale', () => {
@@ -200,7 +194,7 @@ test.each(QUESTION_IDS)(
   '%s is asked of run after run: the run confirms the right answer, which is not always the same',
   (id) => {
     const right = new Set<number>()
-    for (let seed = 1; seed <= (process.env.LONG === undefined ? 6 : 200); seed++) {
+    for (const seed of seeds(6)) {
       const [asked, told] = played(writeQuestion(id, seed, seed % 2 === 0 ? 'zh' : 'en'), { seed }).stops
       expect(told?.checks.length).toBeGreaterThan(0)
       right.add(asked?.answers.findIndex((answer) => answer.right) ?? -1)
@@ -222,12 +216,6 @@ test('solutions of the exercises as they were before they became pages are judge
       .filter(({ who, solved, differs }) => solved !== (who === 'solution') || differs.length > 0)
       .map(({ who, exercise, differs }) => ({ who, exercise, differs })),
   ).toEqual([])
-})
-
-test.each(['two-leaders', 'exercise-refused', 'rule-no-op'])('%s is true', (name) => {
-  const { fault, told } = checkStory(textOf('en', `${name}.md`), { seed: 2 })
-  expect(fault).toBeNull()
-  expect(told.length).toBeGreaterThan(0)
 })
 
 test('the paper on stories has every word that they know', () => {

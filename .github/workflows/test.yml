@@ -34,4 +34,4 @@ jobs:
           curl --fail --silent --show-error --retry 60 --retry-delay 1 --retry-connrefused --output page.html http://127.0.0.1:4173/
           grep '<title>etcdscope' page.html
       - name: The workflows have no mistakes
-        run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml scripts/swarm/github-actions.yml
+        run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml

@@ -8,9 +8,9 @@ import { spawnInProcess } from '../worker/in-process.ts'
 import { API_EVENTS, createApi } from './js-api.ts'
 import type { Etcdscope } from '../element/api.d.ts'
 import { answer, listenToMessages, type FrameReply } from './post-message.ts'
+import { FUZZ_SCALE } from '../../tests/support/seeds.ts'
 
-/** `LONG=1` sends more. */
-const MESSAGES = process.env.LONG === '1' ? 10_000 : 400
+const MESSAGES = 400 * FUZZ_SCALE
 const FRIEND = 'https://friend.example'
 const HUGE = 'x'.repeat(200_000)
 const OPTIONS = {

@@ -5,6 +5,7 @@ import { Rng } from '../base/rng.ts'
 import { judge } from './judge.ts'
 import { after, NO_KEY, type KeyState, type Operation } from './operation.ts'
 import { sourcesOf } from './sources.ts'
+import { FUZZ_SCALE } from '../../tests/support/seeds.ts'
 
 type Facts = Partial<Operation>
 
@@ -73,7 +74,7 @@ const OPERATION = fc
     does(call, lasts === null ? null : call + lasts, { ...facts, ...(version !== null && { version }) }),
   )
 const HISTORY = fc.array(OPERATION, { minLength: 1, maxLength: 6 })
-const numRuns = process.env.LONG === undefined ? 1500 : 100_000
+const numRuns = 1500 * FUZZ_SCALE
 
 describe('against all orders, tried one by one,', () => {
   test('the verdict is the same, its order holds, and its smallest part has none', () => {

@@ -1,17 +1,19 @@
 import { expect, test } from 'vitest'
 
+import { main } from '../cli/main.ts'
 import type { Release } from '../run/releases/releases.ts'
 import { swarmRun, type SwarmOutcome } from './swarm-run.ts'
 import { metTwoOutcomes } from './two-outcomes.ts'
 import { Player } from '../engine/sim/player.ts'
 import { INPUT_KINDS, inputSpec } from '../run/input/input.ts'
 import { endOf } from '../run/position.ts'
+import { seeds } from '../../tests/support/seeds.ts'
 
 const options = { micros: 6_000_000, config: null, rulesOff: [] }
 
-test('sixty seeds of trouble break no promise, and every cluster heals', () => {
+test('random faults violate no invariant, and every cluster recovers', () => {
   const outcomes: SwarmOutcome[] = []
-  for (let seed = 1; seed <= 60; seed++) outcomes.push(swarmRun(seed, options))
+  for (const seed of seeds(60)) outcomes.push(swarmRun(seed, options))
   expect(
     outcomes.flatMap(({ seed, violations }) =>
       violations.map(({ claim, detail }) => ({ seed, claim, detail })),
@@ -39,7 +41,7 @@ test('a swarm’s run is a recording: played again it does the same', () => {
 test('whoever lost its disk, or had one that lies, is replaced: no promise breaks, and every cluster heals', () => {
   const micros = 25_000_000
   let replaced = 0
-  for (let seed = 1; seed <= 6; seed++) {
+  for (const seed of seeds(6)) {
     const { recording, violations, apart, faults } = swarmRun(seed, { ...options, micros, tamper: true })
     expect([...violations, apart]).toEqual([''])
     replaced += faults['member-add'] ?? 0
@@ -63,7 +65,7 @@ test.each([
 
 test('while members are upgraded one by one, in whatever trouble, no promise breaks, and every cluster heals', () => {
   let mixed = 0
-  for (let seed = 1; seed <= 12; seed++) {
+  for (const seed of seeds(12)) {
     const { recording, violations, apart } = swarmRun(seed, { ...options, micros: 15_000_000, upgrade: true })
     expect({ seed, violations, apart }).toEqual({ seed, violations: [], apart: '' })
     if (recording.inputs.some(({ input }) => input.kind === 'restart' && input.release !== undefined)) mixed++
@@ -89,6 +91,17 @@ test('the newest 3.6 breaks promises only by One transaction, two outcomes', () 
   expect(swarmRun(1, { ...asked, sparesTwoOutcomes: true })).toMatchObject({ violations: [], apart: '' })
 })
 
+test.each(['3.5', '3.6', '3.7'])(
+  'a minute of random faults on the newest %s finds nothing new',
+  async (release) => {
+    const range = `${seeds(1)[0]}..${seeds(1).at(-1)}`
+    let output = ''
+    const print = (text: string): void => void (output += text)
+    const exit = await main(['swarm', '--seeds', range, '--release', release], { out: print, err: print })
+    expect(exit, output).toBe(0)
+  },
+)
+
 const ONCE_WRONG = [
   // a write is torn while the log is cut
   [4688, '3.7.4'],
@@ -98,16 +111,13 @@ const ONCE_WRONG = [
   [958, '3.5.37'],
 ] as const
 
-test.each(process.env.LONG === '1' ? ONCE_WRONG : ONCE_WRONG.slice(1, 2))(
-  'seed %i on %s, where the simulation itself was wrong, is clean',
-  (seed, release) => {
-    const asked = {
-      micros: 60_000_000,
-      config: null,
-      rulesOff: [],
-      release,
-      sparesTwoOutcomes: release !== '3.7.4',
-    }
-    expect(swarmRun(seed, asked)).toMatchObject({ violations: [], apart: '' })
-  },
-)
+test.each(ONCE_WRONG)('seed %i on %s, where the simulation itself was wrong, is clean', (seed, release) => {
+  const asked = {
+    micros: 60_000_000,
+    config: null,
+    rulesOff: [],
+    release,
+    sparesTwoOutcomes: release !== '3.7.4',
+  }
+  expect(swarmRun(seed, asked)).toMatchObject({ violations: [], apart: '' })
+})

@@ -64,7 +64,7 @@ test('nothing is published before the tests have passed', () => {
 })
 
 test('actionlint finds no mistake in a workflow', async (context) => {
-  const files = ['.github/workflows', 'scripts/swarm']
+  const files = ['.github/workflows']
     .filter((folder) => existsSync(join(root, folder)))
     .flatMap((folder) => readdirSync(join(root, folder)).map((file) => join(folder, file)))
     .filter((file) => file.endsWith('.yml'))

@@ -150,7 +150,7 @@ describe('commits', () => {
 
   it('leave the tree before them, whatever part of their writes the power cut allows', () => {
     let db = written()
-    for (let i = 0; i < (process.env.LONG === '1' ? 12 : 6); i++) {
+    for (let i = 0; i < 12; i++) {
       const before = db
       const rest = new Map<string, number>()
       db = after(

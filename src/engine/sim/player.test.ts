@@ -5,6 +5,7 @@ import { comparePos, endOf, START, type Pos } from '../../run/position.ts'
 import { Player } from './player.ts'
 import { randomInputs, recording } from '../../../tests/support/runs.ts'
 import { refusesInWords } from '../lab/refuses-in-words.ts'
+import { seeds } from '../../../tests/support/seeds.ts'
 
 const same = (a: Player, b: Player): void => {
   expect(a.sim.hash()).toBe(b.sim.hash())
@@ -49,12 +50,9 @@ describe('the same recording', () => {
   })
 })
 
-/** `LONG=1` plays more. */
-const RUNS = process.env.LONG === '1' ? 200 : 15
-
 describe('a seek', () => {
   it('back and forward finds the same bytes as playing there, on random recordings', () => {
-    for (let seed = 1; seed <= RUNS; seed++) {
+    for (const seed of seeds(15)) {
       const rng = Rng.fromSeed(seed)
       const members = 3 + 2 * rng.below(2)
       const player = Player.start(

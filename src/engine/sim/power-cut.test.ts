@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
+import { Rng } from '../../base/rng.ts'
 import { Disk, type SurvivingBytes } from '../disk/disk.ts'
 import { DB_PATH } from '../etcdserver/storage/backend.ts'
 import { entryFacts } from '../etcdserver/payload.ts'
@@ -11,14 +12,13 @@ import type { SimMember } from './member.ts'
 import { Simulation } from './simulation.ts'
 import { LabRunner } from '../lab/lab-runner.ts'
 import { factsOf } from '../../run/releases/releases.ts'
+import { FIRST_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 /**
  * A long run of three members in which everything happens that touches a disk: entries and votes, commits of the db, cuts, snapshots
  * taken and received, releases, purges, a repair. After every single operation on a disk the power goes, on a copy of it: the last write
  * is there, or not, or a part of it. What the member has promised must be there; nothing else may.
- * `LONG=1` cuts at every byte of every write of the log, which takes some ten minutes.
  */
-const IS_LONG = process.env.LONG === '1'
 const OPERATIONS = [
   'create',
   'append',
@@ -88,7 +88,7 @@ describe('the power goes after every single operation on a disk of a long run', 
     for (const kind of ['snapshot-taken', 'snapshot-received', 'snapshot-restored', 'wal-cut', 'purged'])
       expect(kinds.has(kind), kind).toBe(true)
     expect([...operations].sort()).toEqual([...OPERATIONS].sort())
-    expect(cases).toBeGreaterThan(IS_LONG ? 30_000 : 2000)
+    expect(cases).toBeGreaterThan(2000)
   })
 })
 
@@ -230,10 +230,11 @@ function lost({ hardState, entries }: Recovered, promised: Promised, start: numb
   return null
 }
 
-/** How much of a write survives: all of it, and parts; with `LONG=1` every part. */
+const rng = Rng.fromSeed(FIRST_SEED)
+
+/** Lengths of the prefix of a write that survives: its frame header, half, all, and random ones. */
 function partsOf(bytes: number): readonly number[] {
-  if (IS_LONG) return Array.from({ length: bytes }, (_, i) => i + 1)
-  const parts = [8, bytes >> 1, bytes]
+  const parts = [8, bytes >> 1, bytes, ...Array.from({ length: FUZZ_SCALE }, () => rng.below(bytes + 1))]
   return [...new Set(parts.filter((part) => part > 0 && part <= bytes))]
 }
 

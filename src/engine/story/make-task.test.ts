@@ -21,6 +21,7 @@ import { GoalWatch } from './goal-watch.ts'
 import { gradeAttempt, gradeRun } from './grade-run.ts'
 import { makeTask } from './make-task.ts'
 import { openStory, playStory } from './play-story.ts'
+import { seeds } from '../../../tests/support/seeds.ts'
 
 /** Three members; one thing is done each second, from the third on. */
 function runOf(...inputs: readonly Input[]): Recording {
@@ -46,7 +47,7 @@ const crash = (member: string): Input => ({ kind: 'crash', member })
 const restart = (member: string): Input => ({ kind: 'restart', member })
 
 test('tasks of random runs are solved by their own solutions, and open to their authors’ moments', () => {
-  expect([1, 2, 4, 5].flatMap((seed) => randomTask(seed) ?? [])).not.toEqual([])
+  expect(seeds(20).flatMap((seed) => randomTask(seed) ?? [])).not.toEqual([])
 })
 
 test('a run that mends nothing makes no task, and what comes by itself is no goal', () => {

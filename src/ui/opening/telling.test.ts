@@ -14,6 +14,7 @@ import { flightsOfWindow } from '../../worker/project/flight.ts'
 import { projectWorld } from '../../worker/project/world.ts'
 import { tell, type Now, type Telling, type TellingId } from './telling.ts'
 import type { OpeningSentence } from './texts.ts'
+import { seeds } from '../../../tests/support/seeds.ts'
 
 const WORDS = ['bread', 'tea', 'rice', 'salt', 'corn', 'soap', 'figs', 'plums']
 
@@ -213,12 +214,9 @@ function walk(seed: number, acts: number): ReadonlySet<OpeningSentence> {
   return seen
 }
 
-const [FIRST, RUNS] = (process.env.OPENINGS ?? '1,14').split(',').map(Number) as [number, number]
-
 test('in whatever order a newcomer acts, each sentence and each list holds', () => {
   const seen = new Set<OpeningSentence>()
-  for (let seed = FIRST; seed < FIRST + RUNS; seed++) for (const one of walk(seed, 14)) seen.add(one)
-  if (RUNS > 100) console.info([...Object.keys(HOLDS)].filter((one) => !seen.has(one as OpeningSentence)))
+  for (const seed of seeds(14)) for (const one of walk(seed, 14)) seen.add(one)
   expect(seen.size).toBeGreaterThan(16)
 })
 

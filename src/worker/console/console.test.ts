@@ -14,6 +14,7 @@ import * as line from '../line.ts'
 import { answerGuide } from '../guide/answer-guide.ts'
 import { inspectFiles, refusesDataDirs } from '../inspect/inspect-part.ts'
 import { answerLens } from '../lens/answer-lens.ts'
+import { seeds } from '../../../tests/support/seeds.ts'
 
 type WithoutRequest<T> = T extends unknown ? Omit<T, 'request'> : never
 
@@ -324,7 +325,7 @@ const ANY_LINES = [
 
 test('whatever is typed later, the lines before say what they said', async () => {
   const config = { ...defaultConfig(3), release: '3.7.4' } as const
-  for (let seed = 1; seed <= (process.env.LONG === undefined ? 8 : 500); seed++) {
+  for (const seed of seeds(8)) {
     const rng = Rng.fromSeed(seed)
     const page = await Page.open({ version: 1, seed, config, inputs: [] }, seconds(6))
     let at = 6

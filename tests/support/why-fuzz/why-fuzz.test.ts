@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { whyFuzzCommand } from './why-fuzz.ts'
+import { seeds } from '../seeds.ts'
 
 /** Seeds in which something false was said, when they were drawn. */
 test.each([
@@ -34,11 +35,15 @@ test.each([
   ['71813 --release 3.4.0', 'a snapshot leaves after its sender has stepped down'],
   ['50422', 'a timer that is due at once runs by a slow clock'],
   ['30428', 'the voters change between two commits of one step'],
-])('why-fuzz --seeds %s says nothing false: %s', async (seeds) => {
+])('why-fuzz --seeds %s says nothing false: %s', expectNoFalseClaim)
+
+test.each(seeds(4))('random run %i says nothing false', (seed) => expectNoFalseClaim(String(seed)))
+
+async function expectNoFalseClaim(args: string): Promise<void> {
   let said = ''
-  await whyFuzzCommand(['--seeds', ...seeds.split(' ')], {
+  await whyFuzzCommand(['--seeds', ...args.split(' ')], {
     out: (text) => (said += text),
     err: (text) => (said += text),
   })
   expect(said).toMatch(/^\d+ runs, .*: 0 false, 0 contradictions\n$/)
-})
+}

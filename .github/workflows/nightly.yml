@@ -1,0 +1,61 @@
+# Explores fresh seeds, and runs the browser tests in the browsers that `npm test` does not use.
+name: Nightly
+on:
+  schedule:
+    - cron: '0 2 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  fuzz:
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20, cache: npm }
+      - run: npm ci
+      # Each shard of each run gets its own range of 10,000 seeds. Exit code 1 means failed tests, which the last job reports.
+      - run: |
+          seed=$(( (GITHUB_RUN_NUMBER * 10 + ${{ matrix.shard }}) * 10000 ))
+          npm run fuzz -- --seed "$seed" --scale 20 --out result.json || test $? -eq 1
+      - uses: actions/upload-artifact@v4
+        with: { name: 'fuzz-${{ matrix.shard }}', path: result.json, if-no-files-found: error }
+
+  fuzz-results:
+    needs: fuzz
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20 }
+      - uses: actions/download-artifact@v4
+        with: { pattern: 'fuzz-*', path: results }
+      - run: npm run -s fuzz -- --merge results/*/result.json | tee -a "$GITHUB_STEP_SUMMARY"
+        shell: bash
+
+  browsers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        browser: [firefox, webkit]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20, cache: npm }
+      - run: npm ci
+      - run: npx playwright install --with-deps ${{ matrix.browser }}
+      - run: node scripts/test.mjs build
+      - run: node scripts/test.mjs e2e
+        env:
+          E2E_BROWSER: ${{ matrix.browser }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: 'test-results-${{ matrix.browser }}', path: test-results }
