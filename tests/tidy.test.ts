@@ -23,7 +23,7 @@ const read = (file: string): string => readFileSync(root + file, 'utf8')
 const KNOWN_LONG: Readonly<Record<string, number>> = {}
 
 /** Tables of texts and geometry may be long. */
-const FREE = /(^src\/i18n\/|tokens\.css$|\.demo\.tsx$)/
+const FREE = /(^src\/i18n\/|tokens\.css$)/
 
 test('the tidy test sees the source', () => {
   expect(source.length).toBeGreaterThan(20)
@@ -57,7 +57,7 @@ test('a file is named after its concept', () => {
 
 test('files are kebab-case, components are named as the component', () => {
   const wellNamed =
-    /^([a-z0-9]+(-[a-z0-9]+)*(\.(test|demo|d|module))?\.(ts|tsx|css)|[A-Z][A-Za-z0-9]*(\.(module|demo|test))?\.(tsx|css))$/
+    /^([a-z0-9]+(-[a-z0-9]+)*(\.(test|d|module))?\.(ts|tsx|css)|[A-Z][A-Za-z0-9]*(\.(module|test))?\.(tsx|css))$/
   const names = source.filter((file) => /\.(ts|tsx|css)$/.test(file))
   expect(names.filter((file) => !wellNamed.test(basename(file)))).toEqual([])
 })

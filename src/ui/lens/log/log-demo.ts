@@ -1,7 +1,7 @@
 import type { EntryView, MemberView, World } from '../../../protocol/view/world.ts'
 import type { EntryKind } from '../../../run/events/trace.ts'
 
-/** The minority leader: n2 leads term 3 behind a wall with n1; n4 stands in term 4. For tests and the gallery. */
+/** The minority leader: n2 leads term 3 behind a wall with n1; n4 stands in term 4. For tests. */
 export function demoWorld(): World {
   const old = { lead: 'n2', term: 3, vote: 'n2', commit: 19, applied: 19 } as const
   return {
