@@ -1,11 +1,11 @@
 import react from '@vitejs/plugin-react'
-import { build } from 'esbuild'
 import { createHash } from 'node:crypto'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 
+import { bundleScript } from './scripts/bundle-script.ts'
 import { classicParts } from './scripts/classic-parts.ts'
 import { docsRun } from './scripts/docs-run.ts'
 import { firstPicture } from './scripts/first-picture.ts'
@@ -111,16 +111,8 @@ function element(): Plugin {
     name: 'element',
     apply: 'build',
     async generateBundle() {
-      const entry = fileURLToPath(new URL('src/element/etcd-scope.ts', import.meta.url))
-      const { outputFiles } = await build({
-        entryPoints: [entry],
-        bundle: true,
-        minify: true,
-        format: 'iife',
-        target: 'es2022',
-        write: false,
-      })
-      this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source: outputFiles[0]?.text ?? '' })
+      const source = await bundleScript('element/etcd-scope.ts')
+      this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source })
     },
   }
 }

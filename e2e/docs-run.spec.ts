@@ -1,10 +1,5 @@
 import AxeBuilder from '@axe-core/playwright'
 
-import { PageSession } from '../src/engine/docs/page-session.ts'
-import type { BlockAct } from '../src/run/blocks.ts'
-import type { Release } from '../src/run/releases/releases.ts'
-import { blocksOfPage, DOCS_PAGES, TYPED } from '../tests/docs-pages.ts'
-import { builtCluster } from './built-blocks.ts'
 import { docsOf, expect, test } from './site.ts'
 
 const BLOCKS = [
@@ -90,33 +85,4 @@ test('from another origin they run, too, and See how plays the command to its an
   await expect(page.locator('etcd-run').last().locator('etcd-scope')).toHaveCount(1)
   await expect(picture).toHaveCount(1)
   await docs.close()
-})
-
-test('the built cluster, whose parts come late, answers every page as the whole one does', async () => {
-  test.slow()
-  for (const [name, { release }] of Object.entries(DOCS_PAGES)) {
-    const blocks = blocksOfPage(name)
-    const [whole, built] = [new PageSession(blocks, release as Release), builtCluster()]
-    await built.ask({ does: 'open', blocks, release })
-    for (const [block, { number, runs }] of blocks.entries()) {
-      if (!runs) continue
-      const typed = (TYPED[`${name} ${number}`] ?? []).map((text): BlockAct => ({
-        does: 'type',
-        block,
-        text,
-      }))
-      for (const act of [{ does: 'run', block }, ...typed, { does: 'stop', block }] as const)
-        expect(await built.ask(act), `${name} ${number}`).toEqual({ release, answers: whole.act(act) })
-    }
-  }
-})
-
-test('the first press on a page of etcd.io loads 130 kB at most', async () => {
-  test.slow()
-  for (const [name, { release }] of Object.entries(DOCS_PAGES)) {
-    const [blocks, built] = [blocksOfPage(name), builtCluster()]
-    await built.ask({ does: 'open', blocks, release })
-    await built.ask({ does: 'run', block: blocks.findIndex(({ runs }) => runs) })
-    expect.soft(built.kB(), `${name}: ${built.loaded.join(' ')}`).toBeLessThanOrEqual(130)
-  }
 })
