@@ -8,9 +8,7 @@ import { defineConfig } from 'vitest/config'
 import { bundleScript } from './scripts/bundle-script.ts'
 import { classicParts } from './scripts/classic-parts.ts'
 import { docsRun } from './scripts/docs-run.ts'
-import { firstPicture } from './scripts/first-picture.ts'
-
-const MODULES = { generateScopedName: scopedName }
+import { firstScript } from './scripts/first-script.ts'
 
 /** What a script cannot start without is one part. Split by who else needs it, it was sixty, which spent their bytes on naming each other. */
 const AT_THE_START: Rolldown.CodeSplittingOptions = { groups: [{ name: 'start', tags: ['$initial'] }] }
@@ -25,7 +23,7 @@ const LEFT_TO_NODE =
  */
 export default defineConfig({
   base: './',
-  plugins: [react(), classicParts(), workerFallback(), element(), docsRun(), firstPicture(MODULES)],
+  plugins: [react(), classicParts(), workerFallback(), element(), docsRun(), firstScript()],
   worker: {
     format: 'es',
     plugins: () => [classicParts()],
@@ -53,7 +51,7 @@ export default defineConfig({
       },
     },
   },
-  css: { modules: MODULES },
+  css: { modules: { generateScopedName: scopedName } },
   server: { host: '127.0.0.1' },
   test: {
     include: ['src/**/*.test.{ts,tsx}', 'tests/**/*.test.ts'],

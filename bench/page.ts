@@ -109,7 +109,7 @@ async function startOf(browser: Browser, site: string, slower = 1): Promise<Star
 const noteStart = `window.shifted = 0
 new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (shifted += value))).observe({ type: 'layout-shift', buffered: true })
 requestAnimationFrame(function look(now) {
-  const ready = document.querySelector('#root [data-opening=write] button') !== null && document.getElementById('first') === null
+  const ready = document.querySelector('#root [data-opening=write] button') !== null && document.getElementById('poster') === null
   if (ready) window.readyAt = now
   else requestAnimationFrame(look)
 })`

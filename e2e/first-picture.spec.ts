@@ -1,78 +1,63 @@
 import type { Page } from '@playwright/test'
 
 import { serve } from '../scripts/serve.mjs'
+import { holdRequests } from './hold-requests.ts'
 import { DIST, expect, test } from './site.ts'
 
 const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
+const PAGE_SCRIPT = '**/assets/page-*.js'
 
-/** The page's own script comes when it is told to: until then there is only what the build has drawn. */
-async function holdPage(page: Page): Promise<() => void> {
-  let release = (): void => undefined
-  const held = new Promise<void>((resolve) => (release = resolve))
-  await page.route('**/assets/page-*.js', async (route) => {
-    await held
-    await route.continue()
-  })
-  return release
+/** Returns each SVG text under `parent` with its box in whole pixels. */
+function labelsIn(page: Page, parent: string): Promise<string[]> {
+  return page.locator(`${parent} svg text`).evaluateAll((labels) =>
+    labels.map((label) => {
+      const { x, y, width, height } = label.getBoundingClientRect()
+      return [label.textContent, ...[x, y, width, height].map(Math.round)].join(' ')
+    }),
+  )
 }
-
-/** Where everything stands that can be read or pressed, in whole px. */
-const PLACES = `(part) => [...document.querySelectorAll(part + ' :is(h1, p, input, svg text, button:not([data-member]))')].map((one) => {
-  const { x, y, width, height } = one.getBoundingClientRect()
-  return [one.textContent, ...[x, y, width, height].map(Math.round)].join(' ')
-})`
-
-/** In the page: how much is still fading in at the moment when the first picture goes. */
-const noteFading = `new MutationObserver(() => {
-  if (document.getElementById('first') === null) window.fading ??= document.getAnimations().length
-}).observe(document.body, { childList: true })`
 
 test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 
-  for (const [width, height, locale] of [
-    [1440, 900, 'en-US'],
-    [390, 844, 'zh-CN'],
+  for (const [width, height, locale, text] of [
+    [1440, 900, 'en-US', 'The cluster is starting.'],
+    [390, 844, 'zh-CN', '集群正在启动。'],
   ] as const)
     test.describe(locale, () => {
       test.use({ locale, viewport: { width, height } })
 
-      test('the page takes the place of its first picture, and nothing moves', async ({ page }) => {
+      test('a poster without controls shows the cluster exactly where the page then draws it', async ({
+        page,
+      }) => {
         const site = await serve({ root: DIST, headers: { 'content-security-policy': STRICT_CSP } })
-        const release = await holdPage(page)
+        const release = await holdRequests(page, PAGE_SCRIPT)
         await page.goto(site.url, { waitUntil: 'commit' })
-        await expect(page.locator('#first svg text')).toHaveCount(10)
-        await page.evaluate(() => document.fonts.ready)
-        const before = await page.evaluate<string[]>(`(${PLACES})('#first')`)
-        await page.evaluate(noteFading)
+        await expect(page.locator('#poster svg text')).toHaveCount(10)
+        await expect(page.locator('#poster')).toContainText(text)
+        await expect(page.locator('a, button, input')).toHaveCount(0)
+        await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())))
+        const before = await labelsIn(page, '#poster')
         release()
-        await expect(page.locator('#first')).toHaveCount(0)
-        expect(await page.evaluate('window.fading')).toBe(0)
-        expect(await page.evaluate<string[]>(`(${PLACES})('#root')`)).toEqual(before)
+        await expect(page.locator('#poster')).toHaveCount(0)
+        expect(await labelsIn(page, '#root')).toEqual(before)
+        await expect(page.getByRole('textbox')).toBeVisible()
         await site.close()
       })
     })
 
-  test('a word that is written before the cluster runs is written as soon as it does', async ({
-    page,
-    site,
-  }) => {
-    const release = await holdPage(page)
-    await page.goto(site, { waitUntil: 'commit' })
-    await page.getByRole('textbox').fill('jam')
-    await page.keyboard.press('Enter')
-    release()
-    await expect(page.getByRole('region', { name: 'First steps' })).toContainText('jam is on')
+  test('the poster gives way to the error when the worker cannot be loaded', async ({ page, site }) => {
+    await page.route(/assets\/(worker|engine)-/, (route) => route.abort())
+    await page.goto(site)
+    await expect(page.getByRole('alert')).toContainText('The cluster could not start.')
+    await expect(page.locator('#poster')).toHaveCount(0)
   })
 })
 
-test('whoever comes by another address, or comes again, sees nothing of it', async ({ page, site }) => {
-  await holdPage(page)
-  for (const address of [site, `${site}#scene=two-leaders&step=2`]) {
-    await page.goto('about:blank')
-    await page.goto(address, { waitUntil: 'commit' })
-    await expect(page.locator('.starting')).toBeVisible()
-    await expect(page.locator('#first')).toHaveCount(0)
-  }
+test('a returning visitor sees no poster', async ({ page, site }) => {
+  await holdRequests(page, PAGE_SCRIPT)
+  await page.goto(site, { waitUntil: 'commit' })
+  await expect(page.locator('.starting')).toBeVisible()
+  await expect(page.locator('#poster')).toHaveCount(0)
 })

@@ -36,7 +36,7 @@ export async function* firstVisit(
 ): AsyncGenerator<string> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(site)
-  await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#first))')
+  await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#poster))')
   await turnTo(page, look)
   const strip = page.locator('section[data-opening]')
   const sentence = async (): Promise<string> => (await strip.getAttribute('data-opening')) ?? ''

@@ -38,9 +38,8 @@ export function classicParts(): Plugin {
 
 const PRELOAD_HELPER = /vite\/preload-helper/
 
-/** The page's first picture is painted before its script takes the thread (`src/first/first-picture.ts`). */
 function started(fileName: string): string {
-  return `Promise.resolve(self.etcdscopePainted).then(()=>__parts.load(${quoted(fileName)}))`
+  return `__parts.load(${quoted(fileName)})`
 }
 
 function loader(): string {

@@ -163,11 +163,9 @@ const MAY_IMPORT = {
     'why',
     'worker',
   ],
-  // Plain pages of the guide, and the first picture of the page itself, written by the build.
+  // Plain pages of the guide, written by the build.
   pages: [
-    'app',
     'first',
-    'session',
     'element',
     'base',
     'run',
@@ -300,7 +298,6 @@ const PACKAGES = {
   'ui/tape': ['react', 'lucide-react', 'd3'],
   'ui/narration': ['react', 'lucide-react'],
   'ui/story': ['react', 'lucide-react'],
-  pages: ['react', 'react-dom'],
   'ui/opening': ['react'],
   'ui/lecture-hall': ['react', 'uqr'],
   'ui/drill': ['react'],

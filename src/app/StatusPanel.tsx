@@ -1,5 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
+import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import { printMicros } from '../run/position-text.ts'
@@ -18,7 +19,7 @@ export function StatusPanel() {
       return (
         <div className={styles.loading} role="status">
           <b>{t('shell.tagline')}</b>
-          {t('shell.loading')}
+          {LOADING_TEXTS[t.lang].starting}
         </div>
       )
     case 'failed':

@@ -1,11 +1,10 @@
 import { createRoot } from 'react-dom/client'
 
 import { loadTexts } from '../i18n/texts.ts'
-import { opened } from '../session/machines/story-machine.ts'
 import { readersSession } from '../session/readers-session.ts'
 import { App } from './App.tsx'
+import { dropPosterWhenReady } from './drop-poster.ts'
 import { openPage } from './open-page.ts'
-import { takeOver } from './take-over.ts'
 import './tokens.css'
 import './page.css'
 
@@ -16,4 +15,4 @@ const session = readersSession(openPage())
 const draw = (): void => reactRoot.render(<App session={session} />)
 // A language that does not come is said by the page, which then speaks English.
 loadTexts(session.store.getState().view.lang).then(draw, draw)
-takeOver(root, opened(session.story))
+dropPosterWhenReady(root, session)

@@ -9,7 +9,7 @@ let last: Viewport = { width: 0, height: 0 }
 
 /** Size of the window in CSS pixels. */
 export function useViewport(): Viewport {
-  return useSyncExternalStore(watchWindow, readWindow, readWindow)
+  return useSyncExternalStore(watchWindow, readWindow)
 }
 
 function watchWindow(changed: () => void): () => void {

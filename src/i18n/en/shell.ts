@@ -81,7 +81,6 @@ export const shell = {
   allEvents: 'All events',
   openWhole: 'Open in etcdscope',
 
-  loading: 'The cluster is starting.',
   failedTitle: 'The cluster could not start.',
   reload: 'Reload the page',
   haltedTitle: 'The simulation has stopped.',

@@ -77,7 +77,6 @@ export const shell: Catalogue<typeof en> = {
   allEvents: '全部事件',
   openWhole: '在 etcdscope 中打开',
 
-  loading: '集群正在启动。',
   failedTitle: '集群没能启动。',
   reload: '重新加载页面',
   haltedTitle: '模拟停了。',

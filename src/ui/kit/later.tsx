@@ -3,13 +3,6 @@ import { useEffect, useState, type ComponentType } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import controls from './controls.module.css'
 
-const coming = new Set<Promise<unknown>>()
-
-/** For whoever draws a page in Node: resolves once the scripts have come that were asked for. */
-export function cameLate(): Promise<unknown> {
-  return Promise.all(coming)
-}
-
 /**
  * A component whose script is loaded when it is first shown, and then kept. Draws nothing meanwhile; a failure is said,
  * and may be tried again.
@@ -19,8 +12,6 @@ export function later<P extends object>(load: () => Promise<ComponentType<P>>): 
   return function Later(props: P) {
     const [Body, setBody] = useState<ComponentType<P> | null>(() => come)
     const [failed, setFailed] = useState(false)
-    if (Body === null && typeof document === 'undefined')
-      coming.add(load().then((component) => (come = component)))
     useEffect(() => {
       if (Body !== null || failed) return
       let shown = true

@@ -10,7 +10,7 @@ const queries = new Map<string, WatchedQuery>()
 /** Whether a media query holds now. */
 export function useMedia(query: string): boolean {
   const { subscribe, read } = watched(query)
-  return useSyncExternalStore(subscribe, read, read)
+  return useSyncExternalStore(subscribe, read)
 }
 
 /** One list a query, for good, and its answer kept: asking the browser anew at every render is dear. */
