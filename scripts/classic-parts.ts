@@ -38,8 +38,9 @@ export function classicParts(): Plugin {
 
 const PRELOAD_HELPER = /vite\/preload-helper/
 
+/** Runs the entry. A page hears nothing of a rejected promise in its worker, so `reportError` turns it into an `error` event. */
 function started(fileName: string): string {
-  return `__parts.load(${quoted(fileName)})`
+  return `__parts.load(${quoted(fileName)}).catch(error=>reportError(error))`
 }
 
 function loader(): string {

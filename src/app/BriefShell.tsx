@@ -7,11 +7,15 @@ import { Header } from './Header.tsx'
 import { HelpDialog } from './help.ts'
 import { StageBody } from './StageBody.tsx'
 
-/** The page is made anew for the work, and a keyboard's focus would be lost: it goes to the console under a cover, else to the first member. */
-function focusWork(tries = 60): void {
-  const first = document.querySelector<HTMLElement>('main button[data-member], [data-prompt]')
-  if (first !== null && document.querySelector('.own-sent') === null) first.focus({ preventScroll: true })
-  else if (tries > 0) setTimeout(() => focusWork(tries - 1), 50)
+/** Starting a task replaces the screen, which drops the keyboard focus. Moves it to the console or the first member once that has loaded. */
+function focusWork(): void {
+  const observer = new MutationObserver(() => {
+    const target = document.querySelector<HTMLElement>('main button[data-member], [data-prompt]')
+    if (target === null || document.querySelector('.own-sent') !== null) return
+    observer.disconnect()
+    if (document.activeElement === document.body) target.focus({ preventScroll: true })
+  })
+  observer.observe(document.body, { subtree: true, childList: true })
 }
 
 /** The page of a task that somebody has sent, before its reader begins: the assignment, and one button. */

@@ -37,8 +37,10 @@ function engineSource(): Promise<string> {
   return new Promise((resolve, reject) => {
     const script = document.createElement('script')
     script.src = workerUrl.replace(/worker-([^/]*)$/, 'engine-$1')
-    script.onload = () => resolve(window.__etcdscopeEngine ?? '')
-    script.onerror = () => reject(new Error('The engine of this page could not be loaded.'))
+    const fail = (): void => reject(new Error('The engine of this page could not be loaded.'))
+    script.onload = () =>
+      window.__etcdscopeEngine === undefined ? fail() : resolve(window.__etcdscopeEngine)
+    script.onerror = fail
     document.head.append(script)
   })
 }

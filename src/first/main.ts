@@ -3,6 +3,7 @@ import { browserView } from '../session/browser-view.ts'
 import { PHONE } from '../ui/kit/use-media.ts'
 import { beginsWithOpening } from '../ui/opening/first-visit.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
+import { watchLoading } from './loading-notice.ts'
 import { readyWorker } from './ready-worker.ts'
 import { showPoster, storyOfAddress } from './story-poster.ts'
 
@@ -16,6 +17,7 @@ const view = browserView()
 const lang = (['en', 'zh'] as const).find((one) => one === address.get('lang')) ?? view.lang
 const story = storyOfAddress(address)
 
+watchLoading(lang, SCRIPT_URLS.page)
 if (story !== null) {
   applyThemeAndLanguage()
   showPoster(lang, story, Number(address.get('step') ?? 1), matchMedia(PHONE).matches)

@@ -1,11 +1,9 @@
-const READY_WITHIN_MS = 8000
-
 declare global {
   /** The engine's worker, started by the page's first script: the page takes it once it has come. */
   var etcdscopeWorker: Promise<Worker | null> | undefined
 }
 
-/** Resolves to the worker once it said `ready`, to null when it failed or stayed silent. */
+/** Resolves to the worker when it reports `ready`, or to null on an error. There is no timeout: a slow worker has not failed. */
 export function readyWorker(spawn: () => Worker): Promise<Worker | null> {
   return new Promise((resolve) => {
     let worker: Worker
@@ -16,7 +14,6 @@ export function readyWorker(spawn: () => Worker): Promise<Worker | null> {
       return
     }
     const settle = (won: boolean): void => {
-      clearTimeout(timer)
       worker.removeEventListener('message', onMessage)
       worker.removeEventListener('error', onError)
       if (!won) worker.terminate()
@@ -29,7 +26,6 @@ export function readyWorker(spawn: () => Worker): Promise<Worker | null> {
       event.preventDefault()
       settle(false)
     }
-    const timer = setTimeout(() => settle(false), READY_WITHIN_MS)
     worker.addEventListener('message', onMessage)
     worker.addEventListener('error', onError)
   })

@@ -8,7 +8,6 @@ import painterUrl from './painter.ts?worker&url'
 export type ShownNow = Omit<PaintedScene, 'members'> & { readonly members: readonly MemberView[] }
 
 const TOLD_EVERY_MS = 300
-const READY_WITHIN_MS = 8000
 
 /**
  * Starts a thread that paints on `canvas` what moves. Resolves to null where none can: then the page paints by itself,
@@ -26,11 +25,9 @@ export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread
       return
     }
     const settle = (won: boolean): void => {
-      clearTimeout(timer)
       if (!won) worker.terminate()
       resolve(won ? new PaintThread(worker, canvas) : null)
     }
-    const timer = setTimeout(() => settle(false), READY_WITHIN_MS)
     worker.addEventListener(
       'message',
       ({ data }: MessageEvent<FromPainter>) => settle(data.kind === 'ready'),

@@ -1,0 +1,47 @@
+import { holdRequests } from './hold-requests.ts'
+import { expect, leaderOf, test } from './site.ts'
+
+const WORKER_SCRIPT = '**/assets/worker-*.js'
+
+for (const [lang, notice] of [
+  ['en', 'Still loading.'],
+  ['zh', '仍在加载。'],
+] as const)
+  test(`a worker script that takes ten minutes shows a notice and then runs (${lang})`, async ({
+    page,
+    site,
+  }) => {
+    await page.clock.install()
+    const release = await holdRequests(page, WORKER_SCRIPT)
+    const fallbacks: string[] = []
+    page.on('request', (request) => request.url().includes('/engine-') && fallbacks.push(request.url()))
+    await page.goto(`${site}#t=2s&play=0&lang=${lang}`, { waitUntil: 'domcontentloaded' })
+    await expect(page.locator('#root [role=status]').first()).toBeVisible()
+    await page.clock.fastForward('10:00')
+    await expect(page.getByText(notice)).toBeVisible()
+    await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'loading')
+    release()
+    await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+    await expect(page.getByText(notice)).toHaveCount(0)
+    expect(fallbacks).toEqual([])
+  })
+
+test('a worker that throws while it starts is replaced by the fallback', async ({ page, site }) => {
+  await page.route(WORKER_SCRIPT, async (route) => {
+    const script = await (await route.fetch()).text()
+    await route.fulfill({ contentType: 'text/javascript', body: `self.MessageChannel = undefined;${script}` })
+  })
+  await page.goto(`${site}#t=2s&play=0`)
+  await leaderOf(page)
+})
+
+test.describe('on a first visit', () => {
+  test.use({ visits: 'first' })
+
+  test('a page script that fails to load replaces the poster with an error', async ({ page, site }) => {
+    await page.route('**/assets/page-*.js', (route) => route.abort())
+    await page.goto(site)
+    await expect(page.getByRole('alert')).toContainText('The page could not be loaded.')
+    await expect(page.locator('#poster')).toHaveCount(0)
+  })
+})
