@@ -5,7 +5,7 @@ import { hasTexts, loadTexts, texts } from '../i18n/texts.ts'
 import { LangContext } from '../i18n/use-t.ts'
 import { SessionProvider, useApp, useSession, useStory } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { useMedia } from '../ui/kit/use-media.ts'
 import { useHold } from '../ui/kit/use-hold.ts'
 import { WhyProvider } from '../ui/kit/why-context.tsx'
@@ -14,11 +14,11 @@ import { LectureHallShell, useIsPresented } from './LectureHallShell.tsx'
 import { Shell } from './Shell.tsx'
 import { useOwn } from './use-own.ts'
 
-const EmbedShell = later(async () => (await import('./EmbedShell.tsx')).EmbedShell)
-const DrillShell = later(async () => (await import('./DrillShell.tsx')).DrillShell)
-const BriefShell = later(async () => (await import('./BriefShell.tsx')).BriefShell)
-const CompareShell = later(async () => (await import('./CompareShell.tsx')).CompareShell)
-const ShelfShell = later(async () => (await import('./ShelfShell.tsx')).ShelfShell)
+const EmbedShell = lazyComponent(async () => (await import('./EmbedShell.tsx')).EmbedShell)
+const DrillShell = lazyComponent(async () => (await import('./DrillShell.tsx')).DrillShell)
+const BriefShell = lazyComponent(async () => (await import('./BriefShell.tsx')).BriefShell)
+const CompareShell = lazyComponent(async () => (await import('./CompareShell.tsx')).CompareShell)
+const ShelfShell = lazyComponent(async () => (await import('./ShelfShell.tsx')).ShelfShell)
 
 export function App({ session }: { readonly session: Session }) {
   return (

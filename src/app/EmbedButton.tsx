@@ -5,10 +5,10 @@ import { createPortal } from 'react-dom'
 import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { PictureButtons } from './PictureButtons.tsx'
 
-const EmbedDialog = later(async () => (await import('../ui/embedding/EmbedDialog.tsx')).EmbedDialog)
+const EmbedDialog = lazyComponent(async () => (await import('../ui/embedding/EmbedDialog.tsx')).EmbedDialog)
 
 /** Opens the dialog that puts this moment into somebody's page. It has an address in it, so it is off where links are. */
 export function EmbedButton() {

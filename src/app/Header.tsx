@@ -27,7 +27,7 @@ import { isCutOff } from '../scene/stage-scene.ts'
 import type { ThemeChoice } from '../session/store/app-state.ts'
 import { BrokenSign } from '../ui/kit/BrokenSign.tsx'
 import kit from '../ui/kit/controls.module.css'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { termLine } from '../ui/kit/term-paint.ts'
 import { PHONE, useMedia } from '../ui/kit/use-media.ts'
 import { TapeSwitch } from '../ui/tape/TimeLine.tsx'
@@ -45,8 +45,8 @@ import { useChoice } from './use-choice.ts'
 import { useShare } from './use-share.ts'
 import { kindOfStory } from './Words.tsx'
 
-const StoryTitle = later(async () => (await import('../ui/story/StoryTitle.tsx')).StoryTitle)
-const CallTitle = later(async () => (await import('../ui/drill/CallTitle.tsx')).CallTitle)
+const StoryTitle = lazyComponent(async () => (await import('../ui/story/StoryTitle.tsx')).StoryTitle)
+const CallTitle = lazyComponent(async () => (await import('../ui/drill/CallTitle.tsx')).CallTitle)
 
 const ICON = { size: 17, strokeWidth: 1.8, 'aria-hidden': true } as const
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import { useApp, useSession } from '../session/session-context.tsx'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { PHONE, useMedia } from '../ui/kit/use-media.ts'
 import { HelpDialog } from './help.ts'
 import { Notices } from './Notices.tsx'
@@ -12,7 +12,9 @@ import { write } from './story-address.ts'
 import { useKeys } from './use-keys.ts'
 import { useViewport } from './use-viewport.ts'
 
-const LectureHall = later(async () => (await import('../ui/lecture-hall/LectureHall.tsx')).LectureHall)
+const LectureHall = lazyComponent(
+  async () => (await import('../ui/lecture-hall/LectureHall.tsx')).LectureHall,
+)
 
 /** Whether the page is shown to a room. On a phone there is no more to gain, and a run that has ended is a matter for one reader. */
 export function useIsPresented(): boolean {

@@ -3,7 +3,7 @@ import { useState, useEffect } from 'react'
 import { encodeText } from '../run/recording/text-link.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { PHONE, useMedia } from '../ui/kit/use-media.ts'
 import { DeskGrid } from './DeskGrid.tsx'
 import { HelpDialog } from './help.ts'
@@ -11,7 +11,7 @@ import { LensHome } from './LensHome.tsx'
 import { PhoneGrid } from './PhoneGrid.tsx'
 import { useKeys } from './use-keys.ts'
 
-const Handout = later(async () => (await import('../ui/handout/Handout.tsx')).Handout)
+const Handout = lazyComponent(async () => (await import('../ui/handout/Handout.tsx')).Handout)
 
 /** The whole page: header, stage, narration, lens, tape. Where they stand the grid of this screen says. */
 export function Shell() {

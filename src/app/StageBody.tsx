@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 
 import { useApp, useStory } from '../session/session-context.tsx'
 import { besideOf, coverOf, isOpening } from '../session/machines/story-machine.ts'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { ClientsOnly } from '../ui/stage/ClientsOnly.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { drawOnPaper } from '../ui/stage/save-picture.ts'
@@ -11,8 +11,8 @@ import { Poster } from './Poster.tsx'
 import { StatusPanel } from './StatusPanel.tsx'
 import { useIsCalm } from './story-signs.ts'
 
-const UnderCalm = later(async () => (await import('./UnderCalm.tsx')).UnderCalm)
-const TwoPictures = later(async () => (await import('./TwoPictures.tsx')).TwoPictures)
+const UnderCalm = lazyComponent(async () => (await import('./UnderCalm.tsx')).UnderCalm)
+const TwoPictures = lazyComponent(async () => (await import('./TwoPictures.tsx')).TwoPictures)
 
 /** The stage as soon as there is a moment to show, and what is wrong or not yet there. */
 export function StageBody() {

@@ -3,15 +3,15 @@ import type { ReactNode } from 'react'
 import { useApp, useStory } from '../session/session-context.tsx'
 import type { StoryState } from '../session/machines/story-machine.ts'
 import { mannerOf } from '../session/machines/story-state.ts'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Narration } from '../ui/narration/Narration.tsx'
 import { ArmedSentence } from '../ui/stage/ArmedSentence.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsCalm } from './story-signs.ts'
 import { OwnStrip, useOwn } from './use-own.ts'
 
-const StoryStrip = later(async () => (await import('../ui/story/StoryStrip.tsx')).StoryStrip)
-const OpeningStrip = later(async () => (await import('../ui/opening/OpeningStrip.tsx')).OpeningStrip)
+const StoryStrip = lazyComponent(async () => (await import('../ui/story/StoryStrip.tsx')).StoryStrip)
+const OpeningStrip = lazyComponent(async () => (await import('../ui/opening/OpeningStrip.tsx')).OpeningStrip)
 
 /** What is open: a story tells something, at an exercise the reader needs all of the page. A drill has a page of its own. */
 export function kindOfStory({ context }: StoryState): 'story' | 'exercise' | undefined {

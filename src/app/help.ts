@@ -1,4 +1,4 @@
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 
 /** Loaded when somebody asks for it. */
-export const HelpDialog = later(async () => (await import('./HelpDialog.tsx')).HelpDialog)
+export const HelpDialog = lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog)

@@ -1,3 +1,3 @@
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 
-export const Tape = later(async () => (await import('../ui/tape/Tape.tsx')).Tape)
+export const Tape = lazyComponent(async () => (await import('../ui/tape/Tape.tsx')).Tape)

@@ -1,9 +1,9 @@
 import { useApp, useStory } from '../session/session-context.tsx'
 import type { Making } from '../session/store/app-state.ts'
-import { later } from '../ui/kit/later.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 
-export const OwnPanel = later(async () => (await import('../ui/task/Own.tsx')).OwnPanel)
-export const OwnStrip = later(async () => (await import('../ui/task/Own.tsx')).OwnStrip)
+export const OwnPanel = lazyComponent(async () => (await import('../ui/task/Own.tsx')).OwnPanel)
+export const OwnStrip = lazyComponent(async () => (await import('../ui/task/Own.tsx')).OwnStrip)
 
 /** What the reader is making; `received`: he works on somebody's own task. While one of our stories is open it is neither. */
 export function useOwn(): Making | 'received' | null {

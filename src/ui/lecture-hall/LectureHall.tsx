@@ -11,7 +11,7 @@ import { linksOf, type Guide } from '../../story/guide.ts'
 import { pageName } from '../../story/source.ts'
 import controls from '../kit/controls.module.css'
 import { GUIDE } from '../kit/guide-texts.ts'
-import { later } from '../kit/later.tsx'
+import { lazyComponent } from '../kit/lazy-component.tsx'
 import { ArmedSentence } from '../stage/ArmedSentence.tsx'
 import { ToolButtons } from '../stage/StageTools.tsx'
 import { SaidFigure } from '../story/Figure.tsx'
@@ -28,7 +28,7 @@ import { ROOM } from './hall-texts.ts'
 import styles from './LectureHall.module.css'
 import { useSentences } from './use-sentences.ts'
 
-const QrCode = later(async () => (await import('./QrCode.tsx')).QrCode)
+const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
 
 /** The screen that the sizes in the style sheet are meant for; on another one all of them grow or shrink alike. */
 const MEANT = { width: 1366, height: 768 }

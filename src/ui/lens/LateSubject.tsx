@@ -1,8 +1,8 @@
-import { later } from '../kit/later.tsx'
+import { lazyComponent } from '../kit/lazy-component.tsx'
 import { LENS_BODIES } from './index.ts'
 import type { SubjectProps } from './subject/Subject.tsx'
 
-const Body = later(async () => (await import('./subject/Subject.tsx')).Subject)
+const Body = lazyComponent(async () => (await import('./subject/Subject.tsx')).Subject)
 
 /** What a story shows with `show`. It comes with the first story that does. */
 export function Subject(props: Omit<SubjectProps, 'lenses'>) {

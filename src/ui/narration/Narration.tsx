@@ -19,11 +19,11 @@ import { LOW, PHONE, useMedia } from '../kit/use-media.ts'
 import { useWhy } from '../kit/why-context.tsx'
 import { hasCard } from '../../run/events/telling.ts'
 import { WhyCard } from '../why/why-cards.tsx'
-import { later } from '../kit/later.tsx'
+import { lazyComponent } from '../kit/lazy-component.tsx'
 import styles from './Narration.module.css'
 import { useSentence, type Narrated } from './use-sentence.ts'
 
-const Cause = later(async () => (await import('./Cause.tsx')).Cause)
+const Cause = lazyComponent(async () => (await import('./Cause.tsx')).Cause)
 
 /**
  * The one sentence, what can be done about it (why?, undo), and the invitation. Its height follows its text: give it

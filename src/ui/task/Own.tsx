@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react'
 
 import type { Making } from '../../session/store/app-state.ts'
-import { later } from '../kit/later.tsx'
+import { lazyComponent } from '../kit/lazy-component.tsx'
 import type { StripPlace } from './Frame.tsx'
 import { adoptSheet } from './own-sheet.ts'
 
@@ -12,29 +12,29 @@ const SCREENS: Readonly<
   Record<Making | 'received', readonly [panel: ComponentType, strip: ComponentType<StripPlace>]>
 > = {
   task: [
-    later(async () => (await import('./MakeTask.tsx')).TaskPanel),
-    later(async () => (await import('./MakeTask.tsx')).TaskStrip),
+    lazyComponent(async () => (await import('./MakeTask.tsx')).TaskPanel),
+    lazyComponent(async () => (await import('./MakeTask.tsx')).TaskStrip),
   ],
   captions: [
-    later(async () => (await import('./Captions.tsx')).CaptionsPanel),
-    later(async () => (await import('./Captions.tsx')).CaptionsStrip),
+    lazyComponent(async () => (await import('./Captions.tsx')).CaptionsPanel),
+    lazyComponent(async () => (await import('./Captions.tsx')).CaptionsStrip),
   ],
   script: [
-    later(async () => (await import('./Script.tsx')).ScriptPanel),
-    later(async () => (await import('./Script.tsx')).ScriptStrip),
+    lazyComponent(async () => (await import('./Script.tsx')).ScriptPanel),
+    lazyComponent(async () => (await import('./Script.tsx')).ScriptStrip),
   ],
   grades: [
-    later(async () => (await import('./Grades.tsx')).GradesPanel),
-    later(async () => (await import('./Grades.tsx')).GradesStrip),
+    lazyComponent(async () => (await import('./Grades.tsx')).GradesPanel),
+    lazyComponent(async () => (await import('./Grades.tsx')).GradesStrip),
   ],
   received: [
-    later(async () => (await import('./Received.tsx')).ReceivedPanel),
-    later(async () => (await import('./Received.tsx')).ReceivedStrip),
+    lazyComponent(async () => (await import('./Received.tsx')).ReceivedPanel),
+    lazyComponent(async () => (await import('./Received.tsx')).ReceivedStrip),
   ],
 }
 
-export const Brief = later(async () => (await import('./Received.tsx')).Brief)
-export const BriefStrip = later(async () => (await import('./Received.tsx')).BriefStrip)
+export const Brief = lazyComponent(async () => (await import('./Received.tsx')).Brief)
+export const BriefStrip = lazyComponent(async () => (await import('./Received.tsx')).BriefStrip)
 
 export function OwnPanel({ own }: { readonly own: keyof typeof SCREENS }) {
   const [Panel] = SCREENS[own]

@@ -1,4 +1,4 @@
-import { later } from '../kit/later.tsx'
+import { lazyComponent } from '../kit/lazy-component.tsx'
 
 /** The card that answers *why?*. Its words are a script of their own, which comes with the first question. */
-export const WhyCard = later(async () => (await import('./WhyCard.tsx')).WhyCard)
+export const WhyCard = lazyComponent(async () => (await import('./WhyCard.tsx')).WhyCard)

@@ -10,15 +10,15 @@ import { pageName, SHELF, sourceOf, storyName, type StorySource } from '../../..
 import controls from '../../kit/controls.module.css'
 import { GuideFront } from '../../kit/guide-front.ts'
 import { GUIDE } from '../../kit/guide-texts.ts'
-import { later } from '../../kit/later.tsx'
+import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { useKept } from '../../kit/use-kept.ts'
 import styles from './GuideLens.module.css'
 import { NewCluster } from './NewCluster.tsx'
 import { Lecture } from './Lecture.tsx'
 import { RealFiles, StoryRow, useOpen, useProgress } from './StoryRow.tsx'
 
-const Found = later(async () => (await import('./Found.tsx')).Found)
-const HundredRuns = later(async () => (await import('./HundredRuns.tsx')).HundredRuns)
+const Found = lazyComponent(async () => (await import('./Found.tsx')).Found)
+const HundredRuns = lazyComponent(async () => (await import('./HundredRuns.tsx')).HundredRuns)
 
 /** So many questions of a group stand there before it is unfolded. */
 const FIRST = 3

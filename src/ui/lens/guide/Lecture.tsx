@@ -6,12 +6,12 @@ import type { PageCard, Guide } from '../../../story/guide.ts'
 import { sourceOf } from '../../../story/source.ts'
 import controls from '../../kit/controls.module.css'
 import { GUIDE } from '../../kit/guide-texts.ts'
-import { later } from '../../kit/later.tsx'
+import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { present } from '../../kit/present.ts'
 import { useKept } from '../../kit/use-kept.ts'
 import styles from './GuideLens.module.css'
 
-const OwnLecture = later(async () => (await import('./OwnLecture.tsx')).OwnLecture)
+const OwnLecture = lazyComponent(async () => (await import('./OwnLecture.tsx')).OwnLecture)
 
 /** A page of links: stories strung together, for a class or for oneself. *Next* leads from each to the one after it. */
 export function Lecture({ card, guide }: { readonly card: PageCard; readonly guide: Guide }) {
