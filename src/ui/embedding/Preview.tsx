@@ -24,7 +24,7 @@ export function Preview({
   const t = useT(TEXTS)
   const { ref, size } = useSize<HTMLDivElement>()
   const [column, setColumn] = useState(Infinity)
-  const most = Math.floor(size.width)
+  const most = size.width
   const width = Math.min(column, most, wishes.fixed ? FIXED_WIDTH : Infinity)
   const address = frameAddress(site, {
     attribute: (name) => attributes.get(name) ?? null,

@@ -1,22 +1,40 @@
-import { useEffect, useRef, useState, type RefObject } from 'react'
+import { useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
 export interface Size {
   readonly width: number
   readonly height: number
 }
 
-/** The inner size of an element, in CSS pixels; 0×0 before it was measured. */
-export function useSize<E extends Element>(): { readonly ref: RefObject<E | null>; readonly size: Size } {
+/** Tracks the content box of the element that receives `ref`, in whole CSS pixels. It is 0×0 during the first render. */
+export function useSize<E extends HTMLElement>(): { readonly ref: RefObject<E | null>; readonly size: Size } {
   const ref = useRef<E>(null)
   const [size, setSize] = useState<Size>({ width: 0, height: 0 })
-  useEffect(() => {
+  useLayoutEffect(() => {
     const element = ref.current
     if (element === null) return
+    const update = (box: Size): void => {
+      const [width, height] = [Math.floor(box.width), Math.floor(box.height)]
+      setSize((old) => (old.width === width && old.height === height ? old : { width, height }))
+    }
+    // ResizeObserver does not fire in an off-screen iframe, so measure once without it.
+    update(contentBoxOf(element))
     const observer = new ResizeObserver(([entry]) => {
-      if (entry !== undefined) setSize({ width: entry.contentRect.width, height: entry.contentRect.height })
+      if (entry !== undefined) update(entry.contentRect)
     })
     observer.observe(element)
     return () => observer.disconnect()
   }, [])
   return { ref, size }
+}
+
+function contentBoxOf(element: HTMLElement): Size {
+  const { width, height } = element.getBoundingClientRect()
+  const { paddingLeft, paddingRight, paddingTop, paddingBottom } = getComputedStyle(element)
+  // The difference between the offset and client sizes is borders and scrollbars.
+  const insetX =
+    element.offsetWidth - element.clientWidth + parseFloat(paddingLeft) + parseFloat(paddingRight)
+  const insetY =
+    element.offsetHeight - element.clientHeight + parseFloat(paddingTop) + parseFloat(paddingBottom)
+  // A detached element has no computed padding.
+  return { width: Math.max(0, width - insetX || 0), height: Math.max(0, height - insetY || 0) }
 }

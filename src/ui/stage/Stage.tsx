@@ -19,6 +19,7 @@ import { entryKey } from '../../session/store/entry-texts.ts'
 import { localPoint } from '../kit/local-point.ts'
 import { useLight } from '../kit/use-light.ts'
 import { HAND, useMedia } from '../kit/use-media.ts'
+import { useSize } from '../kit/use-size.ts'
 import { ArmedBar } from './ArmedBar.tsx'
 import { targetAt } from './hit.ts'
 import { ActionRow } from './late-parts.ts'
@@ -34,7 +35,6 @@ import { MessageButtons, StageTargets } from './StageTargets.tsx'
 import { StageTools, toolBoxes } from './StageTools.tsx'
 import { StillLayers } from './StillLayers.tsx'
 import { useGlide } from './use-glide.ts'
-import { useSize } from './use-size.ts'
 import { useStageKeys } from './use-stage-keys.ts'
 
 /** Width of the embed's own link at the top right corner. */
@@ -42,22 +42,21 @@ const EMBED_CORNER = 154
 
 /** The cluster, as large as its container. `isHalf`: one of two that are to look alike, so no corner of it is taken by other things. */
 export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
-  const ref = useRef<HTMLDivElement>(null)
   const hall = useApp(({ view }) => view.present)
-  const own = useSize(ref)
-  const size = useMemo(() => (own === null || !hall ? own : { ...own, hall }), [own, hall])
+  const { ref, size: own } = useSize<HTMLDivElement>()
+  const size = useMemo(() => (hall ? { ...own, hall } : own), [own, hall])
   const embed = useApp(({ view }) => view.embed !== null)
   const world = useShownWorld()
   const selected = useApp(({ view }) => view.selection)
   // A selection keeps its row where it is: the picture moves for it, and must not move back.
   const [docked, dock] = useState<Selection | null>(null)
-  const low = size !== null && world !== null && isDocked(size.width, world.members.length)
+  const low = size.width > 0 && world !== null && isDocked(size.width, world.members.length)
   const apart = useMedia(HAND) && !embed
   const under = apart || low || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
       <div ref={ref} className={styles.stage} data-testid="stage">
-        {size !== null && world !== null && size.width > 80 && size.height > 40 && (
+        {world !== null && size.width > 80 && size.height > 40 && (
           <Picture
             world={world}
             size={size}
