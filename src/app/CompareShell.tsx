@@ -2,19 +2,21 @@ import { useState, type ReactNode } from 'react'
 
 import { duration } from '../i18n/part.ts'
 import { useT } from '../i18n/use-t.ts'
+import type { TwoRuns } from '../run/claims/two-runs.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import { recordingWith, type SettingChange } from '../run/recording/setting-change.ts'
 import type { ClusterConfig } from '../run/recording/config.ts'
+import type { Recording } from '../run/recording/recording.ts'
 import styles from '../ui/compare/Compare.module.css'
 import { Choices } from '../ui/compare/Choices.tsx'
 import { RuleStory } from '../ui/compare/RuleStory.tsx'
 import { Figures } from '../ui/compare/Figures.tsx'
 import { settingWords } from '../ui/compare/setting-words.ts'
 import { TwoLines } from '../ui/compare/TwoLines.tsx'
-import { useComparison } from '../ui/compare/use-comparison.ts'
 import { useSecondRun } from '../ui/compare/use-second-run.ts'
 import { AGAIN } from '../ui/kit/compare-texts.ts'
 import controls from '../ui/kit/controls.module.css'
+import { useWorkerQuery } from '../ui/kit/use-worker-query.ts'
 import { useWhy, WhyProvider } from '../ui/kit/why-context.tsx'
 import { Narration } from '../ui/narration/Narration.tsx'
 import { Clock } from '../ui/tape/Deck.tsx'
@@ -133,4 +135,17 @@ function Half({
       <div className={styles.words}>{children}</div>
     </section>
   )
+}
+
+/** Compares the current run with `other`, as far as the user has watched. Null until the first result arrives. */
+function useComparison(other: Recording | null): TwoRuns | null {
+  const session = useSession()
+  const until = (): number => Math.max(session.playhead(), session.store.getState().run.seenTo)
+  const key = (): string => `${until()} ${session.store.getState().run.recording?.inputs.length}`
+  const { data, isFresh } = useWorkerQuery(
+    other,
+    (b) => session.askGuide({ about: 'two-runs', a: session.recording(), b, until: until() }),
+    { refresh: { key, throttleMs: 1000 } },
+  )
+  return isFresh ? (data?.runs ?? null) : null
 }

@@ -8,13 +8,13 @@ import { comparePos, endOf, type Pos } from '../../run/position.ts'
 import { sourceOf } from '../../story/source.ts'
 import controls from '../kit/controls.module.css'
 import { Parts } from '../kit/Parts.tsx'
+import { useLensAnswerAt } from '../lens/use-lens-answer.ts'
 import { following } from '../story/go-on.ts'
 import type { Lifted } from './drill.ts'
 import { ON_CALL } from './drill-texts.ts'
 import { letHandsRest } from './let-hands-rest.ts'
 import { firstAct, nightSteps } from './night-steps.ts'
 import styles from './Afterwards.module.css'
-import { useLookAt } from './use-look-at.ts'
 import { minutesText, wallClock } from './wall-clock.ts'
 
 /** The cover is lifted: what had happened, what the reader did, and what would have been quicker. Each line leads to its moment. */
@@ -31,8 +31,8 @@ export function Afterwards({
   const { source, story, task, stop, rings } = drill
   const clock = wallClock(drill)
   const recording = useApp(({ run }) => run.recording)
-  const typed = useLookAt({ about: 'console' }, lifted)?.console.lines ?? []
-  const unanswered = useLookAt({ about: 'drill' }, lifted)?.drill.unanswered ?? null
+  const typed = useLensAnswerAt({ about: 'console' }, lifted)?.console.lines ?? []
+  const unanswered = useLensAnswerAt({ about: 'drill' }, lifted)?.drill.unanswered ?? null
   const acted = recording === null ? null : firstAct(recording, rings)
   const after = (pos: Pos): string => minutesText(pos.at - rings.at)
   const steps = [

@@ -17,14 +17,13 @@ import { groupsOf } from '../lens/metrics/alert-groups.ts'
 import { sentenceOf } from '../lens/metrics/AlertList.tsx'
 import { Charts } from '../lens/metrics/Charts.tsx'
 import { metricsTexts } from '../lens/metrics/metrics-texts.ts'
-import { useLensAnswer } from '../lens/use-lens-answer.ts'
+import { useLensAnswer, useLensAnswerAt } from '../lens/use-lens-answer.ts'
 import { runFrames } from '../stage/frame-loop.ts'
 import { Cover } from './Cover.tsx'
 import type { Drill } from './drill.ts'
 import { ON_CALL } from './drill-texts.ts'
 import { Logs } from './Logs.tsx'
 import styles from './OnCall.module.css'
-import { useLookAt } from './use-look-at.ts'
 import { minutesText, wallClock } from './wall-clock.ts'
 import { Writes } from './Writes.tsx'
 
@@ -144,7 +143,7 @@ function Ringing({ drill }: { readonly drill: Drill }) {
     stop: { note, facts },
     story,
   } = drill
-  const then = useLookAt({ about: 'metrics', until: 0 }, rings)?.metrics.alerts ?? []
+  const then = useLensAnswerAt({ about: 'metrics', until: 0 }, rings)?.metrics.alerts ?? []
   const told = groupsOf(then, rings.at).find(({ name }) => name === alert)
   return (
     <section className={styles.alert} role="alert">

@@ -1,11 +1,9 @@
-import { useEffect, useState } from 'react'
-
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { LensQuestion, AnswerOf } from '../../protocol/view/lens.ts'
 import type { Pos } from '../../run/position.ts'
 import { refusalText } from '../../run/recording/refusal-text.ts'
-import type { Refusal } from '../../run/recording/refusal.ts'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
 
 /** While the run plays, a lens asks so seldom: the worker has the playhead to serve too. */
 const EVERY_MS = 120
@@ -25,39 +23,28 @@ export interface Answered<Q extends LensQuestion> {
 export function useLensAnswer<Q extends LensQuestion>(question: Q): Answered<Q> | string | null {
   const t = useT()
   const session = useSession()
-  const [looked, setLooked] = useState<Answered<Q> | Refusal | null>(null)
-  const content = JSON.stringify(question)
-  useEffect(() => {
-    const asked = JSON.parse(content) as Q
-    let gone = false
-    let timer: ReturnType<typeof setTimeout> | undefined
-    let open = false
-    let shown: unknown = null
-    const ask = async (): Promise<void> => {
-      timer = undefined
-      const { moment, run } = session.store.getState()
-      if (open || moment === null || moment === shown) return
-      open = true
-      shown = moment
-      const answer = await session.askLens(asked)
-      open = false
-      if (gone) return
-      // Whoever acted meanwhile was moved to another place of another run: there the answer is of a moment to come.
-      const { epoch } = session.store.getState().run
-      if (epoch === run.epoch) setLooked(answer.ok ? { ...answer.value, epoch } : answer.error)
-      later()
-    }
-    const later = (): void => {
-      if (session.store.getState().moment !== shown) timer ??= setTimeout(() => void ask(), EVERY_MS)
-    }
-    void ask()
-    const stop = session.store.subscribe(later)
-    return () => {
-      gone = true
-      stop()
-      clearTimeout(timer)
-    }
-  }, [session, content])
-  if (looked === null || !('why' in looked)) return looked
-  return t('shell.refusal', { text: refusalText(looked), refusal: looked })
+  const { store } = session
+  const { data } = useWorkerQuery(
+    question,
+    async (query) => {
+      const { moment, run } = store.getState()
+      if (moment === null) return null
+      const answer = await session.askLens(query)
+      // An input in the meantime has forked the run, and the response belongs to the old branch.
+      if (store.getState().run.epoch !== run.epoch) return null
+      return answer.ok ? { ...answer.value, epoch: run.epoch } : answer.error
+    },
+    { refresh: { key: () => store.getState().moment, throttleMs: EVERY_MS } },
+  )
+  if (data === null || !('why' in data)) return data
+  return t('shell.refusal', { text: refusalText(data), refusal: data })
+}
+
+/** Returns a panel's view of one fixed position, wherever the playhead is. Null until it arrives. */
+export function useLensAnswerAt<Q extends LensQuestion>(question: Q, { at, seq }: Pos): AnswerOf<Q> | null {
+  const session = useSession()
+  return useWorkerQuery({ question, pos: { at, seq } }, async (query) => {
+    const answer = await session.askLens(query.question, query.pos)
+    return answer.ok ? answer.value.view : null
+  }).data
 }

@@ -6,10 +6,10 @@ import { comparePos, endOf, START } from '../../run/position.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { MOST, type Caption } from '../../story/write-page.ts'
 import controls from '../kit/controls.module.css'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
 import { keptDraft } from './kept-draft.ts'
 import { OWN, secondsOf } from './own-texts.ts'
-import { useAsked } from './use-asked.ts'
 
 const useDraft = keptDraft<{
   readonly title: string
@@ -117,13 +117,16 @@ export function CaptionsPanel() {
 
 export function CaptionsStrip() {
   const t = useT(OWN)
+  const session = useSession()
   const [captions] = useCaptions()
   const title = useDraft((draft) => draft.title.trim()) || t('someStory')
   const recording = useApp(({ run }) => run.recording)
-  const { result, isFresh } = useAsked(
+  const { data, isFresh } = useWorkerQuery(
     recording === null || captions.length === 0 ? null : { about: 'captioned', recording, title, captions },
-    300,
+    session.askGuide,
+    { debounceMs: 300 },
   )
+  const result = data?.result
   const page = isFresh && result?.ok === true ? result.value : null
   const stops = new Set(captions.map(({ pos }) => `${pos.at} ${pos.seq}`)).size
   return (

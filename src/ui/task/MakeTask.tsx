@@ -12,10 +12,10 @@ import { beginsWith } from '../../story/story.ts'
 import { figuresOf } from '../../story/task-figures.ts'
 import { MOST, taskPage } from '../../story/write-page.ts'
 import controls from '../kit/controls.module.css'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
 import { OWN, secondsOf } from './own-texts.ts'
 import { useTaskDraft } from './task-draft.ts'
-import { useAsked } from './use-asked.ts'
 
 const change = useTaskDraft.setState
 /** So many actions are named on each side of the handle. */
@@ -210,13 +210,17 @@ function Goals() {
 /** Has the author's solution played after every change. A link is there only for what was proven last. */
 export function TaskStrip() {
   const t = useT(OWN)
+  const session = useSession()
   const { recording, cut, given } = useCut()
   const { waitsForAlert, alert, goal, covered, title, words, travels } = useTaskDraft()
-  const { result, isFresh } = useAsked(
+  const { data, isFresh } = useWorkerQuery(
     recording === null
       ? null
       : { about: 'make-task', wish: { recording, cut, waitsForAlert, alert, goal, covered } },
+    session.askGuide,
+    { debounceMs: 150 },
   )
+  const result = data?.result
   const offer = result?.ok === true ? result.value : null
   useEffect(() => change({ offer }), [offer])
   // The handle of one run means nothing in the next.

@@ -15,10 +15,10 @@ import type { Prose } from '../../story/page.ts'
 import { authorsFigures, figuresOf } from '../../story/task-figures.ts'
 import controls from '../kit/controls.module.css'
 import { Parts } from '../kit/Parts.tsx'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { addressOf, CopyLink, hasKeys, Ink, Strip, type StripPlace } from './Frame.tsx'
 import { OWN, secondsOf } from './own-texts.ts'
 import { TwoWays } from './TwoWays.tsx'
-import { useAsked } from './use-asked.ts'
 
 /** The reader's own run of the task `text`, put by while the author's is shown. */
 const useAside = create<{
@@ -30,6 +30,7 @@ const useAside = create<{
 
 /** The reader's run, and once it has ended how it went. */
 function useMine() {
+  const session = useSession()
   const { text, story, solved, lifted } = useStory((now) => now.context)
   const shown = useApp(({ run }) => run.recording)
   const aside = useAside()
@@ -41,10 +42,10 @@ function useMine() {
   const until = isAway || (now !== null && kept !== null && comparePos(kept, now) > 0) ? kept : now
   const begins = story?.task?.begins ?? START
   const given = story?.runs[0]?.recording.inputs.length ?? 0
-  const { result } = useAsked(
+  const result = useWorkerQuery(
     until === null || recording === null ? null : { about: 'way', text, recording, given, begins, until },
-    0,
-  )
+    session.askGuide,
+  ).data?.result
   const way: Way | null = result?.ok === true ? result.value : null
   return { isAway, recording, until, way }
 }
@@ -126,7 +127,8 @@ export function ReceivedPanel() {
   const context = useStory((now) => now.context)
   const { text, story, resumes } = context
   const { isAway, recording, until, way } = useMine()
-  const { result } = useAsked({ about: 'solution', text, seed: story?.seed ?? 1 }, 0)
+  const result = useWorkerQuery({ about: 'solution', text, seed: story?.seed ?? 1 }, session.askGuide).data
+    ?.result
   const authors = result?.ok === true ? result.value : null
   const watch = async (run: Recording): Promise<void> => {
     useAside.setState({ text, recording, at: endOf(Math.floor(session.playhead())), ends: until })

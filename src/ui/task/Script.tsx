@@ -6,11 +6,11 @@ import type { Session } from '../../session/session.ts'
 import { lineCompletions, proseCompletions, type Completions } from '../../story/completions.ts'
 import type { StoryFault } from '../../story/page.ts'
 import controls from '../kit/controls.module.css'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
 import { keptDraft } from './kept-draft.ts'
 import { OWN } from './own-texts.ts'
 import { isInLab, momentAt, typedPage } from './script-page.ts'
-import { useAsked } from './use-asked.ts'
 
 const FIRST = `set members=5
 wait until everybody is up
@@ -129,7 +129,8 @@ export function ScriptStrip() {
   const session = useSession()
   const { typed, caret, fault } = useDraft()
   const { text, above, lateSet } = typedPage(typed, t('someScript'), t('scriptEnd'))
-  const { result, isFresh } = useAsked({ about: 'draft', text }, 600)
+  const { data, isFresh } = useWorkerQuery({ about: 'draft', text }, session.askGuide, { debounceMs: 600 })
+  const result = data?.result
   const story = isFresh && lateSet === null && result?.ok === true ? result.value : null
   const line = typed.slice(0, caret).split('\n').length + above
   const late = t('lateSet')

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { useEffect, useMemo, useEffectEvent, useRef } from 'react'
 
 import { seeItHappen } from '../../run/events/telling.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -6,18 +6,20 @@ import { playbackOf } from '../../session/machines/modes.ts'
 import { useApp, useMode, useSession } from '../../session/session-context.tsx'
 import { RULE_WORDS, sourceText } from '../../i18n/why/rules.ts'
 import { sayCard } from '../../i18n/why/say.ts'
+import type { WhyQuestion } from '../../protocol/view/why.ts'
 import { bugsAgainst, missingFor, RULES, type Card } from '../../run/claims/card.ts'
 import type { Claim, ClaimOf, Count } from '../../run/claims/claim.ts'
 import { REFUSAL_TEXTS } from '../../run/events/member-refusal.ts'
+import type { Pos } from '../../run/position.ts'
 import controls from '../kit/controls.module.css'
 import { Explained } from '../kit/Explained.tsx'
 import { Parts } from '../kit/Parts.tsx'
 import { QuorumBar } from '../kit/QuorumBar.tsx'
 import { termLine, termStyle } from '../kit/term-paint.ts'
 import { useHold } from '../kit/use-hold.ts'
-import { useWhy } from '../kit/why-context.tsx'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
+import { useWhy, type WhyTarget } from '../kit/why-context.tsx'
 import { DecidingCode } from './DecidingCode.tsx'
-import { useAnswer } from './use-answer.ts'
 import styles from './WhyCard.module.css'
 
 /**
@@ -31,7 +33,9 @@ export function WhyCard() {
   // A frame in somebody's page stays with the run that it was made for.
   const isWholePage = useApp(({ view }) => view.embed === null)
   const scene = isWholePage && target?.kind === 'event' ? seeItHappen(target.event) : null
-  const { card: why, code } = useAnswer(target)
+  const query = useMemo(() => target && queryOf(target, session.playhead()), [session, target])
+  const { data, isFresh } = useWorkerQuery(query, ({ question, pos }) => session.askLens(question, pos))
+  const { card: why, code } = isFresh && data?.ok === true ? data.value.view : { card: null, code: null }
   const card = useRef<HTMLElement>(null)
   useEscape(close, target !== null)
   useClosedByPlay(close)
@@ -225,4 +229,24 @@ function useEscape(close: () => void, open: boolean): void {
     addEventListener('keydown', pressed)
     return () => removeEventListener('keydown', pressed)
   }, [open])
+}
+
+/**
+ * An event is explained at its own position, anything else at the playhead. `playhead` only makes the same question at another time a new
+ * query.
+ */
+function queryOf(
+  target: WhyTarget,
+  playhead: number,
+): { question: WhyQuestion; pos?: Pos; playhead?: number } {
+  switch (target.kind) {
+    case 'event': {
+      const { id, at, seq } = target.event
+      return { question: { about: 'why', event: id }, pos: { at, seq } }
+    }
+    case 'entry':
+      return { question: { about: 'why', index: target.index, term: target.term }, playhead }
+    case 'progress':
+      return { question: { about: 'why', member: target.member, peer: target.peer }, playhead }
+  }
 }

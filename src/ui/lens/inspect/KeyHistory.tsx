@@ -4,9 +4,9 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, KeyHistoryView } from '../../../protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
 import { termLine } from '../../kit/term-paint.ts'
+import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectLens.module.css'
 import type { InspectSession } from './inspector.ts'
-import { useAsked } from './use-asked.ts'
 import { inspectTexts } from './inspect-texts.ts'
 
 /** All revisions of one key: what the db still has, and what the WAL says of it. */
@@ -24,7 +24,9 @@ export function KeyHistory({
   readonly onAsk: (key: string) => void
 }) {
   const t = useT(inspectTexts)
-  const answer = useAsked(inspector, { about: 'key', member: number, key: asked })
+  const answer = useWorkerQuery({ about: 'key', member: number, key: asked }, (query) =>
+    inspector.ask(query),
+  ).data
   return (
     <>
       <form
@@ -115,7 +117,9 @@ function Value({
 }) {
   const t = useT(inspectTexts)
   const [open, setOpen] = useState(false)
-  const answer = useAsked(inspector, open ? { about: 'value', member: number, ...at } : null)
+  const answer = useWorkerQuery(open ? { about: 'value', member: number, ...at } : null, (query) =>
+    inspector.ask(query),
+  ).data
   return (
     <>
       <span className={styles.mono}>{text}</span>{' '}

@@ -4,10 +4,10 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, RecordFilter, RecordRow } from '../../../protocol/view/inspect.ts'
 import { useMedia } from '../../kit/use-media.ts'
 import { termLine } from '../../kit/term-paint.ts'
+import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectLens.module.css'
 import type { InspectSession } from './inspector.ts'
 import { placeOfRow, rowAtPlace, scrollHeight } from './row-places.ts'
-import { useAsked } from './use-asked.ts'
 import { inspectTexts } from './inspect-texts.ts'
 
 /** Rows beyond what is seen, so that a small scroll shows no gap. */
@@ -34,18 +34,23 @@ export function RecordTable({
   const rowHeight = useMedia('(pointer: coarse)') ? 44 : 26
   const [top, setTop] = useState(0)
   const [height, setHeight] = useState(300)
-  const size = useAsked(inspector, { about: 'records', member: number, filter, from: 0, count: 0 })
+  const size = useWorkerQuery({ about: 'records', member: number, filter, from: 0, count: 0 }, (query) =>
+    inspector.ask(query),
+  ).data
   const total = size?.ok === true ? size.value.records.total : 0
   const seen = Math.ceil(height / rowHeight)
   const first = rowAtPlace(top, { total, seen, rowHeight })
   const from = Math.max(0, Math.floor(first / SPARE - 1) * SPARE)
-  const answer = useAsked(inspector, {
-    about: 'records',
-    member: number,
-    filter,
-    from,
-    count: seen + 3 * SPARE,
-  })
+  const answer = useWorkerQuery(
+    {
+      about: 'records',
+      member: number,
+      filter,
+      from,
+      count: seen + 3 * SPARE,
+    },
+    (query) => inspector.ask(query),
+  ).data
   const records = answer?.ok === true ? answer.value.records : null
   useLayoutEffect(() => {
     const box = scroller.current

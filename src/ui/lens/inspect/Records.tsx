@@ -4,10 +4,10 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, RecordFilter } from '../../../protocol/view/inspect.ts'
 import { HexCard } from '../../bytes/HexCard.tsx'
 import controls from '../../kit/controls.module.css'
+import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectLens.module.css'
 import type { InspectSession } from './inspector.ts'
 import { RecordTable } from './RecordTable.tsx'
-import { useAsked } from './use-asked.ts'
 import { inspectTexts } from './inspect-texts.ts'
 
 const ALL: RecordFilter = { kind: '', text: '', term: null }
@@ -25,7 +25,10 @@ export function Records({
   const t = useT(inspectTexts)
   const [filter, setFilter] = useState(ALL)
   const [chosen, setChosen] = useState<number | null>(null)
-  const card = useAsked(inspector, chosen === null ? null : { about: 'record', member: number, row: chosen })
+  const card = useWorkerQuery(
+    chosen === null ? null : { about: 'record', member: number, row: chosen },
+    (query) => inspector.ask(query),
+  ).data
   if (member.wal === null) return <p className={styles.empty}>{t('noWal')}</p>
   return (
     <div className={styles.records}>

@@ -4,17 +4,17 @@ import { planLines, planWords } from '../../../i18n/inspect-words.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { byMachine, tellsOfLoss } from '../../../run/data-dirs/recovery-plan.ts'
 import controls from '../../kit/controls.module.css'
+import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectLens.module.css'
 import type { InspectSession } from './inspector.ts'
 import { inspectTexts } from './inspect-texts.ts'
 import { Rehearsed } from './Rehearsed.tsx'
 import { Commands, CopyButton } from './Advised.tsx'
-import { useAsked } from './use-asked.ts'
 
 /** How a cluster comes back that cannot do so by itself: commands for its own machines, which were played before they are shown. */
 export function Recovery({ inspector }: { readonly inspector: InspectSession }) {
   const t = useT(inspectTexts)
-  const asked = useAsked(inspector, { about: 'recovery' })
+  const asked = useWorkerQuery({ about: 'recovery' }, (query) => inspector.ask(query)).data
   if (asked === null) return <p role="status">{t('planComes')}</p>
   if (!asked.ok) return <p role="alert">{t('planFails', { problem: asked.error })}</p>
   const { recovery } = asked.value

@@ -4,9 +4,9 @@ import { spaceAdvice, spaceHeadline, spaceParts } from '../../../i18n/inspect-wo
 import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, SpaceView } from '../../../protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
+import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectLens.module.css'
 import type { InspectSession } from './inspector.ts'
-import { useAsked } from './use-asked.ts'
 import { inspectTexts } from './inspect-texts.ts'
 import { Advised } from './Advised.tsx'
 
@@ -27,7 +27,9 @@ export function Space({
 }) {
   const t = useT(inspectTexts)
   const [depth, setDepth] = useState<number>(0)
-  const answer = useAsked(inspector, { about: 'space', member: number, depth })
+  const answer = useWorkerQuery({ about: 'space', member: number, depth }, (query) =>
+    inspector.ask(query),
+  ).data
   if (member.db === null || 'problem' in member.db) return <p>{t('noDb')}</p>
   const space = answer?.ok === true ? answer.value.space : null
   return (

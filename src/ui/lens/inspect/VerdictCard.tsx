@@ -12,6 +12,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, OpenedView, VerdictView } from '../../../protocol/view/inspect.ts'
 import { MINORS } from '../../../run/releases/releases.ts'
 import controls from '../../kit/controls.module.css'
+import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import { Checks } from './Checks.tsx'
 import { Files } from './Files.tsx'
 import styles from './InspectLens.module.css'
@@ -23,7 +24,6 @@ import { Recovery } from './Recovery.tsx'
 import { Rehearsed } from './Rehearsed.tsx'
 import { Releases } from './Releases.tsx'
 import { Advised } from './Advised.tsx'
-import { useAsked } from './use-asked.ts'
 import { type Lab, useLab } from './use-lab.ts'
 
 /** Does it start, and on which release? What to do if it does not; then one member's files in figures. */
@@ -134,7 +134,9 @@ function MainButton({
 /** How large the db is, and what takes most of it. */
 function WhatEats({ inspector, number }: { readonly inspector: InspectSession; readonly number: number }) {
   const t = useT(inspectTexts)
-  const asked = useAsked(inspector, { about: 'space', member: number, depth: 0 })
+  const asked = useWorkerQuery({ about: 'space', member: number, depth: 0 }, (query) =>
+    inspector.ask(query),
+  ).data
   return asked?.ok === true ? (
     <p className={styles.behind}>
       {t('dbIs', { size: asked.value.space.size, eaten: spaceHeadline(asked.value.space, t) })}{' '}
