@@ -10,7 +10,7 @@ import { expect, test, traceHashOf } from './site.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const said = (page: Page) => page.locator('.own-said')
+const said = (page: Page) => page.getByTestId('task-status')
 const PLAYED = { timeout: 30_000 }
 
 async function create(page: Page, what: string): Promise<void> {
@@ -56,7 +56,10 @@ test('a task is made of a run, solved under its cover from the link alone, sent 
   await expect(said(page)).toContainText('It can be solved.', PLAYED)
 
   const student = await opened(context, await copied(page, 'Copy link'))
-  await expect(student.locator('.own-brief h2')).toHaveText('Three are <b>gone</b> {leader}', PLAYED)
+  await expect(student.getByRole('heading', { level: 2 })).toHaveText(
+    'Three are <b>gone</b> {leader}',
+    PLAYED,
+  )
   await expect(student.locator('[data-covered]')).toBeVisible()
   await button(student, 'Begin').click(PLAYED)
   await type(student, 'restart n2')
@@ -79,7 +82,7 @@ test('a task is made of a run, solved under its cover from the link alone, sent 
   )
   const before = await traceHashOf(page)
   await button(page, 'Ada').click()
-  await expect(page.locator('.own-note')).toHaveText(/^Ada, in the picture: restart n2 \(\d+\.\d s\)$/)
+  await expect(page.getByTestId('task-note')).toHaveText(/^Ada, in the picture: restart n2 \(\d+\.\d s\)$/)
   await page.getByLabel('Find a name').fill('ada')
   await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
   await expect.poll(() => traceHashOf(page)).not.toBe(before)
@@ -113,10 +116,10 @@ test('a script is completed, its error stands at its line, and the console takes
 }) => {
   await page.goto(`${site}#seed=1&members=3`)
   await create(page, 'Run a script or a story')
-  await expect(page.locator('.own-under')).toContainText('red', PLAYED)
+  await expect(page.getByTestId('script-output')).toContainText('red', PLAYED)
   const field = page.getByRole('textbox', { name: /^A script/ })
   await field.fill('campaign n1\nwait until n1 le')
-  await expect(page.locator('.own-editor [data-fault]')).toHaveText('2', PLAYED)
+  await expect(page.locator('li[data-fault]')).toHaveText('2', PLAYED)
   await field.press('Tab')
   await expect(field).toHaveValue('campaign n1\nwait until n1 leads ')
   await expect(said(page)).toContainText('It plays.', PLAYED)
@@ -237,7 +240,9 @@ test('with the keyboard alone a task is made, outlives a reload, is solved in fe
   await press(page, button(page, 'Grade'))
   await expect(said(page)).toHaveText('1 of 1 solved it.', PLAYED)
   await press(page, button(page, 'Ada Müller'))
-  await expect(page.locator('.own-note')).toHaveText(/^Ada Müller, in the picture: restart n1 \(\d+\.\d s\)$/)
+  await expect(page.getByTestId('task-note')).toHaveText(
+    /^Ada Müller, in the picture: restart n1 \(\d+\.\d s\)$/,
+  )
 })
 
 test('what others do in a task comes at its moment, and again after an undo', async ({ page, site }) => {

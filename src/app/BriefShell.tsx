@@ -6,12 +6,13 @@ import { Brief, BriefStrip } from '../ui/task/Own.tsx'
 import { Header } from './Header.tsx'
 import { HelpDialog } from './help.ts'
 import { StageBody } from './StageBody.tsx'
+import styles from '../ui/task/Task.module.css'
 
 /** Starting a task replaces the screen, which drops the keyboard focus. Moves it to the console or the first member once that has loaded. */
 function focusWork(): void {
   const observer = new MutationObserver(() => {
     const target = document.querySelector<HTMLElement>('main button[data-member], [data-prompt]')
-    if (target === null || document.querySelector('.own-sent') !== null) return
+    if (target === null || document.querySelector(`.${styles.sent}`) !== null) return
     observer.disconnect()
     if (document.activeElement === document.body) target.focus({ preventScroll: true })
   })
@@ -31,7 +32,7 @@ export function BriefShell({ onBegin }: { readonly onBegin: () => void }) {
     session.play()
   }
   return (
-    <div className="own-sent">
+    <div className={styles.sent}>
       <Header onHelp={() => setHelp(true)} />
       <div inert={!covered}>{covered ? <Cover /> : isThere && <StageBody />}</div>
       <Brief />

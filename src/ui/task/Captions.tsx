@@ -10,6 +10,7 @@ import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
 import { keptDraft } from './kept-draft.ts'
 import { OWN, secondsOf } from './own-texts.ts'
+import styles from './Task.module.css'
 
 const useDraft = keptDraft<{
   readonly title: string
@@ -61,10 +62,10 @@ export function CaptionsPanel() {
         <h3>
           <label htmlFor="own-caption">{t('caption', { s: secondsOf(pos.at) })}</label>
         </h3>
-        <div className="own-row">
+        <div className={styles.row}>
           <input
             id="own-caption"
-            className="own-field"
+            className={styles.field}
             placeholder={t('captionHint')}
             maxLength={MOST.words}
             value={text}
@@ -79,14 +80,14 @@ export function CaptionsPanel() {
       {captions.length > 0 && (
         <div>
           <input
-            className="own-field own-title"
+            className={`${styles.field} ${styles.title}`}
             aria-label={t('title')}
             placeholder={t('title')}
             maxLength={MOST.title}
             value={title}
             onChange={({ target }) => useDraft.setState({ title: target.value })}
           />
-          <ol className="own-captions">
+          <ol className={styles.captions}>
             {captions.map((caption, place) => (
               <li key={place}>
                 <button

@@ -7,6 +7,7 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import { OWN } from './own-texts.ts'
+import styles from './Task.module.css'
 
 const COPIED_MS = 2000
 
@@ -28,7 +29,7 @@ export function Panel({ head, children }: { readonly head: string; readonly chil
     if (document.activeElement?.role !== 'tab') heading.current?.focus()
   }, [])
   return (
-    <section className="own-panel" aria-label={head}>
+    <section className={styles.panel} aria-label={head}>
       <header>
         <h2 ref={heading} tabIndex={-1}>
           {head}
@@ -62,13 +63,15 @@ export function Strip({
   readonly children?: ReactNode
 }) {
   return (
-    <section className="own-strip">
+    <section className={styles.strip}>
       <div>
-        <p className="own-said" aria-live="polite">
+        <p className={styles.said} data-testid="task-status" aria-live="polite">
           <b>{strong}</b> {said}
         </p>
-        <p className="own-note">{note}</p>
-        <p className="own-links">{links}</p>
+        <p className={styles.note} data-testid="task-note">
+          {note}
+        </p>
+        <p className={styles.links}>{links}</p>
       </div>
       {children}
     </section>
@@ -96,7 +99,7 @@ export function Ink({
     if (takesFocus && hasKeys()) button.current?.focus()
   }, [takesFocus, button])
   return (
-    <p className="own-ink">
+    <p className={styles.ink}>
       <button
         ref={button}
         type="button"

@@ -9,6 +9,8 @@ import controls from '../kit/controls.module.css'
 import { gradeAll, outcomeOf, OUTCOMES, useClassGrades, type Outcome } from './class-grades.ts'
 import { Ink, Panel, saveText, Strip } from './Frame.tsx'
 import { OWN, secondsOf } from './own-texts.ts'
+import results from './Results.module.css'
+import styles from './Task.module.css'
 
 const change = useClassGrades.setState
 const NAMED = 8
@@ -27,7 +29,7 @@ export function GradesPanel() {
     <Panel head={t('gradeHead')}>
       {lines === null ? (
         <textarea
-          className="own-field own-paste"
+          className={`${styles.field} ${styles.paste}`}
           aria-label={t('paste')}
           placeholder={t('paste')}
           wrap="off"
@@ -66,7 +68,7 @@ function Class({ isCopy, rows }: { readonly isCopy: boolean; readonly rows: read
       <h3>
         {title} {isCopy && <small>{t('otherText')}</small>}
       </h3>
-      <div className="own-class">
+      <div className={results.outcomes}>
         {OUTCOMES.map((outcome) => {
           const those = rows.filter((row) => outcomeOf(row) === outcome)
           return (
@@ -90,14 +92,14 @@ function Class({ isCopy, rows }: { readonly isCopy: boolean; readonly rows: read
           )
         })}
       </div>
-      <table className="own-grades">
+      <table className={results.grades}>
         <thead>
           <tr>
             <th>
               {rows.length > AT_A_GLANCE ? (
                 <input
                   type="search"
-                  className="own-field"
+                  className={styles.field}
                   aria-label={t('findName')}
                   placeholder={t('findName')}
                   value={sought}
@@ -178,10 +180,10 @@ function Row({
             {name}
           </button>
         )}
-        {sameAs !== null && <small className="own-why"> {t('sameAs', { who: other })}</small>}
+        {sameAs !== null && <small className={results.why}> {t('sameAs', { who: other })}</small>}
       </th>
       {!grade.ok || grade.value.closest === null ? (
-        <td colSpan={goals + 2} className="own-why">
+        <td colSpan={goals + 2} className={results.why}>
           {grade.ok ? t('changed', { why: grade.value.differs.map(why).join(', ') }) : grade.error}
         </td>
       ) : (

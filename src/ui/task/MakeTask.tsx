@@ -16,6 +16,7 @@ import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
 import { OWN, secondsOf } from './own-texts.ts'
 import { useTaskDraft } from './task-draft.ts'
+import styles from './Task.module.css'
 
 const change = useTaskDraft.setState
 /** So many actions are named on each side of the handle. */
@@ -52,7 +53,7 @@ export function TaskPanel() {
   const canCover = offer?.canCover ?? true
   return (
     <Panel head={t('taskHead')}>
-      <div className="own-cut">
+      <div className={styles.cut}>
         <Actions head={t('beginning')} inputs={inputs.slice(given, cut)} last />
         <Actions head={t('solution')} inputs={inputs.slice(cut)} />
         {inputs.length > given && (
@@ -70,7 +71,7 @@ export function TaskPanel() {
         )}
       </div>
       <Goals />
-      <div className="own-row" role="group" aria-label={t('beginsWith')}>
+      <div className={styles.row} role="group" aria-label={t('beginsWith')}>
         <h3>{t('beginsWith')}</h3>
         <span className={controls.segments}>
           {[false, true].map((is) => (
@@ -99,9 +100,9 @@ export function TaskPanel() {
           </select>
         )}
       </div>
-      <div className="own-words" role="group" aria-label={t('yourWords')}>
+      <div className={styles.words} role="group" aria-label={t('yourWords')}>
         <input
-          className="own-field own-title"
+          className={`${styles.field} ${styles.title}`}
           aria-label={t('title')}
           placeholder={t('titleHint')}
           maxLength={MOST.title}
@@ -109,7 +110,7 @@ export function TaskPanel() {
           onChange={({ target }) => change({ title: target.value })}
         />
         <input
-          className="own-field"
+          className={styles.field}
           aria-label={t('yourWords')}
           placeholder={t('wordsHint')}
           maxLength={MOST.words}
@@ -118,7 +119,7 @@ export function TaskPanel() {
         />
       </div>
       <div>
-        <label className="own-choice">
+        <label className={styles.choice}>
           <input
             type="checkbox"
             checked={covered && canCover}
@@ -127,7 +128,7 @@ export function TaskPanel() {
           />
           {t('cover')} {!canCover && <small>{t('noCover')}</small>}
         </label>
-        <label className="own-choice">
+        <label className={styles.choice}>
           <input
             type="checkbox"
             checked={travels}
@@ -180,8 +181,8 @@ function Goals() {
     goals.find(({ condition, is }) => condition === goal && is === 'reached')?.condition ??
     offer?.made?.script.goal
   return (
-    <div role="radiogroup" aria-label={t('solvedWhen')} className="own-goals">
-      <div className="own-row">
+    <div role="radiogroup" aria-label={t('solvedWhen')} className={styles.goals}>
+      <div className={styles.row}>
         <h3>{t('solvedWhen')}</h3>
         {goals.some(({ is }) => is === 'nobody writes') && (
           <button type="button" className={controls.link} onClick={letWrite}>
@@ -190,7 +191,7 @@ function Goals() {
         )}
       </div>
       {goals.map(({ condition, zh, is, after }) => (
-        <label key={condition} className="own-choice">
+        <label key={condition} className={styles.choice}>
           <input
             type="radio"
             name="goal"

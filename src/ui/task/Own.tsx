@@ -3,9 +3,6 @@ import type { ComponentType } from 'react'
 import type { Making } from '../../session/store/app-state.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import type { StripPlace } from './Frame.tsx'
-import { adoptSheet } from './own-sheet.ts'
-
-adoptSheet()
 
 /** What stands beside the picture, and under it. Each pair comes when it is first wanted. */
 const SCREENS: Readonly<

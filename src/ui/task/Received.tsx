@@ -19,6 +19,7 @@ import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { addressOf, CopyLink, hasKeys, Ink, Strip, type StripPlace } from './Frame.tsx'
 import { OWN, secondsOf } from './own-texts.ts'
 import { TwoWays } from './TwoWays.tsx'
+import styles from './Task.module.css'
 
 /** The reader's own run of the task `text`, put by while the author's is shown. */
 const useAside = create<{
@@ -75,7 +76,7 @@ export function Brief() {
   const context = useStory((now) => now.context)
   const { story } = context
   return (
-    <section className="own-brief">
+    <section className={styles.brief}>
       <small>{t('sent')}</small>
       <h2>{story?.title}</h2>
       <p>
@@ -144,7 +145,7 @@ export function ReceivedPanel() {
     ...(figures === null || (way === null && !isAway) ? [] : [{ name: t('author'), figures, way: his }]),
   ]
   return (
-    <section className="own-panel" aria-label={story?.title}>
+    <section className={styles.panel} aria-label={story?.title}>
       <header>
         <h2>{story?.title}</h2>
       </header>
@@ -226,7 +227,7 @@ export function ReceivedStrip({ children, around }: StripPlace) {
         <>
           <input
             ref={field}
-            className="own-field"
+            className={styles.field}
             aria-label={t('yourName')}
             placeholder={t('yourName')}
             autoComplete="name"

@@ -11,6 +11,7 @@ import { CopyLink, linkTo, PageLinks, Panel, Strip } from './Frame.tsx'
 import { keptDraft } from './kept-draft.ts'
 import { OWN } from './own-texts.ts'
 import { isInLab, momentAt, typedPage } from './script-page.ts'
+import styles from './Task.module.css'
 
 const FIRST = `set members=5
 wait until everybody is up
@@ -66,7 +67,7 @@ export function ScriptPanel() {
   }
   return (
     <Panel head={t('scriptHead')}>
-      <div className="own-editor">
+      <div className={styles.editor}>
         <ol aria-hidden>
           {lines.map((_, place) => (
             <li key={place} data-fault={fault?.line === place + 1 || undefined}>
@@ -93,7 +94,7 @@ export function ScriptPanel() {
         />
       </div>
       {words.length > 0 ? (
-        <p className="own-under" role="group" aria-label={t('suggestions')}>
+        <p className={styles.under} role="group" aria-label={t('suggestions')}>
           {words.slice(0, SUGGESTED).map((word, place) => (
             <button key={word} type="button" className={controls.button} onClick={() => take(word)}>
               <code>{word}</code> {place === 0 && <small>Tab</small>}
@@ -101,7 +102,7 @@ export function ScriptPanel() {
           ))}
         </p>
       ) : (
-        <pre className="own-under" tabIndex={printed === '' ? undefined : 0}>
+        <pre className={styles.under} data-testid="script-output" tabIndex={printed === '' ? undefined : 0}>
           {printed}
         </pre>
       )}

@@ -3,6 +3,7 @@ import type { SimMicros } from '../../run/position.ts'
 import type { Way } from '../../story/own-task.ts'
 import type { TaskFigures } from '../../story/task-figures.ts'
 import { OWN, secondsOf } from './own-texts.ts'
+import results from './Results.module.css'
 
 /** Of a long way only the first actions are named. */
 const NAMED = 12
@@ -33,7 +34,7 @@ export function TwoWays({ solutions }: { readonly solutions: readonly Solution[]
   const share = (micros: SimMicros): string => `${(100 * micros) / longest}%`
   return (
     <>
-      <table className="own-figures">
+      <table className={results.figures}>
         <thead>
           <tr>
             <td />
@@ -53,7 +54,7 @@ export function TwoWays({ solutions }: { readonly solutions: readonly Solution[]
           ))}
         </tbody>
       </table>
-      <div className="own-ways">
+      <div className={results.ways}>
         {ways.map(({ name, way: { took, silences, actions } }) => (
           <div key={name}>
             <h3>{name}</h3>
