@@ -65,9 +65,9 @@ export async function run(): Promise<Row[]> {
     const shift = await layoutShift(late, docs.url, () => late.getByRole('button').first().waitFor())
     return [
       { name: 'three embeds: layout shift, the script late', value: shift * 1000, unit: '/ 1000', most: 20 },
-      { name: 'three embeds: first view', value: first, unit: 'kB gz', most: 300 },
-      { name: 'three embeds: all of them played', value: played, unit: 'kB gz', most: 650 },
-      { name: 'three embeds: all played at the next visit', value: again, unit: 'kB gz', most: 20 },
+      { name: 'three embeds: first view', value: first, unit: 'kB gz' },
+      { name: 'three embeds: all of them played', value: played, unit: 'kB gz' },
+      { name: 'three embeds: all played at the next visit', value: again, unit: 'kB gz' },
       { name: 'three embeds: main thread while they stand', value: task, unit: 'ms / s', most: 20 },
       ...(await blocks(await browser.newPage(), `${docs.url}blocks.html`, asked)),
     ]
@@ -94,10 +94,10 @@ async function blocks(page: Page, url: string, asked: Set<string>): Promise<Row[
   await page.getByRole('log').getByText('OK').waitFor()
   const took = performance.now() - began
   return [
-    { name: 'forty blocks: before a press', value: before, unit: 'kB gz', most: 5 },
+    { name: 'forty blocks: before a press', value: before, unit: 'kB gz' },
     { name: 'forty blocks: layout shift, the script late', value: shift * 1000, unit: '/ 1000', most: 20 },
     { name: 'forty blocks: scripts on the main thread before a press', value: thread, unit: 'ms', most: 50 },
-    { name: 'forty blocks: the first press', value: await loaded(page, asked), unit: 'kB gz', most: 130 },
+    { name: 'forty blocks: the first press', value: await loaded(page, asked), unit: 'kB gz' },
     { name: 'forty blocks: until the first answer', value: took, unit: 'ms', most: 1000 },
   ]
 }

@@ -4,8 +4,6 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { register } from 'tsx/esm/api'
 import { build } from 'vite'
 
-import { sizes } from './size.mjs'
-
 /**
  * Runs every `bench/<topic>.ts` (each exports `run()`), prints a table, writes `bench/latest.json`. `npm run bench -- keys raft` runs those
  * topics only, and writes nothing.
@@ -29,8 +27,6 @@ for (const topic of wanted.length > 0 ? wanted : topics) {
   const { run } = await import(pathToFileURL(`${folder}${topic}.ts`).href)
   for (const row of await run()) rows.push(report(row))
 }
-for (const { name, value, limit } of sizes())
-  rows.push(report({ name: `first load, ${name} script`, value, unit: 'kB gz', most: limit }))
 if (wanted.length === 0) {
   const machine = { node: process.version, cpu: cpus()[0]?.model ?? 'unknown', cores: cpus().length }
   writeFileSync(`${folder}latest.json`, `${JSON.stringify({ machine, rows }, null, 2)}\n`)

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
  */
 const MAY_IMPORT = {
   base: [],
-  // A script of its own for other people's pages: as small as it goes.
+  // A script of its own for other people's pages.
   element: [],
   // Buttons that run the blocks of other people's pages.
   'docs-run': ['run', 'element'],
