@@ -1,8 +1,8 @@
 import { concatBytes, utf8 } from './bytes.ts'
 
 /**
- * bcrypt, as golang.org/x/crypto has it: `$2a$04$` and the salt, then the hash, in a base64 of its own. It is written out here because the
- * engine can wait for nobody, and a package would bring Blowfish's tables with it: 4 kB that do not pack. They are the digits of π.
+ * bcrypt, as golang.org/x/crypto has it: `$2a$04$` and the salt, then the hash, in a base64 of its own. It is synchronous, because a
+ * simulation step cannot wait. Blowfish's tables are computed from the digits of π.
  */
 const ALPHABET = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 const SALT_BYTES = 16

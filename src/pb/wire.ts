@@ -7,7 +7,7 @@ import { ok, refuse, type Result } from '../base/result.ts'
 /**
  * Protobuf fields of our plain records: numbers are safe integers, 64-bit ids are hex text, both are varints on the
  * wire. A record's codec calls these in the order of the field numbers, as gogoproto's generated code does.
- * Ours, because the reader and writer of `@bufbuild/protobuf` weigh 3 of the worker's 90 kB; they judge it in the tests.
+ * The tests verify the bytes against `@bufbuild/protobuf`.
  */
 
 const VARINT = 0

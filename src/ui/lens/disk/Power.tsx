@@ -1,3 +1,5 @@
+import { Zap } from 'lucide-react'
+
 import { useT } from '../../../i18n/use-t.ts'
 import type { PowerView, StartEnd } from '../../../protocol/view/disk.ts'
 import { useLensAnswer } from '../use-lens-answer.ts'
@@ -13,7 +15,7 @@ export function Power({ member }: { readonly member: string }) {
   const head = t(power.running ? 'powerHead' : 'startHead', { member })
   return (
     <section className={styles.power} aria-label={t('power')}>
-      <Bolt />
+      <Zap size={18} strokeWidth={1.8} aria-hidden />
       <p>
         <strong>{head}</strong>
         {startText(power.start, t)}
@@ -21,15 +23,6 @@ export function Power({ member }: { readonly member: string }) {
         {power.start.kind === 'runs' && lossText(power, member, t)}
       </p>
     </section>
-  )
-}
-
-/** Drawn here: an icon of the first script's set would split that script. */
-function Bolt() {
-  return (
-    <svg width={18} height={18} viewBox="0 0 18 18" aria-hidden>
-      <path className={styles.bolt} d="M10.5 1.5L3.5 10.5H8.5L7.5 16.5L14.5 7.5H9.5Z" />
-    </svg>
   )
 }
 
