@@ -10,7 +10,7 @@ export function run(): Promise<Row[]> {
   const text = classTask()
   const links = classLinks(text, STUDENTS)
   const began = performance.now()
-  for (const { run: own } of links.map(readAttempt)) if (own.ok) gradeAttempt(text, null, own.value)
+  for (const { run: own } of links.map(readAttempt)) if (own.ok) gradeAttempt(text, own.value)
   const value = (performance.now() - began) / 1000
   return Promise.resolve([{ name: `${STUDENTS} links of a task of five members, graded`, value, unit: 's' }])
 }

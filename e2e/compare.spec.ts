@@ -9,7 +9,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** n5 stands behind a wall for three seconds. */
 const WALL: Recording = {
-  version: 3,
+  version: 1,
   seed: 7,
   config: { ...defaultConfig(5), release: '3.7.1', preVote: false },
   inputs: [

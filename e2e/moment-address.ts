@@ -3,7 +3,7 @@ import { createApi } from '../src/embed/js-api.ts'
 import type { Etcdscope } from '../src/element/api.d.ts'
 import { createSession } from '../src/session/create-session.ts'
 import type { Recording } from '../src/run/recording/recording.ts'
-import { openRecording } from '../src/run/recording/open-recording.ts'
+import { parseRecording } from '../src/run/recording/recording-parse.ts'
 import { spawnInProcess } from '../src/worker/in-process.ts'
 import type { PictureMoment } from './moments.ts'
 
@@ -44,9 +44,9 @@ export async function addressOf(moment: PictureMoment): Promise<MomentAddress> {
 
 function runOf({ recording, run = 'seed=7' }: PictureMoment): Recording {
   if (recording === undefined) return chooseRun(parseHash(run).state).recording
-  const opened = openRecording(recording())
+  const opened = parseRecording(recording())
   if (!opened.ok) throw new Error('the recording of a moment is refused')
-  return opened.value.recording
+  return opened.value
 }
 
 async function goTo(api: Etcdscope, { lines, seeks, steps, select, lens }: PictureMoment): Promise<void> {

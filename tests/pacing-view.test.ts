@@ -82,6 +82,7 @@ const SCRIPTS = {
   'slow links': played(29, 5, 'wait until leader\njitter 20ms\nwait 2s\netcdctl put a 1', {
     latencyMs: 60,
     jitterMs: 10,
+    preVote: false,
   }),
   'a member is added, and the leader hands over': played(
     37,

@@ -77,7 +77,7 @@ export function randomTask(seed: number): RandomTask | null {
   const traceHash = hashAt({ ...recording, inputs: recording.inputs.slice(0, cut) }, offer.value.begins)
   if (hashAt(start, begins) !== traceHash) throw new Error(`seed ${seed}: the task opens at another moment`)
   const { attempt, until } = following(start, text)
-  const grade = gradeRun(text, null, attempt, until)
+  const grade = gradeRun(text, attempt, until)
   if (!grade.ok || !grade.value.solved)
     throw new Error(`seed ${seed}: its own solution does not solve it:\n${text}`)
   return { hash: `story=${id}`, forAClass: `story=${atHome}`, begins, traceHash }

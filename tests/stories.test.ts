@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { main } from '../src/cli/main.ts'
 import { readGuide } from '../src/cli/our-pages.ts'
 import { Player } from '../src/engine/sim/player.ts'
 import { RunReader } from '../src/engine/story/run-reader.ts'
@@ -202,21 +201,6 @@ test.each(QUESTION_IDS)(
     expect(right.size).toBeGreaterThan(1)
   },
 )
-
-test('solutions of the exercises as they were before they became pages are judged as they were then', async () => {
-  let out = ''
-  const file = `${root}tests/fixtures/first-edition-solutions.txt`
-  await main(['grade', '--file', file, '--json'], { out: (text) => (out += text), err: () => undefined })
-  const { solutions } = JSON.parse(out) as {
-    solutions: { who: string; exercise: string; solved: boolean; differs: string[] }[]
-  }
-  expect(solutions).toHaveLength(32)
-  expect(
-    solutions
-      .filter(({ who, solved, differs }) => solved !== (who === 'solution') || differs.length > 0)
-      .map(({ who, exercise, differs }) => ({ who, exercise, differs })),
-  ).toEqual([])
-})
 
 test('the paper on stories has every word that they know', () => {
   const told = readFileSync(`${root}docs/stories.md`, 'utf8')

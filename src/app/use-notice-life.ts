@@ -13,8 +13,8 @@ const LETTER_MS = 100
 
 /**
  * Takes the notice away when it has been read, or when the reader went on and it speaks of a moment that is over. It
- * waits while a pointer or the focus is on it: the answer is what tells that. What the address got wrong, or what
- * an older recording plays otherwise, is said until the reader's first action or until it is dismissed: nobody was there to ask for it.
+ * waits while a pointer or the focus is on it: the answer is what tells that. A notice about a bad address, or
+ * about a link that now plays differently, stays until the reader's first action or until it is dismissed.
  */
 export function useNoticeLife() {
   const session = useSession()

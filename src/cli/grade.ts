@@ -20,7 +20,7 @@ import { readText } from './recording-source.ts'
 
 const FLAGS = { file: 'value', json: 'switch', csv: 'switch' } as const
 
-interface Row extends Pick<Grade, 'solved' | 'actions' | 'differs' | 'firstEdition'> {
+interface Row extends Pick<Grade, 'solved' | 'actions' | 'differs'> {
   /** Which conditions of the goal were met together. */
   readonly parts: readonly boolean[]
   /** What stood before the link in its line. */
@@ -56,12 +56,12 @@ export async function gradeCommand(argv: readonly string[], io: Io): Promise<num
 
 function gradeOf(source: StorySource, run: AttemptedRun | null): Result<Grade> {
   const page = source.kind === 'story' ? linkedText(source) : findPage(readGuide('en'), source)
-  return page.ok ? gradeAttempt(page.value.text, source.kind === 'exercise' ? source.id : null, run) : page
+  return page.ok ? gradeAttempt(page.value.text, run) : page
 }
 
 function rowOf({ attempt: { who, link, task }, grade }: Graded): Row {
   const judged = grade.ok ? grade.value : null
-  const { solved = false, at = null, actions = 0, differs = [], firstEdition = false } = judged ?? {}
+  const { solved = false, at = null, actions = 0, differs = [] } = judged ?? {}
   return {
     who,
     link,
@@ -72,7 +72,6 @@ function rowOf({ attempt: { who, link, task }, grade }: Graded): Row {
     actions,
     differs,
     parts: judged?.closest?.parts ?? [],
-    firstEdition,
     problem: grade.ok ? null : grade.error,
   }
 }

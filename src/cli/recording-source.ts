@@ -12,10 +12,9 @@ import type { Pos } from '../run/position.ts'
 import { parsePos } from '../run/position-text.ts'
 import { addressProblemText } from '../run/recording/address-problem.ts'
 import { decodeRecording } from '../run/recording/decode-recording.ts'
-import { openRecording } from '../run/recording/open-recording.ts'
+import { parseRecording } from '../run/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../run/recording/recording.ts'
-import { refusalText } from '../run/recording/refusal-text.ts'
-import { parseRecordedRelease } from '../run/releases/releases.ts'
+import { NEWEST, parseRelease } from '../run/releases/releases.ts'
 import { applySetting, refusesConfig } from '../run/recording/settings.ts'
 
 const FILE_BYTES_MOST = 16 * 1024 * 1024
@@ -103,17 +102,8 @@ function fromJson(path: string, text: string): Result<Source> {
   } catch {
     return refuse(`${path} is not JSON`)
   }
-  const source = opened(value, null)
-  return source.ok ? source : refuse(`${path}: ${source.error}`)
-}
-
-/** As this version plays it; what that changes is a note. */
-function opened(value: unknown, at: Pos | null): Result<Source> {
-  const read = openRecording(value)
-  if (!read.ok) return read
-  const { recording, changed } = read.value
-  const notes = changed.length === 0 ? [] : [refusalText({ why: 'older-recording', changed })]
-  return ok({ recording, at, notes })
+  const recording = parseRecording(value)
+  return recording.ok ? ok({ recording: recording.value, at: null }) : refuse(`${path}: ${recording.error}`)
 }
 
 /** What an address says, by its keys. */
@@ -139,7 +129,7 @@ function fromHash(hash: string): Result<Source> {
   const r = keys.get('r')
   if (r !== undefined) {
     const linked = fromLink(r, at.value)
-    return linked.ok ? ok({ ...linked.value, notes: [...notes, ...(linked.value.notes ?? [])] }) : linked
+    return linked.ok ? ok({ ...linked.value, notes }) : linked
   }
   const staged = fromGuide(keys)
   if (staged !== null) return staged.ok ? ok({ ...staged.value, notes }) : staged
@@ -149,7 +139,7 @@ function fromHash(hash: string): Result<Source> {
 
 function fromLink(r: string, at: Pos | null): Result<Source> {
   const recording = decodeRecording(r)
-  return recording.ok ? opened(recording.value, at) : refuse(addressProblemText(recording.error))
+  return recording.ok ? ok({ recording: recording.value, at }) : refuse(addressProblemText(recording.error))
 }
 
 /** As the page reads them: digits alone. */
@@ -183,7 +173,7 @@ function atStep({ runs, stops, task }: PlayedStory, number: number): Result<Sour
 function fromSettings(keys: ReadonlyMap<string, string>): Result<Recording> {
   const settings = [...keys].filter(([key]) => key.startsWith('set.'))
   const named = keys.get('release')
-  const release = parseRecordedRelease(named ?? '3.4')
+  const release = parseRelease(named ?? NEWEST)
   if (!release.ok) return refuse(`release: ${release.error}`)
   if (named === undefined && !keys.has('seed') && !keys.has('members') && settings.length === 0)
     return refuse('this link names no run')

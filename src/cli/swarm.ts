@@ -4,6 +4,7 @@ import { defaultConfig, RULE_NAMES, type ClusterConfig } from '../run/recording/
 import type { SimMicros } from '../run/position.ts'
 import { parseMicros, printMicros } from '../run/position-text.ts'
 import { parseConfig } from '../run/recording/recording-parse.ts'
+import { NEWEST, parseRelease } from '../run/releases/releases.ts'
 import { flagOf, parseArgs, releaseFlag, rulesFlag, wholeFlag, type Args } from './args.ts'
 import { badUsage, type Io } from './io.ts'
 import { parseSeeds, runInJobs, type Seeds } from './jobs.ts'
@@ -157,7 +158,9 @@ function configOf(path: string | null): Result<ClusterConfig | null> {
     return refuse(`${path}: members is a whole number from 1 to 9`)
   }
   if ('dataDirs' in settings) return refuse(`${path}: a swarm begins with empty disks, not with dataDirs`)
-  const config = parseConfig({ ...defaultConfig(members), ...settings })
+  const release = parseRelease(typeof settings.release === 'string' ? settings.release : NEWEST)
+  if (!release.ok) return refuse(`${path}: ${release.error}`)
+  const config = parseConfig({ ...defaultConfig(members, release.value), ...settings })
   return config.ok ? config : refuse(`${path}: ${config.error}`)
 }
 

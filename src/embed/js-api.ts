@@ -99,7 +99,7 @@ async function unlessRefused(session: Session, call: () => Promise<void>): Promi
   if (notice !== null && notice.id > before && isRefusal(notice)) throw new Error(notice.text)
 }
 
-/** To a script, what was not found is a refusal too; an older recording is loaded. */
+/** For scripts, "not found" is an error too. A link that now plays differently is not: it still loads. */
 function isRefusal({ tone, refusal }: Notice): boolean {
   return tone === 'refusal' || (refusal !== null && !isNewsOfRun(refusal))
 }

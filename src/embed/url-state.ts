@@ -6,7 +6,7 @@ import { pageConfig } from '../run/recording/config.ts'
 import { parseExpected } from '../run/recording/expected.ts'
 import { OPENING } from '../run/recording/opening.ts'
 import type { Pos } from '../run/position.ts'
-import { parseRecordedRelease } from '../run/releases/releases.ts'
+import { NEWEST, parseRelease } from '../run/releases/releases.ts'
 import { parsePos } from '../run/position-text.ts'
 import { decodeRecording } from '../run/recording/decode-recording.ts'
 import { RECORDING_VERSION, type Recording } from '../run/recording/recording.ts'
@@ -102,8 +102,7 @@ export function chooseRun(state: HashState): {
   }
   const at = state.at ?? (state.lens === 'members' ? CONNECTED : null)
   if (!made) return { recording: OPENING, at, notes, refusals }
-  // Addresses from before there was a choice mean what they always did.
-  let config = pageConfig(members ?? 5, release ?? '3.4')
+  let config = pageConfig(members ?? 5, release ?? NEWEST)
   for (const [key, value] of settings) {
     const next = applySetting(config, key, value)
     if (next.ok) config = next.value
@@ -163,7 +162,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   t: into(parseWords(parsePos), (draft, value) => (draft.at = value)),
   lens: into(oneOf(LENS_IDS), (draft, value) => (draft.lens = value)),
   select: into(parseSelection, (draft, value) => (draft.selection = value)),
-  release: into(parseWords(parseRecordedRelease), (draft, value) => (draft.release = value)),
+  release: into(parseWords(parseRelease), (draft, value) => (draft.release = value)),
   // For people; the recording itself decides.
   off: () => null,
   seed: into(wholeIn(0, Number.MAX_SAFE_INTEGER), (draft, value) => (draft.seed = value)),

@@ -1,4 +1,3 @@
-import type { LaterVersion } from '../run/recording/recording.ts'
 import type { AddressProblem, Refusal } from '../run/recording/refusal.ts'
 
 const REFUSE_A_VOTE = '想看到它：选一个跟随者，再点“参选”。'
@@ -147,8 +146,6 @@ export function refusalText(r: Refusal): string {
       return `模拟停了：“${r.claim}”。`
     case 'bad-recording':
       return `这份运行记录读不了，问题是：“${r.problem}”`
-    case 'older-recording':
-      return `这份运行记录是以前的 etcdscope 存的，现在重放会不一样：${r.changed.map((version) => SINCE[version]).join('；')}。`
     case 'plays-otherwise':
       return `这个链接是 etcdscope ${r.engine} 做的。那时，这一刻${r.was.leader === null ? '没有领导者' : `是 ${r.was.leader} 在领导`}，任期 ${r.was.term}，已提交到 ${r.was.commit}。现在重放同一次运行，走向不一样了。`
     case 'bad-address':
@@ -160,14 +157,6 @@ export function refusalText(r: Refusal): string {
     case 'several':
       return r.all.map(refusalText).join('')
   }
-}
-
-/** 每个版本与之前的版本相比，播放时有什么不同。 */
-const SINCE: Readonly<Record<LaterVersion, string>> = {
-  2: '那时你丢弃或拖延过的消息，现在会照常送到',
-  3: '进程一停，客户端的连接就断；网络分区要过五秒才察觉；磁盘再慢，领导者也照常发心跳',
-  4: '`endpoint status` 报的任期，改为最后应用的条目的任期；成员正在参选时，它自己的任期可能更大',
-  5: '学习者、用户、写满的磁盘和没有响应的成员，现在都与真实的补丁版本表现一致',
 }
 
 function addressProblem(p: AddressProblem): string {

@@ -76,7 +76,6 @@ const ONE_OF_EACH: { readonly [W in Refusal['why']]: Extract<Refusal, { readonly
   'no-worker': { why: 'no-worker' },
   'worker-stopped': { why: 'worker-stopped', claim: 'out of memory' },
   'bad-recording': { why: 'bad-recording', problem: 'This recording is refused: recording.seed is missing.' },
-  'older-recording': { why: 'older-recording', changed: [2] },
   'plays-otherwise': {
     why: 'plays-otherwise',
     engine: '0.0.9',

@@ -13,7 +13,7 @@ afterEach(() => {
   for (const session of open.splice(0)) session.dispose()
 })
 
-const RECORDING: Recording = { version: 3, seed: 7, config: defaultConfig(5), inputs: [] }
+const RECORDING: Recording = { version: 1, seed: 7, config: defaultConfig(5), inputs: [] }
 
 function started(recording: Recording, beside?: Session): Session {
   const session = createSession({

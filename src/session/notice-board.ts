@@ -40,7 +40,6 @@ function toneOf({ why }: Refusal): Notice['tone'] {
     case 'run-ends':
     case 'nothing-undone':
     case 'nothing-to-undo':
-    case 'older-recording':
     case 'plays-otherwise':
       return 'news'
     default:

@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { refuse, type Result } from '../base/result.ts'
 import type { EngineClient, Question } from './engine-client.ts'
 import type { WorkerAnswer, SeekTarget } from '../protocol/messages.ts'
-import { openRecording } from '../run/recording/open-recording.ts'
+import { parseRecording } from '../run/recording/recording-parse.ts'
 import type { Pos } from '../run/position.ts'
 import { refusalText } from '../run/recording/refusal-text.ts'
 import type { Refusal } from '../run/recording/refusal.ts'
@@ -77,14 +77,11 @@ export class RunLink {
     if (!answer.ok && this.store.getState().status.kind === 'loading') this.fail(answer.error)
   }
 
-  /** Parses what is to be loaded, or refuses it: the worker takes recordings of this version only. */
+  /** Validates a recording and asks the worker to load it. */
   private async ask(recording: unknown, at: Pos | null): Answered {
-    const opened = openRecording(recording)
-    if (!opened.ok) return refuse({ why: 'bad-recording', problem: opened.error })
-    const { changed } = opened.value
-    const answer = await this.client.ask({ kind: 'load', recording: opened.value.recording, at })
-    if (answer.ok && changed.length > 0) this.notices.refuse({ why: 'older-recording', changed })
-    return answer
+    const parsed = parseRecording(recording)
+    if (!parsed.ok) return refuse({ why: 'bad-recording', problem: parsed.error })
+    return this.client.ask({ kind: 'load', recording: parsed.value, at })
   }
 
   private fail(refusal: Refusal): void {

@@ -59,7 +59,7 @@ export async function stage(
 /** Looks for the goal whenever there is more of the run, or another one; one question at a time. Returns what ends that. */
 export function judge(
   { store, client, here, others }: Staging,
-  { source, text, story: { task, runs } }: Staged,
+  { text, story: { task, runs } }: Staged,
   tell: (judged: Judged) => void,
 ): () => void {
   const start = runs[0]?.recording
@@ -82,9 +82,8 @@ export function judge(
       JSON.stringify(recording.config) === JSON.stringify(start.config)
     if (isAlike)
       return { ...(await ask(client, { about: 'goal', text, recording, begins, until })), otherwise: false }
-    const id = source.kind === 'exercise' ? source.id : null
-    const { grade } = await ask(client, { about: 'grade', text, id, recording, until })
-    const otherwise = grade.firstEdition || grade.differs.length > 0
+    const { grade } = await ask(client, { about: 'grade', text, recording, until })
+    const otherwise = grade.differs.length > 0
     return { solved: grade.at, parts: otherwise ? [] : grade.parts, facts: {}, otherwise }
   }
   const look = async (): Promise<void> => {

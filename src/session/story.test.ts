@@ -118,7 +118,7 @@ test('an exercise is solved when the engine finds its goal, and its link is judg
   const { state } = parseHash(session.link(solved ?? undefined).split('#')[1] ?? '')
   expect(state.exercise).toBe('as-many-as-you-can')
   if (state.recording === null || state.at === null) throw new Error('a solution has its run and its moment')
-  expect(gradeRun(now(session).context.text, 'as-many-as-you-can', state.recording, state.at)).toMatchObject({
+  expect(gradeRun(now(session).context.text, state.recording, state.at)).toMatchObject({
     ok: true,
     value: { solved: true, at: solved, actions: 3, differs: [] },
   })

@@ -5,7 +5,6 @@ import { parsePos } from '../run/position-text.ts'
 import { comparePos, endOf, LONGEST_RUN, type Pos } from '../run/position.ts'
 import { addressProblemText } from '../run/recording/address-problem.ts'
 import { decodeRecording } from '../run/recording/decode-recording.ts'
-import { openRecording } from '../run/recording/open-recording.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import { linkedText } from './guide.ts'
 import type { StorySource } from './source.ts'
@@ -92,11 +91,9 @@ function runOf(r: string | null, t: string | null): Attempt['run'] {
   if (r === null) return ok(null)
   const decoded = decodeRecording(r)
   if (!decoded.ok) return refuse(addressProblemText(decoded.error))
-  const opened = openRecording(decoded.value)
-  if (!opened.ok) return opened
   const at = t === null ? ok(null) : parsePos(t)
   if (!at.ok) return at
-  const { recording } = opened.value
+  const recording = decoded.value
   const last = recording.inputs.at(-1)?.pos ?? endOf(0)
   // Where its reader stood when he copied it, unless he had gone back.
   const until =

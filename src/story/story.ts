@@ -123,8 +123,6 @@ export interface Grade {
   readonly parts: readonly boolean[]
   /** The first moment at which most of them were true together; null for a run that does not count. */
   readonly closest: { readonly pos: Pos; readonly parts: readonly boolean[] } | null
-  /** It was judged by the exercise as it was before it became a page. */
-  readonly firstEdition: boolean
 }
 
 /** Whether all that was done in `start` was done in `run`, too, at the same times. */

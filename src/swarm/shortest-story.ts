@@ -7,7 +7,6 @@ import { parseLabScript } from '../run/script/lab-script.ts'
 import { endOf, type Pos, type SimMicros } from '../run/position.ts'
 import { durationText } from '../run/position-text.ts'
 import { RECORDING_VERSION, type Recording } from '../run/recording/recording.ts'
-import { NEWEST } from '../run/releases/releases.ts'
 import { openingOf } from '../run/script/script-opening.ts'
 import { refusesConfig } from '../run/recording/settings.ts'
 import { ClientHistory } from './client-history.ts'
@@ -16,7 +15,7 @@ import { labSteps, type LabStep } from './lab-steps.ts'
 import { CheckerWatch } from './watch-run.ts'
 
 /** What a script without settings of its own runs on, as `run --script` has it. */
-const BY_DEFAULT = defaultConfig(3, NEWEST)
+const BY_DEFAULT = defaultConfig(3)
 
 /** A script that breaks a promise, played. */
 export interface FailingScript {

@@ -3,10 +3,10 @@ import { fileURLToPath } from 'node:url'
 
 import { defined } from '../../src/base/assert.ts'
 import { Player } from '../../src/engine/sim/player.ts'
-import { openRecording } from '../../src/run/recording/open-recording.ts'
+import { parseRecording } from '../../src/run/recording/recording-parse.ts'
 import type { Pos } from '../../src/run/position.ts'
 import { recordingJson } from '../../src/run/recording/recording-json.ts'
-import type { Recording } from '../../src/run/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../src/run/recording/recording.ts'
 
 /** 200 recordings, a line each, with the hash that each has at its end. */
 export const FILE = fileURLToPath(new URL('recordings.jsonl', import.meta.url))
@@ -16,17 +16,17 @@ export interface Recorded {
   readonly recording: Recording
 }
 
-/** Each as the file has it, of whatever version. */
+/** Returns the recordings in their JSON form. */
 export function recorded(): readonly Recorded[] {
   const lines = readFileSync(FILE, 'utf8').trimEnd().split('\n')
   return lines.map((line) => JSON.parse(line) as Recorded)
 }
 
-/** As this version plays it, and where it ends. */
+/** Parses a recording from its JSON form and requires an end position. Ignores its version, so that `refresh.ts` can raise it. */
 export function openedOf(given: Recording): Recording & { readonly end: Pos } {
-  const opened = openRecording(given)
+  const opened = parseRecording({ ...given, version: RECORDING_VERSION })
   if (!opened.ok) throw new Error(opened.error)
-  const { recording } = opened.value
+  const recording = opened.value
   return { ...recording, end: defined(recording.end, 'each has its end') }
 }
 

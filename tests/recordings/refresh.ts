@@ -8,7 +8,7 @@ import { FILE, played, recorded } from './play.ts'
  * `npx tsx tests/recordings/refresh.ts`: plays the recordings and writes down the hashes that they have now.
  *
  * Allowed when a run is *meant* to take another course, and then only with a new version of recordings: raise
- * `RECORDING_VERSION` in `src/run/recording/recording.ts` first, and the compiler leads to the rest. Without that it refuses.
+ * `RECORDING_VERSION` in `src/run/recording/recording.ts` first. Without that it refuses.
  *
  * `--draw` draws the recordings themselves anew, for a version with new kinds of Inputs. `--same-runs` is for a change of the
  * hash function alone: say in the commit how you know that the runs are the same.

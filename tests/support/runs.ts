@@ -14,7 +14,7 @@ import { Simulation } from '../../src/engine/sim/simulation.ts'
 /** For tests of this folder: runs to look at, in few words. */
 
 export function cluster(members = 3, seed = 1, changes: Partial<ClusterConfig> = {}): Simulation {
-  return Simulation.create(seed, { ...defaultConfig(members), ...changes })
+  return Simulation.create(seed, { ...defaultConfig(members, changes.release), ...changes })
 }
 
 export function recording(
@@ -23,7 +23,7 @@ export function recording(
   seed = 1,
   changes: Partial<ClusterConfig> = {},
 ): Recording {
-  return { version: 1, seed, config: { ...defaultConfig(members), ...changes }, inputs }
+  return { version: 1, seed, config: { ...defaultConfig(members, changes.release), ...changes }, inputs }
 }
 
 export function runTo(sim: Simulation, seconds: number): void {

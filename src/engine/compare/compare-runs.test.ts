@@ -18,7 +18,7 @@ const WALL: readonly RecordedInput[] = [
 ]
 
 function runOf(inputs: readonly RecordedInput[]): Recording {
-  return { version: 3, seed: 7, config: { ...defaultConfig(5), preVote: false, release: '3.7.4' }, inputs }
+  return { version: 1, seed: 7, config: { ...defaultConfig(5), preVote: false, release: '3.7.4' }, inputs }
 }
 
 function compared(recording: Recording, change: SettingChange): TwoRuns {

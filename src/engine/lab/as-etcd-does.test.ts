@@ -104,12 +104,13 @@ wait 3s`)
   })
 })
 
-test('a wall goes unnoticed for five seconds: until then a change of members is tried, and times out', () => {
+test('on 3.4 a wall goes unnoticed for five seconds: until then a change of members is tried, and times out', () => {
   const asked = (seconds: number): string | undefined =>
-    play(`wait until healthy
+    play(`set release=3.4
+wait until healthy
 partition n2 n3 | n1
 wait ${seconds}s
-etcdctl member add n4 --peer-urls=http://127.0.0.1:42380`).out[3]
+etcdctl member add n4 --peer-urls=http://127.0.0.1:42380`).out[4]
   expect(asked(3)).toBe('Error: context deadline exceeded\n')
   expect(asked(6)).toBe('Error: etcdserver: unhealthy cluster\n')
 })
@@ -177,15 +178,16 @@ test('a write that is refused when it is applied raises the alarm, as one that i
   const script = ['set quotaBytes=65536', 'wait until leader', 'wait 1s', put, put, put, 'wait 1s']
   const { out } = play([...script, 'etcdctl alarm list'].join('\n'))
   expect(out[5]).toBe('Error: etcdserver: mvcc: database space exceeded\n')
-  expect(out[7]).toMatch(/^(memberID:\d+ alarm:NOSPACE \n){3}$/)
+  expect(out[7]).toMatch(/^(memberID:\d+ alarm:NOSPACE\n){3}$/)
 })
 
-test('a transaction has no time limit but the server’s', () => {
-  const { out, sim } = play(String.raw`wait until healthy
+test('on 3.4 a transaction has no time limit but the server’s', () => {
+  const { out, sim } = play(String.raw`set release=3.4
+wait until healthy
 partition n1 | n2 n3
 wait 3s
 printf 'ver("a") = "0"\n\nput a yes\n\nget a\n\n' | etcdctl txn --endpoints=127.0.0.1:2379`)
-  expect(out[3]).toBe('Error: rpc error: code = Unknown desc = context deadline exceeded\n')
+  expect(out[4]).toBe('Error: rpc error: code = Unknown desc = context deadline exceeded\n')
   const [sent] = told(sim, 'client-sent')
   const [done] = told(sim, 'client-done')
   expect((done?.at ?? 0) - (sent?.at ?? 0)).toBe(7_000_000)

@@ -140,7 +140,7 @@ test('what makes no sense is said, recorded nowhere, and does not stop the scrip
 })
 
 test('a set line that says what the cluster is already changes nothing', () => {
-  const { runner, results } = run('set electionMs=1000\nset snapshotCount=100000')
+  const { runner, results } = run('set electionMs=1000\nset snapshotCount=10000')
   expect(results.map(({ exit }) => exit)).toEqual([0, 0])
   expect(runner.inputs).toEqual([])
 })
@@ -149,8 +149,10 @@ test('a member that cannot start says why', () => {
   const { results } = run(
     'wait until leader\netcdctl put a 1\nwait 1s\nflip-byte n1 wal 300\ncrash n1\nrestart n1\nwipe n1\nrestart n1',
   )
-  expect(results[5]).toMatchObject({ stderr: 'n1: walpb: crc mismatch\n', exit: 1 })
-  expect(results[7]?.stderr).toMatch(/^n1: member [0-9a-f]+ has already been bootstrapped\n$/)
+  expect(results[5]).toMatchObject({ stderr: 'n1: discovery failed: walpb: crc mismatch\n', exit: 1 })
+  expect(results[7]?.stderr).toMatch(
+    /^n1: discovery failed: member [0-9a-f]+ has already been bootstrapped\n$/,
+  )
 })
 
 test('a member that is paused is not said to run', () => {
@@ -207,7 +209,7 @@ interrupt
 etcdctl put k1 unseen`)
   expect(results[1]).toMatchObject({ stdout: 'PUT\nk1\na\nPUT\nk2\nb\nPUT\nk3\nfrom a pipe\n\n', exit: 130 })
   expect(results[3]?.stdout).toBe('SUCCESS\n\nOK\n\nk1\na\n')
-  expect(results[4]?.stdout).toMatch(/^\{"Header":.*"Canceled":false,"Created":false\}\n$/)
+  expect(results[4]?.stdout).toMatch(/^\{"Header":.*"Canceled":false,"Created":false,"CancelReason":""\}\n$/)
   expect(results[8]).toMatchObject({ stdout: 'OK\n', exit: 0 })
 })
 

@@ -185,7 +185,9 @@ etcdctl member promote $n4 --endpoints=127.0.0.1:2379`)
 })
 
 test('a server gives a request five seconds and two election time-outs', () => {
-  const { sim } = play(`set electionMs=5000
+  // The 3.4 client reports the server's timeout. Newer ones retry until their own deadline.
+  const { sim } = play(`set release=3.4
+set electionMs=5000
 wait until leader
 transfer n1
 wait 1s

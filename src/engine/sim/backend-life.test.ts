@@ -18,6 +18,8 @@ import {
 } from '../../../tests/support/runs.ts'
 
 const BIG = 'x'.repeat(3000)
+/** For tests that expect the log lines of 3.4. */
+const ETCD_3_4 = { release: '3.4.23' } as const
 
 function filled(puts: number, changes: Parameters<typeof cluster>[2] = {}): Simulation {
   const sim = cluster(3, 2, changes)
@@ -42,6 +44,7 @@ describe('a compaction', () => {
     const sim = filled(60)
     const { name, server } = leader(sim)
     const full = sizes(sim, name)
+    const others = followers(sim).map((other) => [other, sizes(sim, other).total] as const)
     const revision = server?.kv.rev ?? 0
     ask(sim, name, { verb: 'compaction', revision, physical: true })
     expect(eventsOf(sim, 'compacted')).toMatchObject([{ member: name, revision, auto: false }])
@@ -58,12 +61,12 @@ describe('a compaction', () => {
       { member: name, stage: 'begun' },
       { member: name, stage: 'done', before, after: sizes(sim, name).total },
     ])
-    for (const other of followers(sim)) expect(sizes(sim, other).total).toBeGreaterThanOrEqual(full.total)
+    for (const [other, total] of others) expect(sizes(sim, other).total).toBeGreaterThanOrEqual(total)
     expect(sim.member(name).disk.bytesOf(DB_PATH)).toBe(sizes(sim, name).total)
   })
 
   it('whose process dies between its two marks goes on with the next one, and says so', () => {
-    const sim = filled(2)
+    const sim = filled(2, ETCD_3_4)
     const { name } = leader(sim)
     for (let i = 0; i < 30; i++) {
       const op = (k: number) => ({ verb: 'put', key: `t${i}-${k}`, value: 'v' }) as const
@@ -97,7 +100,7 @@ describe('a compaction', () => {
 
 describe('a defragmentation', () => {
   it('keeps who asks that member for keys waiting, and nobody else; raft goes on', () => {
-    const sim = filled(40, { fsyncMs: 400 })
+    const sim = filled(40, { ...ETCD_3_4, fsyncMs: 400 })
     const [slow = '', other = ''] = followers(sim)
     const { name } = leader(sim)
     sim.apply({ kind: 'client', client: 'c2', request: { verb: 'defragment' }, to: [slow] })
@@ -142,7 +145,7 @@ describe('a defragmentation', () => {
 
 describe('compactions that come by themselves', () => {
   it('by period: the leader compacts to what it knew a period ago, and again each period', () => {
-    const sim = cluster(3, 2, { autoCompactionRetention: '10s' })
+    const sim = cluster(3, 2, { ...ETCD_3_4, autoCompactionRetention: '10s' })
     runUntilLeader(sim)
     for (let second = 0; second < 32; second++) {
       put(sim, leader(sim).name, 'a', String(second))
@@ -161,7 +164,7 @@ describe('compactions that come by themselves', () => {
   })
 
   it('by revision: every five minutes all but the newest are forgotten', () => {
-    const sim = cluster(3, 2, { autoCompactionMode: 'revision', autoCompactionRetention: '5' })
+    const sim = cluster(3, 2, { ...ETCD_3_4, autoCompactionMode: 'revision', autoCompactionRetention: '5' })
     runUntilLeader(sim)
     for (let i = 0; i < 20; i++) put(sim, leader(sim).name, 'a', String(i))
     runFor(sim, 310)

@@ -2,7 +2,6 @@ import { defined } from '../../base/assert.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import { isStream, type ClientRequest } from '../../run/input/client-request.ts'
 import type { Name } from '../../run/input/input.ts'
-import { playsAsBefore } from '../../run/recording/config.ts'
 import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import { factsOf, type Release } from '../../run/releases/releases.ts'
 import type { SimMicros } from '../../run/position.ts'
@@ -134,12 +133,7 @@ export function timeOut(cluster: Cluster, request: number): void {
   const hasLeader = cluster.member(to).server?.nodeLead !== ID_NONE
   const byServer = accepted && endedByServer(what) && deadline < patientUntil
   const { release } = cluster.config
-  if (
-    byServer &&
-    cluster.at < patientUntil &&
-    !playsAsBefore(cluster.config) &&
-    !canEnd(cluster, to, request)
-  ) {
+  if (byServer && cluster.at < patientUntil && !canEnd(cluster, to, request)) {
     keepRequest(cluster, open.client, { ...open.opened, deadline: patientUntil })
     return cluster.schedule(patientUntil, cluster.cause, { kind: 'client-timeout', request })
   }

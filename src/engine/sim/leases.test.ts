@@ -182,7 +182,8 @@ test('a watch on a cut-off member hears nothing until it is healed, and then eve
 })
 
 test('a full backend raises an alarm everywhere, refuses what writes, and takes it again when there is room', () => {
-  const sim = cluster(3, 1, { quotaBytes: 60_000 })
+  // With the db size of 3.4 and this quota, a put passes the check at the API and fails the one at apply time.
+  const sim = cluster(3, 1, { release: '3.4.23', quotaBytes: 60_000 })
   const { name } = runUntilLeader(sim)
   const big = 'x'.repeat(10_000)
   const statuses = ['a', 'b', 'c', 'd', 'e'].map((key) => put(sim, name, key, big).status)

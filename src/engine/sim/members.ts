@@ -1,7 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ConfState } from '../../pb/raftpb.ts'
 import type { Name } from '../../run/input/input.ts'
-import { playsAsBefore } from '../../run/recording/config.ts'
 import { quorumIn } from '../../run/recording/quorum-in.ts'
 import { factsOf } from '../../run/releases/releases.ts'
 import type { SimMicros } from '../../run/position.ts'
@@ -24,17 +23,11 @@ export function connectedSince(cluster: Cluster, one: SimMember, other: SimMembe
     const back = links.patientSince(other.name, one.name, started)
     return there === null || back === null ? null : Math.max(there, back)
   }
-  const started = playsAsBefore(cluster.config) ? bothRun(one, other) : heardSince(cluster.at, one, other)
+  const started = heardSince(cluster.at, one, other)
   if (started === null) return null
   const there = links.connectedSince(one.name, other.name, cluster.at)
   const back = links.connectedSince(other.name, one.name, cluster.at)
   return there === null || back === null ? null : Math.max(started, there, back)
-}
-
-function bothRun(one: SimMember, other: SimMember): SimMicros | null {
-  return one.status === 'running' && other.status === 'running'
-    ? Math.max(one.startedAt, other.startedAt)
-    : null
 }
 
 /** Where silence breaks a connection: since when neither process has stood still for so long. null: one does now, or is down. */

@@ -30,6 +30,8 @@ const ADD_N4 = {
   learner: false,
 } as const
 const ADD_LEARNER = { ...ADD_N4, learner: true } as const
+/** For tests that expect the log lines or the stricter health check of 3.4. */
+const ETCD_3_4 = { release: '3.4.23' } as const
 
 /** Long enough that every connection is older than the 5 s that count. */
 function settled(members = 3, changes: Partial<ClusterConfig> = {}): Simulation {
@@ -90,8 +92,8 @@ describe('a member that is added', () => {
     expect(put(sim, 'n1', 'a', '1').status).toBe('ok')
   })
 
-  it('is refused while a second one has not started: its connection is missing', () => {
-    const sim = settled()
+  it('is refused by 3.4 while a second one has not started: its connection is missing', () => {
+    const sim = settled(3, ETCD_3_4)
     change(sim, ADD_N4)
     expect(change(sim, { ...ADD_N4, name: 'n5', peerURLs: ['http://127.0.0.1:52380'] })).toBe(
       'error: Error: etcdserver: unhealthy cluster',
@@ -288,8 +290,8 @@ describe('a member that is added again under its own name', () => {
   } as const
 
   /** n3 is gone, its data dir is still there. */
-  function without3(): Simulation {
-    const sim = settled()
+  function without3(changes: Partial<ClusterConfig> = {}): Simulation {
+    const sim = settled(3, changes)
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, 'n3') }, 'n1')).toContain('removed')
     expect(refusesInWords(sim, { kind: 'client', client: 'c1', request: again, to: ['n1'] })).toBe(
       'n3 was removed and still runs',
@@ -324,7 +326,7 @@ describe('a member that is added again under its own name', () => {
   })
 
   it('wiped but not added again it boots under the removed id, is turned away and stops', () => {
-    const sim = without3()
+    const sim = without3(ETCD_3_4)
     sim.apply({ kind: 'wipe', member: 'n3' })
     sim.apply({ kind: 'restart', member: 'n3' })
     runUntil(sim, () => sim.member('n3').status === 'down')
@@ -368,7 +370,7 @@ describe('a promotion that a member without a leader is asked for', () => {
 
 describe('the addresses of a member', () => {
   it('are where a snapshot is posted to: one that moved without a restart gets none', () => {
-    const sim = cluster(3, 1, { snapshotCount: 20, snapshotCatchUpEntries: 5 })
+    const sim = cluster(3, 1, { ...ETCD_3_4, snapshotCount: 20, snapshotCatchUpEntries: 5 })
     runUntilLeader(sim)
     runFor(sim, 6)
     const far = firstFollower(sim)
@@ -417,7 +419,7 @@ describe('a handover', () => {
 })
 
 it('each server logs its life in etcd’s own words', () => {
-  const sim = settled()
+  const sim = settled(3, ETCD_3_4)
   const gone = firstFollower(sim)
   const { name } = leader(sim)
   sim.apply({ kind: 'crash', member: gone })

@@ -186,7 +186,7 @@ class WatchedRun {
     const promised = this.promised.get(member)
     // Before the first Save nothing is promised: a disk without a log is that of a new member.
     if (promised === undefined && !disk.paths().some((path) => path.endsWith('.wal'))) return
-    const found = recover(disk, factsOf('3.4'), SETTINGS.walSegmentBytes)
+    const found = recover(disk, factsOf(this.sim.config.release), SETTINGS.walSegmentBytes)
     const problem = found.ok ? this.problemOf(found.value, promised) : found.error
     if (problem === null || this.broken.length > 20) return
     const where = surviving.map(({ path, bytes }) => `${bytes} B of ${path}`).join()

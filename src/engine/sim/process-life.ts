@@ -1,7 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import type { Member } from '../../pb/membership.ts'
 import type { Name } from '../../run/input/input.ts'
-import { playsAsBefore } from '../../run/recording/config.ts'
 import { serverConfig } from '../../run/recording/server-settings.ts'
 import { factsOf } from '../../run/releases/releases.ts'
 import { memberEntries } from '../etcdserver/initial-members.ts'
@@ -134,9 +133,7 @@ export function resumeProcess(cluster: Cluster, member: SimMember): void {
   member.parked = []
   // Proposals that others handed on wait in a queue of their own (rafthttp's propc): by then the member knows who leads now.
   const isProposal = (task: Task): boolean =>
-    !playsAsBefore(cluster.config) &&
-    task.kind === 'arrive' &&
-    cluster.flights.get(task.flight)?.type === 'MsgProp'
+    task.kind === 'arrive' && cluster.flights.get(task.flight)?.type === 'MsgProp'
   for (const task of parked) if (!isProposal(task)) cluster.reschedule(task, cluster.at)
   for (const task of parked) if (isProposal(task)) cluster.reschedule(task, cluster.at)
   scheduleTick(cluster, member)

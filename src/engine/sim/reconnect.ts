@@ -1,7 +1,6 @@
 import type { ApiResponse } from '../../pb/rpcpb.ts'
 import { isStream, type ClientRequest } from '../../run/input/client-request.ts'
 import type { Name } from '../../run/input/input.ts'
-import { playsAsBefore } from '../../run/recording/config.ts'
 import type { SimRequest } from './client.ts'
 import type { Cluster } from './cluster.ts'
 import type { MemberStatus, SimMember } from './member.ts'
@@ -28,7 +27,6 @@ const ASKED_ONCE: readonly ClientRequest['verb'][] = [
 export function runningOf(cluster: Cluster, names: readonly Name[]): Name | undefined {
   const first = (status: MemberStatus): Name | undefined =>
     names.find((name) => cluster.member(name).status === status && !cluster.member(name).closes)
-  if (playsAsBefore(cluster.config)) return names.find((name) => cluster.member(name).status !== 'down')
   return first('running') ?? first('paused')
 }
 

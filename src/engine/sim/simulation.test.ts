@@ -38,13 +38,13 @@ describe('a fresh cluster', () => {
       ...Array.from({ length: 5 }, () => '2 attributes'),
       '2 version',
     ])
-    expect(facts.at(-1)?.subject).toBe('3.4.0')
+    expect(facts.at(-1)?.subject).toBe('3.7.0')
     expect(new Set(facts.slice(6, 11).map(({ subject }) => subject))).toEqual(new Set(names.values()))
     expect(sim.members.map(({ server }) => server?.applied)).toEqual([12, 12, 12, 12, 12])
-    expect(eventsOf(sim, 'election').filter(({ result }) => result === 'won')).toHaveLength(1)
+    expect(eventsOf(sim, 'election').filter(({ result, pre }) => result === 'won' && !pre)).toHaveLength(1)
   })
 
-  it('proposes 3.0.0 first when a member cannot be asked, and 3.4.0 when it can', () => {
+  it('proposes 3.0.0 first when a member cannot be asked, and 3.7.0 when it can', () => {
     const sim = cluster(3, 2)
     runTo(sim, 0.5)
     sim.apply({ kind: 'pause', member: 'n3' })
@@ -53,7 +53,7 @@ describe('a fresh cluster', () => {
     expect(leader(sim).server?.clusterVersion).toBe('3.0.0')
     sim.apply({ kind: 'resume', member: 'n3' })
     runFor(sim, 6)
-    expect(leader(sim).server?.clusterVersion).toBe('3.4.0')
+    expect(leader(sim).server?.clusterVersion).toBe('3.7.0')
   })
 
   it('says what the node layer says of a first leader', () => {

@@ -64,7 +64,7 @@ describe('a lone member', () => {
     const text = new TextDecoder().decode(file.value.data!)
     expect(text).toContain(`"Path":"/0/members/${hexOf(member!.id)}/raftAttributes"`)
     expect(text).toContain(
-      '"Path":"/0/version","CreatedIndex":0,"ModifiedIndex":0,"ExpireTime":"0001-01-01T00:00:00Z","Value":"3.4.0"',
+      '"Path":"/0/version","CreatedIndex":0,"ModifiedIndex":0,"ExpireTime":"0001-01-01T00:00:00Z","Value":"3.7.0"',
     )
     const db = openBolt(member!.disk.read('member/snap/db'))
     if (!db.ok) throw new Error(db.error)

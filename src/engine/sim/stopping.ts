@@ -1,6 +1,5 @@
 import { isStream } from '../../run/input/client-request.ts'
 import type { Name } from '../../run/name.ts'
-import { playsAsBefore } from '../../run/recording/config.ts'
 import { requestTimeoutOf } from '../../run/recording/request-timeout.ts'
 import type { SimMicros } from '../../run/position.ts'
 import { handOver } from '../etcdserver/server.ts'
@@ -23,7 +22,7 @@ function waitsUntil(cluster: Cluster, { clock }: SimMember): SimMicros {
 export function beginStop(cluster: Cluster, member: SimMember): void {
   if (member.closes) return
   const clients = listenersOf(cluster, member)
-  if (clients.length === 0 || playsAsBefore(cluster.config)) return handOverAndStop(cluster, member)
+  if (clients.length === 0) return handOverAndStop(cluster, member)
   const until = waitsUntil(cluster, member)
   member.closes = true
   cluster.emit({ kind: 'closing', member: member.name, clients, until })

@@ -23,7 +23,7 @@ function graded(lines: string, done: readonly (readonly [number, Input | string]
     ],
     typed: done.flatMap(([s, line]) => (typeof line === 'string' ? [{ pos: at(s), text: line }] : [])),
   }
-  const grade = gradeRun(text, null, run, at(4))
+  const grade = gradeRun(text, run, at(4))
   if (!grade.ok) throw new Error(grade.error)
   const { solved, actions, differs } = grade.value
   return { solved, actions, differs }

@@ -7,14 +7,14 @@ import { defined } from '../../base/assert.ts'
 import { refuse } from '../../base/result.ts'
 import type { Input } from '../../run/input/input.ts'
 import { endOf } from '../../run/position.ts'
-import { defaultConfig, pageConfig } from '../../run/recording/config.ts'
+import { pageConfig } from '../../run/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../run/recording/recording.ts'
 import { gradesCsv, readAttempt } from '../../story/attempts.ts'
 import { lineCompletions } from '../../story/completions.ts'
 import { parseCondition } from '../../story/condition.ts'
 import type { TaskWish } from '../../story/own-task.ts'
 import { proseText } from '../../story/page.ts'
-import { captionedPage, clusterLines } from '../../story/write-page.ts'
+import { captionedPage } from '../../story/write-page.ts'
 import { Player } from '../sim/player.ts'
 import { Budget, BudgetSpent } from './budget.ts'
 import { GoalWatch } from './goal-watch.ts'
@@ -168,7 +168,7 @@ test('a class is graded with a column for each condition, and another seed does 
   const text = classTask()
   const graded = classLinks(text, 4).map((line) => {
     const attempt = readAttempt(line)
-    return { attempt, grade: attempt.run.ok ? gradeAttempt(text, null, attempt.run.value) : refuse('') }
+    return { attempt, grade: attempt.run.ok ? gradeAttempt(text, attempt.run.value) : refuse('') }
   })
   const rows = gradesCsv(graded)
     .split('\n')
@@ -180,7 +180,7 @@ test('a class is graded with a column for each condition, and another seed does 
     ['student 4', 'false', 'false', 'false'],
   ])
   const start = defined(played(text).runs[0], 'it has a run').recording
-  expect(gradeRun(text, null, { ...start, seed: 13 }, endOf(0))).toMatchObject({
+  expect(gradeRun(text, { ...start, seed: 13 }, endOf(0))).toMatchObject({
     value: { differs: ['seed'] },
   })
 })
@@ -190,7 +190,7 @@ test('a run that was sent before is marked with its first sender', () => {
   const [, one = '', other = ''] = classLinks(text, 3)
   const graded = [one, other, one.replace('student 2', 'Bo')].map((line) => {
     const attempt = readAttempt(line)
-    return { attempt, grade: attempt.run.ok ? gradeAttempt(text, null, attempt.run.value) : refuse('') }
+    return { attempt, grade: attempt.run.ok ? gradeAttempt(text, attempt.run.value) : refuse('') }
   })
   const rows = gradesCsv(graded).trim().split('\n')
   expect(rows.map((row) => row.split(',')[8])).toEqual(['same run as', '', '', 'student 2'])
@@ -233,11 +233,4 @@ test('every condition that is suggested can be read', () => {
   })
   expect(suggested).toContain('3 have color=red on disk')
   for (const text of suggested) expect(parseCondition(text).text).toBe(text)
-})
-
-test('a page can say that its cluster is of an older link of 3.4', () => {
-  const config = { ...defaultConfig(3, '3.4'), asBefore: true }
-  expect(clusterLines({ seed: 1, config })).toMatchObject({
-    value: expect.arrayContaining(['set asBefore=true']) as unknown,
-  })
 })

@@ -19,7 +19,6 @@ export type GuideQuestion =
   | {
       readonly about: 'grade'
       readonly text: string
-      readonly id: string | null
       readonly recording: Recording
       readonly until: Pos
     }

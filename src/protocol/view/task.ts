@@ -31,7 +31,6 @@ export type TaskQuestion =
   | {
       readonly about: 'attempt'
       readonly text: string
-      readonly id: string | null
       readonly run: { readonly recording: Recording; readonly until: Pos } | null
     }
   /** A page that is being written, with all its proofs. */

@@ -4,7 +4,7 @@ import type { Name } from '../name.ts'
 export const READER: Name = 'you'
 /** Whose line one of a lab script is that does not say so (`as c2 etcdctl …`). */
 export const SCRIPT_CLIENT: Name = 'c1'
-/** Who writes by itself (`workload`). In runs recorded before it had a name it is c1. */
+/** The client that sends the background writes of the `workload` setting. */
 export const BACKGROUND_CLIENT: Name = 'app'
 
 export function isClientName(name: Name): boolean {

@@ -6,7 +6,7 @@ import type { FieldReader } from './field-reader.ts'
 import type { Name } from '../name.ts'
 import { durationText, parseMicros } from '../position-text.ts'
 import type { SimMicros } from '../position.ts'
-import { NEWEST, parseRecordedRelease, parseRelease, type Release } from '../releases/releases.ts'
+import { NEWEST, parseRelease, type Release } from '../releases/releases.ts'
 import { isSetting, type ServerFlags, settingOf } from '../recording/server-settings.ts'
 import { readRequest } from './request-parse.ts'
 
@@ -318,9 +318,8 @@ export function oneOf<const T extends string>(words: readonly [T, ...T[]]): Inpu
   return { read: (reader, value, at) => reader.oneOf(value, at, words) }
 }
 
-/** As recordings have it: a minor alone is from before patches could be named. */
 export function readRelease(reader: FieldReader, value: unknown, at: string): Release {
-  const release = parseRecordedRelease(reader.text(value, at, 40))
+  const release = parseRelease(reader.text(value, at, 40))
   if (!release.ok) reader.refuse(`${at}: ${release.error}`)
   return release.ok ? release.value : NEWEST
 }

@@ -1,7 +1,7 @@
 import type { AutoCompactionMode } from './auto-compaction.ts'
 import { BACKGROUND_CLIENT } from '../input/client-name.ts'
 import type { Name } from '../name.ts'
-import { minorFactsOf, releaseNamed, type Release, type ReleaseName } from '../releases/releases.ts'
+import { minorFactsOf, NEWEST, releaseNamed, type Release, type ReleaseName } from '../releases/releases.ts'
 
 /** What a run's cluster is made of. Every field is recorded; times carry their unit in the name. */
 export interface ClusterConfig {
@@ -29,7 +29,7 @@ export interface ClusterConfig {
   readonly workload: number
   /** Its values are filled up to so many bytes. */
   readonly workloadBytes: number
-  /** `app`; in recordings that do not name it, c1. */
+  /** The client that sends the workload. */
   readonly workloadClient: Name
   /** Whom an etcdctl line without `--endpoints` asks: the members that run, or all addresses that the cluster began with. */
   readonly endpoints: (typeof ENDPOINTS)[number]
@@ -45,8 +45,6 @@ export interface ClusterConfig {
   readonly rulesOff: readonly RuleName[]
   /** What the members' disks hold at the start, as `data-dirs.ts` packs it; absent: nothing, and everybody boots. */
   readonly dataDirs?: string
-  /** It was recorded on 3.4 before version 5: see `playsAsBefore`. */
-  readonly asBefore?: boolean
 }
 
 export interface ConfiguredMember {
@@ -76,8 +74,8 @@ export const RULE_NAMES = [
 
 export type RuleName = (typeof RULE_NAMES)[number]
 
-/** Three members (Node) or five (page), with etcd's defaults and ours. */
-export function defaultConfig(members: number, name: ReleaseName = '3.4'): ClusterConfig {
+/** A cluster with the defaults of etcd release `name` and of the simulated network and disks. */
+export function defaultConfig(members: number, name: ReleaseName = NEWEST): ClusterConfig {
   const [release, { defaults }] = [releaseNamed(name), minorFactsOf(name)]
   return {
     release,
@@ -112,14 +110,6 @@ export function defaultConfig(members: number, name: ReleaseName = '3.4'): Clust
   }
 }
 
-/**
- * DIFF(etcd): members of 3.4 in recordings from before version 5 do as they did then, also where this simulation had learnt better for
- * newer releases. `release`: of the member, where that counts.
- */
-export function playsAsBefore({ asBefore, release: first }: ClusterConfig, release = first): boolean {
-  return asBefore === true && release.startsWith('3.4.')
-}
-
 /** The same cluster on another release: what is as it was by default, is as it is by default there. */
 export function withRelease(config: ClusterConfig, name: ReleaseName): ClusterConfig {
   const [release, { defaults: after }] = [releaseNamed(name), minorFactsOf(name)]
@@ -135,9 +125,9 @@ export function withRelease(config: ClusterConfig, name: ReleaseName): ClusterCo
 
 /**
  * What a page plays when its address says nothing else: a put a virtual second, and a WAL and snapshots small enough that a reader
- * sees a segment full, cut, released and purged. etcd's own are 64,000,000 bytes and 100,000 entries.
+ * sees a segment full, cut, released and purged. etcd's own are 64,000,000 bytes and 10,000 entries (100,000 before 3.6).
  */
-export function pageConfig(members: number, release: ReleaseName): ClusterConfig {
+export function pageConfig(members: number, release: ReleaseName = NEWEST): ClusterConfig {
   return { ...defaultConfig(members, release), workload: 1, walSegmentBytes: 4096, snapshotCount: 50 }
 }
 

@@ -1,7 +1,6 @@
 import { BACKGROUND_CLIENT } from '../input/client-name.ts'
 import { pageConfig } from './config.ts'
 import type { Pos } from '../position.ts'
-import { NEWEST } from '../releases/releases.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
 
 /**
@@ -11,7 +10,7 @@ import { RECORDING_VERSION, type RecordedInput, type Recording } from './recordi
 export const OPENING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
-  config: pageConfig(5, NEWEST),
+  config: pageConfig(5),
   inputs: ['apple', 'banana', 'cherry'].map((key, i): RecordedInput => ({
     pos: { at: 1_500_000 + i * 250_000, seq: 0 },
     input: {
@@ -30,7 +29,7 @@ export const OPENING: Recording = {
 export const GREETING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
-  config: { ...pageConfig(5, NEWEST), workload: 0 },
+  config: { ...pageConfig(5), workload: 0 },
   inputs: [
     ...['milk', 'eggs'].map((key, i): RecordedInput => ({
       pos: { at: 1_300_000 + i * 100_000, seq: 0 },

@@ -5,13 +5,7 @@ import { readClient } from '../input/input-fields.ts'
 import { newMembersOf, readInput } from '../input/input-parse.ts'
 import { comparePos, END_OF_INSTANT, START, type Pos } from '../position.ts'
 import { parsePos } from '../position-text.ts'
-import {
-  RECORDING_VERSION,
-  type RecordedInput,
-  type Recording,
-  type RecordingVersion,
-  type Typed,
-} from './recording.ts'
+import { RECORDING_VERSION, type RecordedInput, type Recording, type Typed } from './recording.ts'
 import { readSettings, refusesConfig } from './settings.ts'
 import { LONGEST_LINE } from '../input/terminal-keys.ts'
 
@@ -20,15 +14,14 @@ const AT_MOST = 24 * 3_600_000_000
 
 /**
  * A recording from outside, or one sentence that names the field that is wrong. Positions are taken as records
- * and as they are printed (`"12.480017s+3"`). Nothing unknown is passed over: it could mean another run. Keeps its version:
- * `openRecording` makes it one of this.
+ * and as they are printed (`"12.480017s+3"`). Nothing unknown is passed over: it could mean another run.
  */
 export function parseRecording(value: unknown): Result<Recording> {
   const reader = new FieldReader()
   const version =
     typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined
   if (version === undefined) return refuse('This is not a recording: it has no version.')
-  if (!isPlayed(version)) return refuse(versionRefusal(version))
+  if (version !== RECORDING_VERSION) return refuse(versionRefusal(version))
   const record = reader.record(value, 'recording', ['version', 'seed', 'config', 'inputs'], ['typed', 'end'])
   const seed = reader.whole(record.seed, 'recording.seed', 0, Number.MAX_SAFE_INTEGER)
   const config = readConfig(reader, record.config, 'recording.config')
@@ -57,16 +50,12 @@ export function parseConfig(value: unknown): Result<ClusterConfig> {
   return reader.problem === null ? ok(config) : refuse(`This configuration is refused: ${reader.problem}.`)
 }
 
-function isPlayed(version: unknown): version is RecordingVersion {
-  return Number.isInteger(version) && Number(version) >= 1 && Number(version) <= RECORDING_VERSION
-}
-
 function versionRefusal(version: unknown): string {
   const named =
     typeof version === 'number' || typeof version === 'string'
       ? `version ${String(version).slice(0, 20)}`
-      : 'no known version'
-  return `This recording is of ${named}; this etcdscope plays versions 1 to ${RECORDING_VERSION}.`
+      : 'an invalid version'
+  return `This recording has ${named}, but this etcdscope only plays version ${RECORDING_VERSION}.`
 }
 
 function readConfig(reader: FieldReader, value: unknown, path: string): ClusterConfig {

@@ -3,14 +3,10 @@ import type { Input, Name } from '../input/input.ts'
 import type { Pos } from '../position.ts'
 
 /**
- * Whoever changes what a recording plays raises this and adds the number to `RecordingVersion`. The compiler then asks
- * what becomes of the recordings before it (`open-recording.ts`) and how their readers are told, in both languages; a
- * test asks for the new hashes (`tests/recordings`).
+ * The only recording version that this build plays. Raise it when existing recordings would play differently, and
+ * refresh the hashes in `tests/recordings`.
  */
-export const RECORDING_VERSION = 5
-export type RecordingVersion = 1 | 2 | 3 | 4 | 5
-/** Those that changed something. */
-export type LaterVersion = Exclude<RecordingVersion, 1>
+export const RECORDING_VERSION = 1
 
 /**
  * A whole run: everything else follows from it, bit for bit.
@@ -18,7 +14,7 @@ export type LaterVersion = Exclude<RecordingVersion, 1>
  * itself a step of that instant.
  */
 export interface Recording {
-  readonly version: RecordingVersion
+  readonly version: typeof RECORDING_VERSION
   readonly seed: number
   readonly config: ClusterConfig
   readonly inputs: readonly RecordedInput[]
@@ -36,7 +32,7 @@ export interface Typed {
   readonly pos: Pos
   readonly text: string
   readonly apart?: true
-  /** Whose line it is; absent: c1's, as a script's are, and the reader's were. */
+  /** The client that typed the line. Defaults to c1, as in lab scripts. */
   readonly client?: Name
 }
 

@@ -1,6 +1,5 @@
 import { addressProblemText } from './address-problem.ts'
 import { expectedText } from './expected.ts'
-import type { LaterVersion } from './recording.ts'
 import type { PlainRefusal, Refusal } from './refusal.ts'
 
 const REFUSE_A_VOTE = 'To see one: choose a follower, then Campaign.'
@@ -84,8 +83,6 @@ export function refusalText(r: Refusal): string {
       return `The worker stopped: ${r.claim}.`
     case 'bad-recording':
       return r.problem
-    case 'older-recording':
-      return `This recording is of an earlier etcdscope and takes another course here: ${r.changed.map((version) => SINCE[version]).join('; ')}.`
     case 'plays-otherwise':
       return `This link is of etcdscope ${r.engine}, where at this moment ${expectedText(r.was)}. Here the same run takes another course.`
     case 'bad-address':
@@ -100,14 +97,6 @@ export function refusalText(r: Refusal): string {
     default:
       return PLAIN[r.why]
   }
-}
-
-/** What each version plays otherwise than the ones before it. */
-const SINCE: Readonly<Record<LaterVersion, string>> = {
-  2: 'messages that were dropped or delayed by hand are let through',
-  3: 'a process that ends breaks its clients’ connections, a wall is noticed after five seconds, and a leader beside a slow disk goes on sending heartbeats',
-  4: '`endpoint status` says the term of the last applied entry, which a candidate’s own term may be ahead of',
-  5: 'learners, users, full disks and silent members behave as in the real patch release',
 }
 
 const PLAIN: Readonly<Record<PlainRefusal, string>> = {

@@ -1,6 +1,5 @@
 import type { Expected } from './expected.ts'
 import type { Name } from '../input/input.ts'
-import type { LaterVersion } from './recording.ts'
 
 /** Why an Input makes no sense now: what the engine refuses before it is made. */
 export type ActionRefusal =
@@ -60,8 +59,6 @@ export type PageRefusal =
   | { readonly why: 'worker-stopped'; readonly claim: string }
   /** Of a recording: `problem` names the field, in the words of the program that read it. */
   | { readonly why: 'bad-recording'; readonly problem: string }
-  /** It is played, but not as it was: the versions since whose changes are felt. */
-  | { readonly why: 'older-recording'; readonly changed: readonly LaterVersion[] }
   /** A link's moment shows something else than it did when `engine` wrote it. */
   | {
       readonly why: 'plays-otherwise'
@@ -115,5 +112,5 @@ export type Refusal =
 
 /** What a link shows differs from what it did: it is loaded all the same. */
 export function isNewsOfRun({ why }: Refusal): boolean {
-  return why === 'older-recording' || why === 'plays-otherwise'
+  return why === 'plays-otherwise'
 }

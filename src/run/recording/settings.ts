@@ -1,6 +1,6 @@
 import { ok, refuse, type Result } from '../../base/result.ts'
 import { AUTO_COMPACTION_MODES, autoCompactionOf } from './auto-compaction.ts'
-import { isClientName, SCRIPT_CLIENT } from '../input/client-name.ts'
+import { isClientName } from '../input/client-name.ts'
 import {
   defaultConfig,
   ENDPOINTS,
@@ -20,8 +20,8 @@ interface Setting<T> {
   read(reader: FieldReader, value: unknown, path: string): T
   /** From a text, as an address, a script and `--set` give it; absent: nobody types it. */
   parse?(text: string, key: string): Result<T>
-  /** With what a recording plays that was made before this setting existed; absent: every recording has it. */
-  readonly before?: T | undefined
+  /** A recording may omit this field. */
+  readonly optional?: true
 }
 
 /** Every field of the configuration: who adds one there is asked by the compiler for its line here. */
@@ -32,14 +32,13 @@ const SETTINGS = {
       const release = parseRelease(text)
       return release.ok ? release : refuse(`${key}: ${release.error}`)
     },
-    before: '3.4.23',
   },
   initialCluster: { read: readMembers, parse: parseMembers },
   token: {
     read: (reader, value, path) => reader.text(value, path, 200),
     parse: (text, key) => (text === '' ? refuse(`${key} must not be empty`) : ok(text)),
   },
-  autoStart: { ...truth(), before: true },
+  autoStart: truth(),
   heartbeatMs: whole(1, 10_000),
   electionMs: whole(5, 50_000),
   latencyMs: whole(0, 60_000),
@@ -54,8 +53,8 @@ const SETTINGS = {
   maxSizePerMsg: whole(1, 1_000_000_000),
   maxInflightMsgs: whole(1, 100_000),
   workload: whole(0, 1000),
-  workloadBytes: { ...whole(0, 2000), before: 0 },
-  workloadClient: { read: readClient, before: SCRIPT_CLIENT },
+  workloadBytes: whole(0, 2000),
+  workloadClient: { read: readClient },
   endpoints: {
     read: (reader, value, path) => reader.oneOf(value, path, ENDPOINTS),
     parse(text, key) {
@@ -64,7 +63,6 @@ const SETTINGS = {
         ? refuse(`${key} is ${ENDPOINTS.join(' or ')}, not "${text}"`)
         : ok(endpoints)
     },
-    before: 'running',
   },
   epochMs: whole(0, 8_000_000_000_000),
   preVote: truth(),
@@ -79,21 +77,15 @@ const SETTINGS = {
         ? refuse(`${key} is ${AUTO_COMPACTION_MODES.join(' or ')}, not "${text}"`)
         : ok(mode)
     },
-    before: 'periodic',
   },
   autoCompactionRetention: {
     read: (reader, value, path) => reader.text(value, path, 40),
     parse: (text, key) => (text === '' ? refuse(`${key} must not be empty`) : ok(text)),
-    before: '0',
   },
   rulesOff: { read: readRules, parse: parseRules },
   // Only the engine unpacks it, and refuses what it cannot.
-  dataDirs: { read: (reader, value, path) => reader.text(value, path, 2 ** 24), before: undefined },
-  asBefore: { ...truth(), before: undefined },
+  dataDirs: { read: (reader, value, path) => reader.text(value, path, 2 ** 24), optional: true },
 } as const satisfies { readonly [K in keyof ClusterConfig]-?: Setting<ClusterConfig[K]> }
-
-/** What etcd uses where our defaults are smaller for a reader's sake. */
-const ETCD_DEFAULTS = { snapshotCount: 100_000, walSegmentBytes: 64_000_000 } as const
 
 /** Whatever can be typed: two names stand for several fields. */
 export const SETTING_KEYS: readonly string[] = [
@@ -106,7 +98,10 @@ export const SETTING_KEYS: readonly string[] = [
 
 /** `config` with one setting changed, given as text; what it means together is judged by `refusesConfig`. */
 export function applySetting(config: ClusterConfig, key: string, text: string): Result<ClusterConfig> {
-  if (key === 'etcd-defaults') return ok({ ...config, ...ETCD_DEFAULTS })
+  if (key === 'etcd-defaults') {
+    const { snapshotCount, walSegmentBytes } = defaultConfig(1, config.release)
+    return ok({ ...config, snapshotCount, walSegmentBytes })
+  }
   if (key === 'members') {
     return /^[1-9]$/.test(text)
       ? ok({ ...config, initialCluster: defaultConfig(Number(text)).initialCluster })
@@ -125,17 +120,13 @@ export function applySetting(config: ClusterConfig, key: string, text: string): 
 /** A configuration as a recording has it: a field that is wrong is told to `reader`. */
 export function readSettings(reader: FieldReader, value: unknown, path: string): ClusterConfig {
   const settings = Object.entries(SETTINGS as Readonly<Record<string, Setting<unknown>>>)
-  const [later, always] = [true, false].map((is) =>
-    settings.filter(([, setting]) => 'before' in setting === is).map(([key]) => key),
-  )
-  const record = reader.record(value, path, always ?? [], later)
-  const fields = settings.map(([key, setting]) => [
-    key,
-    record[key] === undefined && 'before' in setting
-      ? setting.before
-      : setting.read(reader, record[key], `${path}.${key}`),
-  ])
-  return Object.fromEntries(fields.filter(([, read]) => read !== undefined)) as ClusterConfig
+  const keys = (optional: boolean): string[] =>
+    settings.filter(([, setting]) => (setting.optional ?? false) === optional).map(([key]) => key)
+  const record = reader.record(value, path, keys(false), keys(true))
+  const fields = settings
+    .filter(([key, { optional }]) => optional !== true || record[key] !== undefined)
+    .map(([key, setting]) => [key, setting.read(reader, record[key], `${path}.${key}`)])
+  return Object.fromEntries(fields) as ClusterConfig
 }
 
 /** Settings that are whole numbers. */

@@ -17,12 +17,9 @@ it('a patch is a release; a minor stands for its newest patch, but 3.4 for the o
     })
 })
 
-it('what was recorded before patches could be named keeps the one that it was played with', () => {
-  const recorded = ['3.4', '3.5', '3.6', '3.7', '3.6.17'].map((release) => {
-    const config = parseConfig({ ...defaultConfig(3), release })
-    return config.ok && config.value.release
-  })
-  expect(recorded).toEqual(['3.4.23', '3.5.33', '3.6.14', '3.7.1', '3.6.17'])
+it('a minor means the same patch in a recording as in a setting', () => {
+  const recorded = parseConfig({ ...defaultConfig(3), release: '3.6' })
+  expect(recorded.ok && recorded.value.release).toBe('3.6.17')
   const typed = applySetting(defaultConfig(3), 'release', '3.6')
   expect(typed.ok && typed.value).toMatchObject({ release: '3.6.17', snapshotCount: 10_000 })
 })

@@ -16,18 +16,16 @@ interface Patches {
   readonly last: number
   /** What the minor stands for: the newest; of 3.4 the one that Debian ships. */
   readonly usual: number
-  /** What it stood for before patches could be named. Recordings and links from then keep it. */
-  readonly before: number
 }
 
 const PATCHES: Readonly<Record<Minor, Patches>> = {
-  '3.4': { last: 45, usual: 23, before: 23 },
-  '3.5': { last: 37, usual: 37, before: 33 },
-  '3.6': { last: 17, usual: 17, before: 14 },
-  '3.7': { last: 4, usual: 4, before: 1 },
+  '3.4': { last: 45, usual: 23 },
+  '3.5': { last: 37, usual: 37 },
+  '3.6': { last: 17, usual: 17 },
+  '3.7': { last: 4, usual: 4 },
 }
 
-/** What is begun anew runs this one; a recording or an address that names none is of the first minor. */
+/** The default release of every run. */
 export const NEWEST: Release = usualPatch('3.7')
 
 export function usualPatch(minor: Minor): Release {
@@ -37,11 +35,6 @@ export function usualPatch(minor: Minor): Release {
 /** The release that a name stands for. */
 export function releaseNamed(name: ReleaseName): Release {
   return isMinor(name) ? usualPatch(name) : name
-}
-
-/** The one that a recording or a link means: a minor alone was written before patches could be named. */
-export function parseRecordedRelease(text: string): Result<Release> {
-  return isMinor(text) ? ok<Release>(`${text}.${PATCHES[text].before}`) : parseRelease(text)
 }
 
 /** `3.6.17`, or `3.6` for its usual patch. Refuses in one sentence that ends without a stop. */

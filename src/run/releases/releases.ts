@@ -22,7 +22,6 @@ export {
   minorNameOf,
   MINORS,
   NEWEST,
-  parseRecordedRelease,
   parseRelease,
   type Release,
   releaseNamed,

@@ -22,7 +22,7 @@ export interface Judged {
   readonly parts: readonly boolean[]
   /** For what is said when it is solved. */
   readonly facts: Facts
-  /** The run begins otherwise than the exercise: as it did in an earlier edition, or as it never did. */
+  /** The run's setup differs from the exercise's, so it cannot solve it. */
   readonly otherwise: boolean
 }
 

@@ -15,7 +15,7 @@ afterEach(() => {
 test('a broken promise leads back to where the missing rule first made a difference', async () => {
   const config = { ...defaultConfig(3), preVote: false, rulesOff: ['majority-quorum'] as const }
   const recording: Recording = {
-    version: 3,
+    version: 1,
     seed: 1,
     config,
     inputs: [

@@ -4,10 +4,9 @@ import type { Recording } from '../../run/recording/recording.ts'
 import type { Session } from '../../session/session.ts'
 import { remember, remembered } from '../../session/store/stored.ts'
 
-/** Whether this browser has seen all of the page: then it is there at once. A reader from before the opening has left other traces. */
+/** Whether the reader has finished or skipped the tour in this browser. */
 export function knowsAll(): boolean {
-  const shows = remembered('shows')
-  return shows === null ? remembered('progress') !== null || remembered('tape') !== null : shows === 'all'
+  return remembered('shows') === 'all'
 }
 
 /** The whole page, from now on. `over`: its last sentence stays until somebody acts. */

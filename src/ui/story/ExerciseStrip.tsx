@@ -58,7 +58,7 @@ export function ExerciseStrip({ now, guide, children }: Tried & { readonly child
               t('failed')
             ) : isSolved ? (
               <>
-                <b>{t('solvedSaid')}</b> {otherwise ? t('solvedEarlier') : words(solved[0])}
+                <b>{t('solvedSaid')}</b> {words(solved[0])}
               </>
             ) : (
               words(stop?.say)

@@ -62,7 +62,7 @@ function Class({ isCopy, rows }: { readonly isCopy: boolean; readonly rows: read
     (only ?? outcomeOf(row)) === outcomeOf(row) &&
     row.attempt.who.toLowerCase().includes(sought.trim().toLowerCase())
   const { title = t('unread'), goals = [] } =
-    rows.flatMap(({ grade }) => (grade.ok && !grade.value.firstEdition ? [grade.value] : []))[0] ?? {}
+    rows.flatMap(({ grade }) => (grade.ok ? [grade.value] : []))[0] ?? {}
   return (
     <div>
       <h3>

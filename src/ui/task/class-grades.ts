@@ -47,8 +47,7 @@ async function gradeOf(
 ): Promise<Graded['grade']> {
   const page = await loadPage(source, session.store.getState().view.lang)
   if (!page.ok) return page
-  const id = source.kind === 'exercise' ? source.id : null
-  const answer = await session.askGuide({ about: 'attempt', text: page.value.text, id, run })
+  const answer = await session.askGuide({ about: 'attempt', text: page.value.text, run })
   return answer?.result ?? refuse('this run could not be played')
 }
 

@@ -209,7 +209,7 @@ test('a line of several requests is one action: an act in the middle of it does 
   await page.ask({ kind: 'act', at: endOf(at + 10_000), input: { kind: 'resume', member: 'n1' } })
   const [line] = (await page.console(endOf(at + 6_000_000))).lines
   expect(line?.exit).toBe(0)
-  expect(line?.pieces[0]?.text.match(/3\.4\.23/g)).toHaveLength(3)
+  expect(line?.pieces[0]?.text.match(/3\.7\.4/g)).toHaveLength(3)
   await page.ask({ kind: 'undo', at: page.window.pos, input: null })
   await page.ask({ kind: 'undo', at: page.window.pos, input: null })
   await page.ask({ kind: 'undo', at: page.window.pos, input: null })
@@ -242,7 +242,7 @@ test('lab verbs work without their prefix, waits last, and a line that says noth
     'version → queues',
   ])
   const shown = await page.shown(seconds(8))
-  expect(shown.at(-1)).toBe('version → etcdctl version: 3.4.23\nAPI version: 3.4\n0')
+  expect(shown.at(-1)).toBe('version → etcdctl version: 3.7.4\nAPI version: 3.7\n0')
 })
 
 test('a script’s line does not wait for the console, and its answer is the line’s', async () => {

@@ -27,7 +27,7 @@ export function answerGuide(question: GuideQuestion): Result<GuideView> {
     case 'goal':
       return withinBudget(() => judged(question))
     case 'grade': {
-      const grade = gradeRun(question.text, question.id, question.recording, question.until)
+      const grade = gradeRun(question.text, question.recording, question.until)
       return grade.ok ? ok({ about: 'grade', grade: grade.value }) : grade
     }
     case 'two-runs':

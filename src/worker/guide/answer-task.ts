@@ -23,7 +23,7 @@ export function answerTask(question: TaskQuestion): TaskView {
     case 'way':
       return { about, result: withinBudget(() => way(question)) }
     case 'attempt':
-      return { about, result: gradeAttempt(question.text, question.id, question.run) }
+      return { about, result: gradeAttempt(question.text, question.run) }
     case 'draft':
       return { about, result: playStory(question.text, { seed: 1, stranger: true, proves: true }) }
   }

@@ -219,7 +219,7 @@ describe('if it lost power now', () => {
     const item = records(disk(sim, name)).find(({ entry }) => entry?.key === 'k2')!
     const { path } = disk(sim, name).strips[0]!
     sim.apply({ kind: 'flip-byte', member: name, file: path, offset: item.offset + 20 })
-    const text = 'walpb: crc mismatch'
+    const text = 'discovery failed: walpb: crc mismatch'
     expect(power(sim, name).start).toEqual({ kind: 'dies', text })
     const damaged = disk(sim, name, { chosen: { path, offset: item.offset } })
     expect(damaged.strips[0]!.broken).toMatchObject({ offset: item.offset, kind: 'corrupt' })

@@ -17,7 +17,7 @@ it('tells of each member what it would answer to endpoint status, and nothing of
     if (name === down?.name) expect(status).toBeNull()
     else
       expect(status).toEqual({
-        version: '3.4.23',
+        version: '3.7.4',
         dbSize: sim.member(name).server?.backend.size.total,
         raftTerm: 2,
         errors: [],

@@ -1,13 +1,11 @@
-import { playsAsBefore } from '../../../run/recording/config.ts'
 import type { ServerHost, ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { serve } from './serve.ts'
 
 /** A server listens to clients once the cluster has applied its name; what they ask before waits in the sockets. Peers are heard at once. */
 export function waitsForStart(server: ServerState, asked: ServerRequest): boolean {
-  const { api, options } = server
-  if (api.early === null || asked.via !== null || playsAsBefore(options.config, options.etcd.release))
-    return false
+  const { api } = server
+  if (api.early === null || asked.via !== null) return false
   api.early = [...api.early, asked]
   return true
 }

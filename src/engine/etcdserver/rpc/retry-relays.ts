@@ -1,6 +1,5 @@
 import { ID_NONE } from '../../../base/id64.ts'
 import { isStream, type ClientRequest } from '../../../run/input/client-request.ts'
-import { playsAsBefore } from '../../../run/recording/config.ts'
 import type { PendingRelay } from './api-state.ts'
 import { runLoop } from '../ready-loop.ts'
 import { ERRORS } from './errors.ts'
@@ -23,7 +22,7 @@ export function retryRelays(server: ServerState, host: ServerHost): void {
     if (stillLeads(server, host.now)) {
       serve(server, relay.asked, host)
       runLoop(server, host)
-    } else if (relay.until <= host.now && !isAskedAgain(server, what)) {
+    } else if (relay.until <= host.now && !isAskedAgain(what)) {
       host.answer(request, failure(server.lead === ID_NONE ? ERRORS.noLeader : ERRORS.timeout))
     } else if (server.lead === ID_NONE || server.isLeader || !host.relay(request, server.lead))
       left.push(relay)
@@ -32,9 +31,6 @@ export function retryRelays(server: ServerState, host: ServerHost): void {
   if (server.api.relays.length > 0) retryLater(server, host)
 }
 
-function isAskedAgain({ options }: ServerState, what: ClientRequest): boolean {
-  return (
-    isStream(what) ||
-    (what.verb === 'lease-timetolive' && !playsAsBefore(options.config, options.etcd.release))
-  )
+function isAskedAgain(what: ClientRequest): boolean {
+  return isStream(what) || what.verb === 'lease-timetolive'
 }

@@ -4,7 +4,6 @@ import type { Id64 } from '../../../base/id64.ts'
 import type { ConfState, Message, Snapshot } from '../../../pb/raftpb.ts'
 import { messageSize } from '../../../pb/raftpb-codec.ts'
 import type { SimMicros } from '../../../run/position.ts'
-import { playsAsBefore } from '../../../run/recording/config.ts'
 import type { FileContent } from '../../disk/disk.ts'
 import { purge } from '../../disk/purge.ts'
 import { parseSegmentPath } from '../../wal/segment-name.ts'
@@ -115,10 +114,10 @@ export function snapshotArrived(server: ServerState, to: Id64, ok: boolean, host
 
 /** The key space comes first, as a file beside the own one; then raft hears of the snapshot. False on a full disk. */
 export function keepReceivedDb(server: ServerState, m: Message, db: FileContent, host: ServerHost): boolean {
-  const { disk, options } = server
+  const { disk } = server
   if (disk.full) return false
   // Own snapshots began earlier, so the WAL names them first: 3.7 starts from the last one that it names.
-  while (server.snapshots.writing.length > 0 && !playsAsBefore(options.config, options.etcd.release)) {
+  while (server.snapshots.writing.length > 0) {
     host.unwake('snapshot-written')
     snapshotWritten(server, host)
   }

@@ -3,6 +3,7 @@ import type { TraceEvent, TraceFacts } from '../../../run/events/trace.ts'
 import {
   cluster,
   eventsOf,
+  followers,
   judge,
   leader,
   put,
@@ -132,9 +133,10 @@ describe('each checker catches the breach of its promise', () => {
   })
 
   it('durability: an acknowledged write that a crash took, with the fsync before the answer switched off', () => {
-    const sim = cluster(3, 1, { rulesOff: ['fsync-before-answer'], fsyncMs: 300 })
+    const sim = cluster(3, 1, { rulesOff: ['fsync-before-answer'] })
     runUntilLeader(sim)
     runFor(sim, 4)
+    for (const member of followers(sim)) sim.apply({ kind: 'slow-disk', member, micros: 300_000 })
     const { name } = leader(sim)
     const checker = durability.create()
     expect(put(sim, name, 'a', '1').status).toBe('ok')

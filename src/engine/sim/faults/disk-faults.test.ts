@@ -70,7 +70,7 @@ describe('a torn write', () => {
     runFor(sim, 1)
     expect(eventsOf(sim, 'crashed').map(({ member }) => member)).toEqual([name])
     sim.apply({ kind: 'restart', member: name })
-    expect(eventsOf(sim, 'log-line').some(({ text }) => text === 'repaired WAL: unexpected EOF')).toBe(true)
+    expect(eventsOf(sim, 'log-line').some(({ text }) => text === 'repaired WAL')).toBe(true)
     const { disk } = sim.member(name)
     const broken = disk.paths().filter((path) => path.endsWith('.wal.broken'))
     expect(broken.map((path) => disk.bytesOf(path) % 512)).toEqual([0])
@@ -100,9 +100,12 @@ describe('a torn write', () => {
       }
       // One that was asked to stop may still be handing over.
       runFor(sim, 8)
-      for (const { name, status } of sim.members)
-        if (status === 'down') sim.apply({ kind: 'restart', member: name })
-      runFor(sim, 8)
+      // Twice, because a torn write that is still armed crashes its member once writes resume.
+      for (let round = 0; round < 2; round++) {
+        for (const { name, status } of sim.members)
+          if (status === 'down') sim.apply({ kind: 'restart', member: name })
+        runFor(sim, 8)
+      }
       expect(found).toEqual([])
       expect(new Set(sim.members.map(({ server }) => server?.kv.hashKv(20))).size).toBe(1)
     }
@@ -117,15 +120,15 @@ describe('a damaged disk', () => {
     runFor(sim, 1)
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
-    expect(lastStop(sim, name)).toBe('walpb: crc mismatch')
+    expect(lastStop(sim, name)).toBe('discovery failed: walpb: crc mismatch')
     expect(sim.member(name).status).toBe('down')
     expect(sim.member(name).server).toBeNull()
     runFor(sim, 3)
     expect(put(sim, leader(sim).name, 'a', 'b').status).toBe('ok')
   })
 
-  it('with an unreadable .snap goes on from the one before, and keeps it as .broken', () => {
-    const sim = busy(1, 30, SMALL)
+  it('with an unreadable .snap 3.4 goes on from the one before, and keeps it as .broken', () => {
+    const sim = busy(1, 30, { ...SMALL, release: '3.4.23' })
     const paths = sim
       .member('n1')
       .disk.paths()
@@ -168,7 +171,7 @@ describe('a damaged disk', () => {
       ends.add(sim.member(name).status === 'running' ? 'running' : lastStop(sim, name))
     }
     expect(ends.has('running')).toBe(true)
-    expect(ends.has('walpb: crc mismatch')).toBe(true)
+    expect(ends.has('discovery failed: walpb: crc mismatch')).toBe(true)
     expect(ends.has('')).toBe(false)
   })
 
@@ -183,7 +186,7 @@ describe('a damaged disk', () => {
     sim.apply({ kind: 'restart', member: name })
     const { id } = sim.member(name)
     const hex = BigInt(`0x${id}`).toString(16)
-    expect(lastStop(sim, name)).toBe(`member ${hex} has already been bootstrapped`)
+    expect(lastStop(sim, name)).toBe(`discovery failed: member ${hex} has already been bootstrapped`)
   })
 
   it('that was wiped while nobody could be asked boots as if it were new', () => {

@@ -167,8 +167,10 @@ describe('a message', () => {
     expect(progress?.state).toBe('StateProbe')
   })
 
-  it('over a silent cut is missed only after five seconds', () => {
-    const sim = led()
+  it('over a silent cut is missed by 3.4 after five seconds', () => {
+    const sim = cluster(3, 1, { release: '3.4.23' })
+    runUntilLeader(sim)
+    runFor(sim, 1)
     const { name } = leader(sim)
     const [other = ''] = followers(sim)
     const id = sim.member(other).id

@@ -3,7 +3,7 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import { halvesOf } from '../../../protocol/view/halves.ts'
 import { together } from '../../../protocol/view/reach.ts'
 import type { World } from '../../../protocol/view/world.ts'
-import { releaseNamed } from '../../../run/releases/releases.ts'
+import { NEWEST } from '../../../run/releases/releases.ts'
 import { endOf, type SimMicros } from '../../../run/position.ts'
 import controls from '../../kit/controls.module.css'
 import { QuorumBar, type Pip } from '../../kit/QuorumBar.tsx'
@@ -16,7 +16,7 @@ import { membersTexts } from './members-texts.ts'
 /** As things are, an addition first, a removal first: what each would make of the quorum, with its button. */
 export function Plans({ world, at }: { readonly world: World; readonly at: number }) {
   const strict = useApp(({ run }) => run.recording?.config.strictReconfigCheck ?? true)
-  const etcd = { release: releaseNamed(useApp(({ run }) => run.recording?.config.release ?? '3.4')) }
+  const etcd = { release: useApp(({ run }) => run.recording?.config.release ?? NEWEST) }
   const running = (name: string): boolean =>
     world.members.some((member) => member.name === name && member.status === 'running')
   const counted = together(halvesOf(world)[0].names, world)
