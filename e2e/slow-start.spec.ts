@@ -35,6 +35,20 @@ test('a worker that throws while it starts is replaced by the fallback', async (
   await leaderOf(page)
 })
 
+test('a lazy panel appears as soon as its chunk arrives, without waiting for a timer', async ({
+  page,
+  site,
+}) => {
+  await page.clock.install({ time: 0 })
+  const release = await holdRequests(page, /part-InspectLens/)
+  await page.goto(`${site}#t=2s&play=0`)
+  await leaderOf(page)
+  await page.clock.pauseAt(3_600_000)
+  await page.getByRole('tab', { name: 'Inspect' }).click()
+  release()
+  await expect(page.getByRole('tabpanel').getByRole('textbox')).toBeVisible()
+})
+
 test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 
