@@ -7,6 +7,8 @@ import { EXIT_ERROR, type CommandShell, type Program, type Resumed } from './pro
 /** Older ones choose their API by `ETCDCTL_API`; newer ones do not know it any more, and say so. */
 const KNOWS_API: ByRelease<boolean> = { '3.4': true, '3.6': false }
 const LOGS_JSON: ByRelease<boolean> = { '3.4': false, '3.5': true }
+/** The line of `flags/flag.go` that logs a shadowed variable. An unknown one is logged eight lines below. */
+const SHADOWED_LINE: ByRelease<number> = { '3.4': 85, '3.6': 86 }
 const SHADOWED =
   'is shadowed by corresponding command-line flag (either unset environment variable or disable flag)'
 
@@ -33,7 +35,9 @@ export function inEnvironment(variables: ReadonlyMap<string, string>, clock: () 
     let next = running.next()
     while (next.done !== true) {
       if (['connect', 'call', 'open'].includes(next.value.kind)) {
-        const lines = ofRelease(LOGS_JSON, shell.release) ? JSON_LINES : PLAIN_LINES
+        const lines = ofRelease(LOGS_JSON, shell.release)
+          ? jsonLines(ofRelease(SHADOWED_LINE, shell.release))
+          : PLAIN_LINES
         if (shadowed !== null) {
           shell.err(lines.shadowed(timeOf(clock()), shadowed))
           return EXIT_ERROR
@@ -56,14 +60,14 @@ export function inEnvironment(variables: ReadonlyMap<string, string>, clock: () 
 const jsonLine = (level: string, ts: string, line: number, msg: string, variable: string): string =>
   `${JSON.stringify({ level, ts: `${ts}Z`, caller: `flags/flag.go:${line}`, msg, 'environment-variable': variable })}\n`
 
-const JSON_LINES = {
+const jsonLines = (line: number) => ({
   unknown: (ts: string, variable: string) =>
-    jsonLine('warn', ts, 94, 'unrecognized environment variable', variable),
+    jsonLine('warn', ts, line + 8, 'unrecognized environment variable', variable),
   shadowed: (ts: string, name: string) =>
-    jsonLine('fatal', ts, 86, `conflicting environment variable ${SHADOWED})`, name),
-}
+    jsonLine('fatal', ts, line, `conflicting environment variable ${SHADOWED})`, name),
+})
 
-const PLAIN_LINES: typeof JSON_LINES = {
+const PLAIN_LINES: ReturnType<typeof jsonLines> = {
   unknown: (ts, variable) =>
     `${ts.replace('T', ' ')} W | pkg/flags: unrecognized environment variable ${variable}\n`,
   shadowed: (ts, name) =>
