@@ -10,13 +10,18 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # Debian has the judges as packages: a real etcd, and a browser without windows. As root, `.ci/run` installs them.
-    container: node:20-bookworm
-    timeout-minutes: 40
+    # The tests get Chromium, etcd 3.4 and other programs from Debian 12's packages, and slow disks down with strace.
+    container:
+      image: node:20-bookworm
+      options: --cap-add SYS_PTRACE
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       # The clone belongs to somebody else than root, and git would tell nothing of it.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-go@v5
+        with: { go-version: '1.26', cache: false }
+      - run: apt-get update && apt-get install -y --no-install-recommends python3-pip
       - run: bash .ci/run
   start:
     runs-on: ubuntu-latest
@@ -33,5 +38,3 @@ jobs:
           npm start &
           curl --fail --silent --show-error --retry 60 --retry-delay 1 --retry-connrefused --output page.html http://127.0.0.1:4173/
           grep '<title>etcdscope' page.html
-      - name: The workflows have no mistakes
-        run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml

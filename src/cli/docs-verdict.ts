@@ -13,7 +13,7 @@ export interface Judged {
   readonly answered: readonly string[]
 }
 
-/** Commands whose answers the captured sessions and `npm run test:blocks` hold against real ones. Help texts and metrics are not among them. */
+/** Commands whose answers the captured sessions and `npm run test:conformance -- blocks` hold against real ones. Help texts and metrics are not among them. */
 const HELD =
   /etcdctl\b.* (?:put|get|del|txn|watch|compact\w*|lease|member|endpoint|alarm|defrag|snapshot|move-leader|user|role|auth|lock|elect|version|downgrade)\b|etcdutl\b.* (?:snapshot|version|hashkv)\b|curl\b.*\/(?:v3\/|version|health|readyz|livez)/s
 const MISUSED =

@@ -85,7 +85,7 @@ function knownAt(
   stems: readonly string[],
   at: number,
 ): { readonly words: readonly string[]; readonly length: number } | null {
-  let found = null
+  let found: ReturnType<typeof knownAt> = null
   let key = ''
   for (let length = 1; length <= LONGEST && at + length <= stems.length; length++) {
     key += `${length > 1 ? ' ' : ''}${stems[at + length - 1] ?? ''}`

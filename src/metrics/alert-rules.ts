@@ -31,7 +31,7 @@ export interface Breach {
   readonly value: number
 }
 
-/** One condition in two forms, which `npm run test:alerts` holds against each other with Prometheus' own tool. */
+/** One condition in two forms, which `npm run test:conformance -- alerts` holds against each other with Prometheus' own tool. */
 export interface AlertRule {
   readonly name: AlertName
   readonly severity: Severity

@@ -4,7 +4,7 @@ import { cluster, leader, runFor, runTo, runUntilLeader } from '../../tests/supp
 import { Alerts, firing } from './alerts.ts'
 import { Scrapes } from './scrapes.ts'
 
-// The conditions themselves are held against Prometheus by `npm run test:alerts`.
+// The conditions themselves are held against Prometheus by `npm run test:conformance -- alerts`.
 it('rings when nobody has led for a minute, and no longer once somebody does', () => {
   const sim = cluster(3)
   const { name } = runUntilLeader(sim)

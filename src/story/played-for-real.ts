@@ -1,4 +1,4 @@
-/** Versions of etcd, by the story that their real servers played too, each client line with the same end. Written by `npm run test:stories -- --scenes`. */
+/** For each story, the etcd versions whose real servers end every client line the same way. `npm run test:conformance -- scenes` verifies it. */
 export const PLAYED_FOR_REAL: Readonly<Record<string, readonly string[]>> = {
   'born-again': ['3.7.4'],
   four: ['3.7.4'],

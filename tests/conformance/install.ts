@@ -93,8 +93,9 @@ export async function run(
   { cwd, env }: { cwd?: string; env?: NodeJS.ProcessEnv } = {},
 ): Promise<string> {
   const options = { cwd, env: { ...process.env, ...env }, maxBuffer: 1 << 29 }
+  const increment = Math.max(0, LOW_PRIORITY - getPriority())
   try {
-    return (await promisify(execFile)('nice', [`-n${LOW_PRIORITY}`, command, ...args], options)).stdout
+    return (await promisify(execFile)('nice', [`-n${increment}`, command, ...args], options)).stdout
   } catch (error) {
     const { stdout = '', stderr = '' } = error as { stdout?: string; stderr?: string }
     throw new Error(`${command} ${args.join(' ')} failed\n${stdout}${stderr}`, { cause: error })

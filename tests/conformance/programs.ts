@@ -1,9 +1,11 @@
+import { spawn } from 'node:child_process'
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import { type Minor, minorNameOf, MINORS, type Release, usualPatch } from '../../src/run/releases/releases.ts'
 import { cached, digest, type Program, run } from './install.ts'
+import { attach } from './real-disk.mjs'
 
 /** The outside programs of the conformance tests, their pinned versions and their registries. */
 
@@ -81,6 +83,23 @@ export const hugo: Program<string> = {
   name: 'Hugo',
   remedy: NEEDS_DEBIAN,
   get: async () => join(await debian('hugo', '0.111.3', ['hugo'], ['libsass1', 'libwebp7']), 'hugo'),
+}
+
+export const strace: Program<string> = {
+  name: 'strace',
+  remedy: `${NEEDS_DEBIAN}, with permission to trace other processes (CAP_SYS_PTRACE)`,
+  async get() {
+    const path = join(await debian('strace', '6.1', ['strace'], ['libunwind8']), 'strace')
+    // Fails where attaching to a process is not permitted.
+    const target = spawn('sleep', ['600'])
+    try {
+      const tracer = await attach(path, target.pid, ['-o', '/dev/null'])
+      tracer.kill()
+    } finally {
+      target.kill()
+    }
+    return path
+  },
 }
 
 export const mkdocs: Program<string> = {

@@ -15,8 +15,8 @@ export default defineConfig({
     // With an empty cache, a test also waits for the programs it needs to be built.
     testTimeout: 30 * 60_000,
     hookTimeout: 30 * 60_000,
-    // More workers than cores: most parts wait for real servers, and the others run at a lower priority.
-    maxWorkers: 6,
+    // All files start at once: most wait for real servers, and the others run at a lower priority.
+    maxWorkers: 16,
     maxConcurrency: 4,
   },
 })

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -64,10 +64,7 @@ test('nothing is published before the tests have passed', () => {
 })
 
 test('actionlint finds no mistake in a workflow', async (context) => {
-  const files = ['.github/workflows']
-    .filter((folder) => existsSync(join(root, folder)))
-    .flatMap((folder) => readdirSync(join(root, folder)).map((file) => join(folder, file)))
-    .filter((file) => file.endsWith('.yml'))
+  const files = readdirSync(join(root, '.github/workflows')).map((file) => `.github/workflows/${file}`)
   expect(files).toContain('.github/workflows/test.yml')
   expect(await run(await need(context, actionlint), files, { cwd: root })).toBe('')
 })

@@ -1,9 +1,5 @@
-import { register } from 'tsx/esm/api'
-
 import { portOf } from './real-cluster.mjs'
-
-register()
-const { Rng } = await import('../src/base/rng.ts')
+import { Rng } from '../../src/base/rng.ts'
 
 const KEYS = ['a', 'b', 'c']
 const COLOURS = ['red', 'green', 'blue']

@@ -1,29 +1,26 @@
-import { spawnSync } from 'node:child_process'
 import { request as httpRequest } from 'node:http'
 import { isDeepStrictEqual } from 'node:util'
-import { register } from 'tsx/esm/api'
+
+import { Rng } from '../../src/base/rng.ts'
+import { utf8 } from '../../src/base/bytes.ts'
+import { id64, bigintOf } from '../../src/base/id64.ts'
+import { KvStore } from '../../src/engine/mvcc/kv-store.ts'
+import { bytesOfKey } from '../../src/engine/mvcc/key-range.ts'
+import { Lessor } from '../../src/engine/lease/lessor.ts'
+import { checkDelete, checkPut, checkRange, checkTxn } from '../../src/engine/etcdserver/rpc/check.ts'
+import { applyDelete, applyPut, applyTxn, refusesRange } from '../../src/engine/etcdserver/rpc/kv-apply.ts'
+import { leaseError, mvccError } from '../../src/engine/etcdserver/rpc/errors.ts'
+import { rangeResponse } from '../../src/engine/etcdserver/rpc/range.ts'
+import { WatchHub } from '../../src/engine/etcdserver/rpc/watch.ts'
+import { revisionHeader } from '../../src/pb/rpcpb.ts'
+import { factsOf } from '../../src/run/releases/releases.ts'
+import { deleteRangeRequest, putRequest, rangeRequest } from '../../src/pb/etcdserverpb.ts'
+import { runTool } from './real-server.mjs'
 
 /**
  * Random sequences of put, range, delete, txn, compaction, lease and watch, asked of a real etcd (its JSON gateway) and of
  * the engine's key space: the same answers, revisions, errors, events and hashes at every step.
  */
-register()
-const { AbortController, clearTimeout, fetch, setTimeout } = globalThis
-const { Rng } = await import('../src/base/rng.ts')
-const { utf8 } = await import('../src/base/bytes.ts')
-const { id64, bigintOf } = await import('../src/base/id64.ts')
-const { KvStore } = await import('../src/engine/mvcc/kv-store.ts')
-const { bytesOfKey } = await import('../src/engine/mvcc/key-range.ts')
-const { Lessor } = await import('../src/engine/lease/lessor.ts')
-const { checkDelete, checkPut, checkRange, checkTxn } = await import('../src/engine/etcdserver/rpc/check.ts')
-const { applyDelete, applyPut, applyTxn, refusesRange } =
-  await import('../src/engine/etcdserver/rpc/kv-apply.ts')
-const { leaseError, mvccError } = await import('../src/engine/etcdserver/rpc/errors.ts')
-const { rangeResponse } = await import('../src/engine/etcdserver/rpc/range.ts')
-const { WatchHub } = await import('../src/engine/etcdserver/rpc/watch.ts')
-const { revisionHeader } = await import('../src/pb/rpcpb.ts')
-const { factsOf, parseRelease } = await import('../src/run/releases/releases.ts')
-const { deleteRangeRequest, putRequest, rangeRequest } = await import('../src/pb/etcdserverpb.ts')
 
 const KEYS = ['a', 'ab', 'b', 'b\0', 'c', 'd']
 const LEASES = [1, 2, 3].map((id) => id64(id))
@@ -33,12 +30,9 @@ const HASH_EVERY = 5
 const WATCH_EVERY = 10
 
 /** Runs `count` sequences against the server at `endpoint`, which must be empty; throws at the first difference. */
-export async function runSequences(endpoint, count, seed = 1) {
+export async function runSequences(build, endpoint, count, seed) {
   const rng = Rng.fromSeed(seed)
-  const { etcdserver } = await (await fetch(`${endpoint}/version`)).json()
-  const release = parseRelease(etcdserver)
-  if (!release.ok) throw new Error(release.error)
-  const etcd = factsOf(release.value)
+  const etcd = factsOf(build.version)
   const ours = { kv: new KvStore(), lessor: new Lessor(2), etcd }
   for (let sequence = 1; sequence <= count; sequence++) {
     for (let i = 0; i < REQUESTS; i++) {
@@ -47,7 +41,7 @@ export async function runSequences(endpoint, count, seed = 1) {
       same(sequence, asked, answer(ours, asked), theirs)
     }
     if (sequence % HASH_EVERY === 0)
-      same(sequence, { kind: 'hashkv' }, ours.kv.hashTold(0).hash, hashOf(endpoint))
+      same(sequence, { kind: 'hashkv' }, ours.kv.hashTold(0).hash, await hashOf(build, endpoint))
     if (sequence % WATCH_EVERY === 0) await compareWatch(endpoint, sequence, rng, ours.kv)
   }
 }
@@ -392,7 +386,7 @@ async function compareWatch(endpoint, sequence, rng, kv) {
   const what = drawWatch(rng, kv)
   const news = [hub.add(1, what, kv, revisionHeader, 0)]
   if (!news[0].last) news.push(...hub.catchUp(kv, revisionHeader))
-  /** @type {(news: import('../src/engine/etcdserver/rpc/watch.ts').WatchNews) => unknown[]} */
+  /** @type {(news: import('../../src/engine/etcdserver/rpc/watch.ts').WatchNews) => unknown[]} */
   const plain = ({ response, last }) => {
     if (last) return [{ compacted: response.compactRevision, reason: response.cancelReason }]
     return response.events.map(({ type, kv: one, prevKv }) => [
@@ -405,7 +399,7 @@ async function compareWatch(endpoint, sequence, rng, kv) {
   same(sequence, { kind: 'watch', what }, ours, await watchOnce(endpoint, what, ours.length))
 }
 
-/** @returns {import('../src/run/input/client-request.ts').WatchRequest} */
+/** @returns {import('../../src/run/input/client-request.ts').WatchRequest} */
 function drawWatch(rng, kv) {
   const end = rng.pick([null, '\0', 'b', 'c', 'z'])
   return {
@@ -421,7 +415,7 @@ function drawWatch(rng, kv) {
 
 /**
  * The first `count` events, with all that comes in their answers; none: as long as etcd needs for the history twice.
- * @param {import('../src/run/input/client-request.ts').WatchRequest} request
+ * @param {import('../../src/run/input/client-request.ts').WatchRequest} request
  */
 async function watchOnce(endpoint, request, count) {
   const { key, span, revision, prevKv, filters } = request
@@ -467,10 +461,17 @@ async function watchOnce(endpoint, request, count) {
 }
 
 /** The gateway knows the hash of the whole file only. */
-function hashOf(endpoint) {
-  const env = { ...process.env, ETCDCTL_API: '3' }
-  const args = ['--endpoints', endpoint, 'endpoint', 'hashkv', '-w', 'json']
-  return JSON.parse(spawnSync('etcdctl', args, { env, encoding: 'utf8' }).stdout)[0].HashKV.hash
+async function hashOf(build, endpoint) {
+  const { stdout } = await runTool(build, [
+    'etcdctl',
+    '--endpoints',
+    endpoint,
+    'endpoint',
+    'hashkv',
+    '-w',
+    'json',
+  ])
+  return JSON.parse(stdout)[0].HashKV.hash
 }
 
 /** Each on a connection of its own: the server closes one that was idle, and a put may not be asked twice. */

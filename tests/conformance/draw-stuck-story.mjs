@@ -1,15 +1,11 @@
-import { register } from 'tsx/esm/api'
-
 import { portOf } from './real-cluster.mjs'
-
-register()
-const { Rng } = await import('../src/base/rng.ts')
+import { Rng } from '../../src/base/rng.ts'
 
 /**
  * n1 leads. Then a member, mostly n1, is stuck for longer than an election: by its disk, as a whole, or since it hears the others seconds
- * late. Clients go on as clients do, and ask what it believes meanwhile. `disks`: one can be held up on this machine.
+ * late. Clients go on as clients do, and ask what it believes meanwhile.
  */
-export function drawStuckStory(seed, disks) {
+export function drawStuckStory(seed) {
   const rng = Rng.fromSeed(seed).fork('stuck')
   const members = rng.pick([3, 3, 3, 5])
   const stuck = rng.pick(['n1', 'n1', 'n1', 'n2'])
@@ -26,7 +22,7 @@ export function drawStuckStory(seed, disks) {
     pause: [[`pause ${stuck}`], [`resume ${stuck}`]],
     late: [late(rng.pick([1500, 2500, 4000])), late(1)],
   }
-  const fault = rng.pick([...(disks ? ['disk', 'disk'] : []), 'pause', 'late'])
+  const fault = rng.pick(['disk', 'disk', 'pause', 'late'])
   const [begins, ends] = faults[fault]
   // Nobody waits for an answer, so that both clusters keep the same time.
   const ask = (what, where) => [`as c1 etcdctl ${what} --command-timeout=2s ${where} &`, 'wait 1200ms']

@@ -1,22 +1,13 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { register } from 'tsx/esm/api'
+import { Rng } from '../../src/base/rng.ts'
+
+const DIRECTIVES = 70
 
 /**
- * `node scripts/raft-scripts.mjs DIR [SCRIPTS] [SEED]`: random scripts in the syntax of the raft library's own interaction tests, without
- * answers. The library writes its own into them (`go test -rewrite` with a `datadriven` runner), and `npm run -s devtool -- raft-transcript DIR`
- * compares ours. Nothing in them depends on chance: whoever ticks has a fixed election timeout.
+ * A random script in the syntax of the Raft library's interaction tests, without outputs. It is deterministic: every node that ticks has a
+ * fixed election timeout.
  */
-register()
-const { Rng } = await import('../src/base/rng.ts')
-
-const [, , dir = 'raft-scripts', scripts = '100', first = '1'] = process.argv
-const DIRECTIVES = 70
-mkdirSync(dir, { recursive: true })
-for (let seed = Number(first); seed < Number(first) + Number(scripts); seed++)
-  writeFileSync(join(dir, `random-${seed}.txt`), scriptOf(Rng.fromSeed(seed)))
-
-function scriptOf(rng) {
+export function drawRaftScript(seed) {
+  const rng = Rng.fromSeed(seed)
   const voters = rng.between(1, 5)
   const isAsync = rng.chance(1, 3)
   const options = [

@@ -1,12 +1,17 @@
-import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
+import { spawn } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Whether a real server's disk can be held up on this machine. */
-export function canHoldDisks() {
-  return spawnSync('strace', ['-V']).status === 0
+/** Attaches `strace` to a process and returns the tracer. Throws if tracing is not permitted. */
+export async function attach(strace, pid, args) {
+  const tracer = spawn(strace, [...args, '-p', String(pid)], { stdio: ['ignore', 'ignore', 'pipe'] })
+  let output = ''
+  await new Promise((resolve, reject) => {
+    tracer.stderr.on('data', (text) => /attached/.test((output += text)) && resolve(null))
+    tracer.once('error', reject).once('close', () => reject(new Error(output)))
+  })
+  return tracer
 }
 
 /** The disk of a real server that takes its time: strace holds up each call that concerns its log. The server is as it was released. */
@@ -20,17 +25,12 @@ export class HeldDisk {
   }
 
   /** `calls`: `fdatasync,fsync`, or `write,pwrite64` when nothing shall reach the kernel meanwhile. Throws when strace may not trace. */
-  static async hold(pid, dataDir, millis, calls = 'fdatasync,fsync') {
+  static async hold(strace, pid, dataDir, millis, calls = 'fdatasync,fsync') {
     const dir = join(dataDir, 'member/wal')
     const newest = readdirSync(dir).findLast((name) => name.endsWith('.wal')) ?? ''
     const log = `${dataDir}.calls`
     const held = [`--trace=${calls}`, `--inject=${calls}:delay_enter=${millis * 1000}`, '--signal=none']
-    const tracer = spawn('strace', ['-f', '-o', log, '-P', join(dir, newest), ...held, '-p', String(pid)], {
-      stdio: ['ignore', 'ignore', 'pipe'],
-    })
-    const [said] = await once(tracer.stderr, 'data')
-    if (!/attached/.test(String(said))) throw new Error(`strace: ${said}`)
-    tracer.stderr.resume()
+    const tracer = await attach(strace, pid, ['-f', '-o', log, '-P', join(dir, newest), ...held])
     return new HeldDisk(tracer, log)
   }
 

@@ -1,19 +1,18 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { cpSync, createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs'
+import { cp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { register } from 'tsx/esm/api'
 
+import { hexOf } from '../../src/base/id64.ts'
+import { memberId } from '../../src/pb/membership.ts'
+import { parseLabScript } from '../../src/run/script/lab-script.ts'
 import { HeldDisk } from './real-disk.mjs'
 import { RealNetwork } from './real-network.mjs'
-
-register()
-const { hexOf } = await import('../src/base/id64.ts')
-const { memberId } = await import('../src/pb/membership.ts')
-const { parseLabScript } = await import('../src/run/script/lab-script.ts')
+import { envOf } from './real-server.mjs'
 
 const LINE_MS = 60_000
 const HEALTHY_MS = 5_500
@@ -28,7 +27,8 @@ const BEHIND = 1000
  */
 export class RealCluster {
   #build
-  #host
+  #host = ownHost()
+  #strace
   #dir = mkdtempSync(join(tmpdir(), 'etcdscope-real-'))
   #members = new Map()
   #open = []
@@ -39,9 +39,10 @@ export class RealCluster {
   #isBegun = false
   #network = new RealNetwork((id) => [...this.#members.values()].find((one) => one.id === id)?.name)
 
-  constructor(build, host, count) {
+  /** `strace`: its path, needed only to slow a disk down. */
+  constructor(build, count, strace) {
     this.#build = build
-    this.#host = host
+    this.#strace = strace
     for (let i = 1; i <= count; i++) this.#add(`n${i}`, null)
   }
 
@@ -93,7 +94,7 @@ export class RealCluster {
     await Promise.all(this.#open.map((one) => endOf(one, 0)))
     this.#network.close()
     await sleep(200)
-    rmSync(this.#dir, { recursive: true, force: true })
+    await rm(this.#dir, { recursive: true, force: true })
   }
 
   /** Asks a member by its gateway: `kv/put`. Throws when it is refused. */
@@ -118,7 +119,7 @@ export class RealCluster {
   async holdDisk(name, millis, calls) {
     const member = this.#members.get(name)
     member.disk?.close()
-    member.disk = await HeldDisk.hold(member.child.pid, join(this.#dir, name), millis, calls)
+    member.disk = await HeldDisk.hold(this.#strace, member.child.pid, join(this.#dir, name), millis, calls)
   }
 
   /** Its connections to the others end, and what waited in them for a cut to be mended is lost. */
@@ -185,7 +186,7 @@ export class RealCluster {
     if (forceNewCluster) argv.push('--force-new-cluster')
     member.child = spawn(join(this.#build.dir, 'etcd'), argv, {
       cwd: this.#dir,
-      env: this.#env(),
+      env: envOf(this.#build),
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     const { child } = member
@@ -193,6 +194,17 @@ export class RealCluster {
     child.once('exit', () => member.child === child && this.#died.add(name))
     const log = createWriteStream(join(this.#dir, `${name}.log`), { flags: 'a' })
     for (const stream of [member.child.stdout, member.child.stderr]) stream.pipe(log, { end: false })
+  }
+
+  /** Waits until a starting member serves its peers or exits, so that a slow start does not use up the script's next `wait`. */
+  async #untilServing({ child, port }) {
+    const url = `http://${this.#host}:${port + 1 + BEHIND}/version`
+    const deadline = Date.now() + LINE_MS
+    while (child.exitCode === null && child.signalCode === null && Date.now() < deadline) {
+      const response = await fetch(url, { signal: AbortSignal.timeout(1000) }).catch(() => null)
+      if (response !== null) return void (await response.body?.cancel())
+      await sleep(50)
+    }
   }
 
   async #end(name, signal) {
@@ -234,7 +246,8 @@ export class RealCluster {
         return this.#end(input.member, 'SIGTERM')
       case 'start':
       case 'restart':
-        return this.#start(input.member, input.forceNewCluster)
+        await this.#start(input.member, input.forceNewCluster)
+        return this.#untilServing(member)
       case 'pause':
         member.paused = true
         return member.child?.kill('SIGSTOP')
@@ -250,14 +263,14 @@ export class RealCluster {
         await sleep(1000)
         return this.#lead(member)
       case 'wipe':
-        return rmSync(join(this.#dir, input.member), { recursive: true, force: true })
+        return rm(join(this.#dir, input.member), { recursive: true, force: true })
       case 'copy-dir':
         // A wiped disk is copied, too.
         mkdirSync(join(this.#dir, input.member), { recursive: true })
-        return cpSync(join(this.#dir, input.member), join(this.#dir, `copy-${input.as}`), { recursive: true })
+        return cp(join(this.#dir, input.member), join(this.#dir, `copy-${input.as}`), { recursive: true })
       case 'put-back':
-        rmSync(join(this.#dir, input.member), { recursive: true, force: true })
-        return cpSync(join(this.#dir, `copy-${input.copy}`), join(this.#dir, input.member), {
+        await rm(join(this.#dir, input.member), { recursive: true, force: true })
+        return cp(join(this.#dir, `copy-${input.copy}`), join(this.#dir, input.member), {
           recursive: true,
         })
       case 'partition': {
@@ -304,9 +317,8 @@ export class RealCluster {
       .replaceAll('$lease', this.#lease)
       // Who asks is for the picture alone.
       .replace(/\bas \w+ (?=etcdctl )/g, '')
-    const env = this.#env()
+    const env = envOf(this.#build)
     if (!line.includes('--endpoints')) env.ETCDCTL_ENDPOINTS = endpoints
-    if (this.#build.release === '3.4') env.ETCDCTL_API = '3'
     // A group of its own, so that Ctrl-C reaches all that a pipe is made of.
     const child = spawn('bash', ['-c', line], {
       cwd: this.#dir,
@@ -350,12 +362,6 @@ export class RealCluster {
       well = isWell ? (well ?? Date.now()) : null
       if (well !== null && Date.now() - well > HEALTHY_MS) return
     }
-  }
-
-  /** @returns {NodeJS.ProcessEnv} */
-  #env() {
-    const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('ETCD')))
-    return { ...clean, PATH: `${this.#build.dir}:${clean.PATH}` }
   }
 
   #lastWords(name) {

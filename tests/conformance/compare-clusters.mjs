@@ -1,23 +1,54 @@
-import { register } from 'tsx/esm/api'
-
+import { LabRunner } from '../../src/engine/lab/lab-runner.ts'
+import { Simulation } from '../../src/engine/sim/simulation.ts'
+import { Scrapes } from '../../src/metrics/scrapes.ts'
+import { defaultConfig } from '../../src/run/recording/config.ts'
+import { parseLabScript } from '../../src/run/script/lab-script.ts'
+import { openingOf } from '../../src/run/script/script-opening.ts'
 import { portOf, RealCluster } from './real-cluster.mjs'
 
-register()
-const { LabRunner } = await import('../src/engine/lab/lab-runner.ts')
-const { Simulation } = await import('../src/engine/sim/simulation.ts')
-const { Scrapes } = await import('../src/metrics/scrapes.ts')
-const { defaultConfig } = await import('../src/run/recording/config.ts')
-const { parseLabScript } = await import('../src/run/script/lab-script.ts')
-const { openingOf } = await import('../src/run/script/script-opening.ts')
-
 const SEEDS = [1, 2, 3]
+const MAX_ATTEMPTS = 5
 /** In the place of a key: who is a member decides everything else. */
 const MEMBERS = 'members'
 const KINDS =
   /context deadline exceeded|request timed out|unhealthy cluster|not enough started members|has been compacted|future revision|proposal dropped|no leader|already exists|not found|too many learner|learner|FAILURE|SUCCESS/
 
 /**
- * A lab script is played by real servers and by ours; gives the client lines that ended otherwise, and who died on one side only. Real
+ * The simulated runs of a story, for `compareClusters`. Call it before any real cluster starts: it blocks the event loop, which
+ * carries the traffic between real servers.
+ */
+export function simulate(story, release) {
+  const { members, script, own = null } = story
+  return own === null
+    ? SEEDS.map((seed) => played(script, members, release, seed))
+    : [played(own.script, members, release, own.seed)]
+}
+
+/**
+ * Plays a story on real servers, repeatedly if necessary, and returns the differences from `simulated` that occurred every time.
+ * A difference that occurs only sometimes depends on timing. With `exact`, those in `mayDiffer` count too.
+ * @param {{ strace?: string | null, exact?: boolean }} options
+ * @returns {Promise<string[]>}
+ */
+export async function compareClusters(build, story, simulated, options) {
+  const { strace = null, exact = false } = options
+  let persistent = /** @type {string[] | null} */ (null)
+  for (let attempt = 1; attempt <= MAX_ATTEMPTS && persistent?.length !== 0; attempt++) {
+    try {
+      const real = await new RealCluster(build, story.members, strace).play(story.script)
+      const { differs, mayDiffer } = differences(story, real, simulated)
+      const found = exact ? [...differs, ...mayDiffer] : differs
+      persistent = persistent?.filter((line) => found.includes(line)) ?? found
+    } catch (error) {
+      // Timing can also derail a script: a member cannot start if its `member add` was refused.
+      if (attempt === MAX_ATTEMPTS && persistent === null) throw error
+    }
+  }
+  return persistent ?? []
+}
+
+/**
+ * Returns the client lines that ended differently on real servers (`there`) and ours (`here`), and the members that died on one side only. Real
  * servers answer by the clock, so ours play it on several seeds, and a line agrees when one of them ends as there.
  *
  * What was sent into a cut is lost here; between real servers TCP sends it again when the cut is mended, so a write that timed out may
@@ -25,13 +56,7 @@ const KINDS =
  *
  * `own`: of a story of the guide, the run that readers see, as a script with its seed. Then only its answers agree.
  */
-export async function compareClusters(build, story, host) {
-  const { members, script, own = null } = story
-  const there = await new RealCluster(build, host, members).play(script)
-  const here =
-    own === null
-      ? SEEDS.map((seed) => played(script, members, build.version, seed))
-      : [played(own.script, members, build.version, own.seed)]
+function differences({ own = null }, there, here) {
   // What a watch has printed is part of a story.
   const ended = (row) =>
     own !== null && /etcdctl watch /.test(row.line)

@@ -1,5 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
+import { RealCluster } from './real-cluster.mjs'
+
+/** Tries in a row that may end without a result. */
+const MAX_ABORTED = 10
+
 /**
  * How the bugs of `src/run/releases/bugs.ts` are forced on real servers. `force` gets a cluster that runs, in which n1 leads, and gives
  * `[whether the bug was seen, what was seen]`; it throws when the try did not come to its question. `disks`: it needs strace.
@@ -154,6 +159,41 @@ wait 5s`)
       return [false, 'it starts again']
     },
   },
+}
+
+/**
+ * Runs a recipe until the bug is seen, at most `tries` times. A try that throws is repeated.
+ * @returns {Promise<{ seen: boolean, report: string }>}
+ */
+export async function forceBug(recipe, build, tries, strace) {
+  let report = ''
+  for (let played = 1; played <= tries; played++) {
+    const [seen, what] = await forceToEnd(recipe, build, strace)
+    report = `etcd ${build.version}, try ${played}: ${what}`
+    if (seen) return { seen, report }
+  }
+  return { seen: false, report }
+}
+
+async function forceToEnd(recipe, build, strace) {
+  for (let i = 0; i < MAX_ABORTED; i++) {
+    const result = await forceOnce(recipe, build, strace).catch(() => null)
+    if (result !== null) return result
+  }
+  return forceOnce(recipe, build, strace)
+}
+
+async function forceOnce({ members, flags, force }, build, strace) {
+  const cluster = new RealCluster(build, members, strace)
+  try {
+    await cluster.start(flags?.(cluster))
+    await cluster.run('wait until leader\nwait 1s\ntransfer n1\nwait 500ms')
+    const { header, leader } = await cluster.post('n1', 'maintenance/status', {})
+    if (leader !== header.member_id) throw new Error('n1 is not the leader')
+    return await force(cluster)
+  } finally {
+    await cluster.close()
+  }
 }
 
 /** Older releases always keep 5000 entries for a member that is behind. */

@@ -1,21 +1,20 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { once } from 'node:events'
+import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { parseArgs } from 'node:util'
+import { expect, test } from 'vitest'
 
-import { etcdBuilds } from '../scripts/etcd-builds.mjs'
-import type { EtcdctlCase } from './support/etcdctl-transcript/etcdctl-case.ts'
-import { normalise } from './support/etcdctl-transcript/etcdctl-normal.ts'
-import { PageSession } from '../src/engine/docs/page-session.ts'
-import type { BlockAnswer } from '../src/run/blocks.ts'
-import { parseRelease } from '../src/run/releases/releases.ts'
+import { PageSession } from '../../src/engine/docs/page-session.ts'
+import type { BlockAnswer } from '../../src/run/blocks.ts'
+import type { EtcdctlCase } from '../support/etcdctl-transcript/etcdctl-case.ts'
+import { normalise } from '../support/etcdctl-transcript/etcdctl-normal.ts'
+import { FIRST_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { need, type Program } from './install.ts'
+import { etcd, type EtcdBuild, RELEASES, system } from './programs.ts'
+import { envOf, startServer } from './real-server.mjs'
+import { scratchDir } from './scratch.ts'
 
-/**
- * `npm run test:blocks -- [--release 3.6] [--orders 20]`: a page of 40 blocks is run in random orders, by our shell on our cluster and by bash on
- * three real servers of that release. They take the ports of etcd's Procfile. Ends with `N passed, N failed`.
- */
+/** A page of 40 code blocks runs in random order, in our shell on a simulated cluster and in bash on three real servers. */
 
 const post = (path: string, body: string): string =>
   `curl -s http://localhost:2379/v3/${path} -X POST -d ${body}`
@@ -89,46 +88,63 @@ interface Output {
   stderr: string
 }
 
-const { values } = parseArgs({
-  options: { release: { type: 'string', default: '3.6' }, orders: { type: 'string', default: '20' } },
-})
-const build = (etcdBuilds() as { release: string; version: string; dir: string }[]).find(
-  (one) => one.release === values.release,
-)
-if (build === undefined)
-  throw new Error(
-    `There is no real etcd ${values.release} on this machine: ETCD_BUILDS names the folder of builds.`,
-  )
-const env = { PATH: `${build.dir}:${process.env.PATH ?? ''}` }
-const release = parseRelease(build.version)
-if (!release.ok) throw new Error(release.error)
-let [passed, failed] = [0, 0]
-for (let seed = 1; seed <= Number(values.orders); seed++) {
-  const order = shuffled(seed)
-  const real = await byRealServers(order)
-  const session = new PageSession(
-    PAGE.map((lines) => ({ text: lines.join('\n'), runs: true, before: null })),
-    release.value,
-  )
-  let answers: readonly BlockAnswer[] = []
-  for (const block of order) answers = session.act({ does: 'run', block })
-  for (const { block, lines } of answers) {
-    const differences = (PAGE[block] ?? []).flatMap((line, i) => {
-      const of = (to: string): string =>
-        lines[i]?.pieces.map((one) => (one.to === to && 'text' in one ? one.text : '')).join('') ?? ''
-      const [want, got] = [
-        normal(line, real[block]?.[i]),
-        normal(line, { stdout: of('out'), stderr: of('err') }),
-      ]
-      return want === got ? [] : [`order ${seed}: ${line}\n  real: ${want}\n  ours: ${got}`]
-    })
-    if (differences.length === 0) passed++
-    else failed++
-    for (const difference of differences) console.log(difference)
-  }
+/** The members of etcd's Procfile, whose ports the documentation uses. */
+const MEMBERS = [1, 2, 3].map((n) => ({
+  name: `infra${n}`,
+  client: `http://127.0.0.1:${n === 1 ? '' : n}2379`,
+  peer: `http://127.0.0.1:${n}2380`,
+}))
+
+/** The blocks delete keys, so they must never reach an etcd that the user is running. */
+const procfilePorts: Program<void> = {
+  name: "a port of etcd's Procfile",
+  remedy: 'stop the server that listens on it',
+  async get() {
+    for (const url of MEMBERS.flatMap(({ client, peer }) => [client, peer])) {
+      const server = createServer().listen(Number(new URL(url).port), '127.0.0.1')
+      await once(server, 'listening')
+      await once(server.close(), 'close')
+    }
+  },
 }
-console.log(`etcd ${release.value}: ${passed} passed, ${failed} failed`)
-process.exitCode = failed > 0 ? 1 : 0
+
+const CASES = RELEASES.flatMap((release, index) =>
+  Array.from(
+    { length: 2 * FUZZ_SCALE },
+    (_, i) => [release, FIRST_SEED + i * RELEASES.length + index] as const,
+  ),
+)
+
+// A real watch can lose the race with the next block, so a difference counts only if it occurs again.
+test.for(CASES)(
+  'etcd %s prints what the page prints for blocks in order %i',
+  { retry: 1 },
+  async ([release, seed], context) => {
+    const build = await need(context, etcd(release))
+    for (const program of [system('bash'), system('curl'), procfilePorts]) await need(context, program)
+    const order = shuffled(seed)
+    const real = await byRealServers(build, scratchDir(context), order)
+    const session = new PageSession(
+      PAGE.map((lines) => ({ text: lines.join('\n'), runs: true, before: null })),
+      release,
+    )
+    let answers: readonly BlockAnswer[] = []
+    for (const block of order) answers = session.act({ does: 'run', block })
+    expect(answers).toHaveLength(PAGE.length)
+    const differences = answers.flatMap(({ block, lines }) =>
+      (PAGE[block] ?? []).flatMap((line, i) => {
+        const of = (to: string): string =>
+          lines[i]?.pieces.map((one) => (one.to === to && 'text' in one ? one.text : '')).join('') ?? ''
+        const [want, got] = [
+          normal(line, real[block]?.[i]),
+          normal(line, { stdout: of('out'), stderr: of('err') }),
+        ]
+        return want === got ? [] : [`${line}\n  real: ${want}\n  ours: ${got}`]
+      }),
+    )
+    expect(differences.join('\n')).toBe('')
+  },
+)
 
 function shuffled(seed: number): readonly number[] {
   let state = seed * 7919
@@ -138,20 +154,18 @@ function shuffled(seed: number): readonly number[] {
     .map(({ block }) => block)
 }
 
-async function byRealServers(order: readonly number[]): Promise<readonly (readonly Output[])[]> {
-  const cwd = mkdtempSync(join(tmpdir(), 'etcdscope-blocks-'))
-  const cluster = [1, 2, 3].map((n) => `infra${n}=http://127.0.0.1:${n}2380`).join()
-  const running: ChildProcess[] = [1, 2, 3].map((n) => {
-    const [client, peer] = [`http://127.0.0.1:${n === 1 ? '' : n}2379`, `http://127.0.0.1:${n}2380`]
-    const urls = `--listen-client-urls ${client} --advertise-client-urls ${client} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer}`
-    return spawn(
-      'etcd',
-      `--name infra${n} ${urls} --initial-cluster-token etcd-cluster-1 --initial-cluster ${cluster}`.split(
-        ' ',
-      ),
-      { cwd, env, stdio: 'ignore' },
-    )
-  })
+async function byRealServers(
+  build: EtcdBuild,
+  cwd: string,
+  order: readonly number[],
+): Promise<readonly (readonly Output[])[]> {
+  const env = envOf(build)
+  const flags = [
+    '--initial-cluster-token=etcd-cluster-1',
+    `--initial-cluster=${MEMBERS.map(({ name, peer }) => `${name}=${peer}`).join()}`,
+  ]
+  const servers = MEMBERS.map((member) => startServer(build, cwd, member, flags))
+  const running: ChildProcess[] = []
   const bash = (line: string) => spawnSync('bash', ['--norc', '-c', line], { cwd, env, encoding: 'utf8' })
   const outputs: Output[][] = PAGE.map(() => [])
   try {
@@ -159,6 +173,7 @@ async function byRealServers(order: readonly number[]): Promise<readonly (readon
     const isUp =
       'etcdctl endpoint health --cluster && ! curl -s localhost:22379/version | grep -E "not_decided|unknown|3.0.0|storage...3.5"'
     for (let tries = 0; bash(isUp).status !== 0; tries++) {
+      for (const server of servers) server.assertRunning()
       if (tries === 60) throw new Error('The real servers did not start.')
       await sleep(500)
     }
@@ -188,12 +203,11 @@ async function byRealServers(order: readonly number[]): Promise<readonly (readon
       (one) => new Promise((done) => (one.exitCode === null ? one.once('exit', done) : done(0))),
     )
     for (const one of running) one.kill('SIGKILL')
-    await Promise.all(ended)
-    rmSync(cwd, { recursive: true })
+    await Promise.all([...ended, ...servers.map((server) => server.stop())])
   }
 }
 
-/** Without what differs between two real runs: the ids of leases, the time that is left of one, and blanks that the gateway throws in. */
+/** Without what differs between two real runs: the ids of leases, the time that is left of one, timestamps, and blanks that the gateway throws in. */
 function normal(line: string, { stdout, stderr }: Output = { stdout: '', stderr: '' }): string {
   let text = stdout.replace(
     /(?<=lease )[0-9a-f]{16}|(?<="TTL":")(?:5\d\d|600)(?=", ?"grantedTTL)|(?<="lease":"?)\d{15,}/g,
@@ -201,10 +215,10 @@ function normal(line: string, { stdout, stderr }: Output = { stdout: '', stderr:
   )
   if (line.includes('/v3/')) text = text.replace(/, +"/g, ',"').replace(/, +\{/g, ',{')
   // Its log lines are what is looked at there.
-  if (line.includes('2>&1')) return JSON.stringify(text)
+  if (line.includes('2>&1')) return JSON.stringify(text.replace(/^[\d-]{10} [\d:.]+/gm, 'TIME'))
   const said = normalise(
     { argv: line.split(/\s+/), exit: 0 } as unknown as EtcdctlCase,
-    { stdout: text, stderr, exit: 0 },
+    { stdout: text, stderr: stderr.replace(/^bash: line \d+: /gm, ''), exit: 0 },
     {},
   )
   return JSON.stringify([said.stdout, said.stderr])

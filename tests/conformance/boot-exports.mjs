@@ -1,0 +1,222 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect } from 'vitest'
+
+import { MINORS } from '../../src/run/releases/releases.ts'
+import { etcdscope, parseWithIds } from './cli.ts'
+import { bothSay } from './independent-readers.mjs'
+import { ownHost, portOf } from './real-cluster.mjs'
+import { etcdctlWhenReady, runTool, startServer } from './real-server.mjs'
+
+/** Runs one of `EXPORTS` on the release of `build`. Real servers must boot from the export and hold what the simulation held. */
+export async function checkExport(build, dir, test) {
+  const { members, script, boot, flags = [], only = false, sets = [], joins = [], snapshots = false } = test
+  const { asks = [] } = test
+  const host = ownHost()
+  const urls = Object.fromEntries(joins.map((name) => [name, memberAt(host, name).peer]))
+  const scriptFile = join(dir, 'script')
+  writeFileSync(scriptFile, typeof script === 'function' ? script(urls) : script)
+  const recording = join(dir, 'recording.json')
+  const settings = [`release=${build.version}`, ...sets].flatMap((set) => ['--set', set])
+  await etcdscope(
+    'run',
+    '--members',
+    String(members),
+    ...settings,
+    '--until',
+    '1s',
+    '--save',
+    recording,
+    '--json',
+  )
+  // The same run, at addresses that are free on this machine.
+  const json = JSON.parse(readFileSync(recording, 'utf8'))
+  for (const member of json.config.initialCluster) {
+    const { peer, client } = memberAt(host, member.name)
+    Object.assign(member, { peerURLs: [peer], clientURLs: [client] })
+  }
+  json.inputs = []
+  writeFileSync(recording, JSON.stringify(json))
+  if (typeof script === 'string' && script.includes('LEASE1')) await nameLeases(recording, scriptFile, script)
+  const out = join(dir, 'out')
+  const exported = parse(await etcdscope('export', recording, '--script', scriptFile, '--out', out, '--json'))
+  if (snapshots) {
+    const { files } = exported.members.find(({ name }) => name === boot.at(-1))
+    const has = (ending) => files.some(({ path }) => path.endsWith(ending))
+    equal('it exports snapshots and a db', has('.snap') && has('/db'), true)
+  }
+  const inspected = await inspect(build, out, boot, exported)
+  for (const name of boot) {
+    const { theirs, ours } = bothSay(join(out, name), inspected.dirs[name])
+    equal(`waldump.py, boltdump.py and inspect of ${name}`, ours, theirs)
+  }
+  await withServers(
+    build,
+    out,
+    boot.map((name) => memberAt(host, name)),
+    flags,
+    async (etcdctl, endpoint) => {
+      await compare(etcdctl, inspected.verdict.after_boot, exported, only ? boot : null)
+      if (asks.length > 0) await compareAnswers(build, endpoint, recording, script, asks, dir)
+    },
+  )
+}
+
+/**
+ * Loads one of `REPLAYS` into the simulation, writes to it, upgrades it one minor release at a time to the release of `build`, and exports
+ * it. Real servers must boot from the export with nothing lost.
+ */
+export async function checkReplay(build, dir, { sample, boot, flags = /** @type {string[]} */ ([]) }) {
+  const archive = fileURLToPath(new URL(`../fixtures/datadir/${sample}.tar.gz`, import.meta.url))
+  const served = JSON.parse(readFileSync(archive.replace('.tar.gz', '.expected.json'), 'utf8'))
+  const host = ownHost()
+  const members = boot.map((name, i) => ({ ...memberAt(host, `n${i + 1}`), name }))
+  const script = [
+    'wait until leader',
+    'etcdctl put lab/a 1',
+    'etcdctl del lab/a',
+    'etcdctl put lab/b 2',
+    ...MINORS.slice(1, MINORS.indexOf(build.release) + 1).flatMap((minor) =>
+      boot.map((name) => `upgrade ${name} ${minor}\nwait 10s`),
+    ),
+    // The ports in the samples may be taken on this machine.
+    ...members.map(({ name, peer }) => `etcdctl member update $${name} --peer-urls=${peer}\nwait 3s`),
+    'wait 3s\n',
+  ]
+  const [scriptFile, out] = [join(dir, 'script'), join(dir, 'out')]
+  writeFileSync(scriptFile, script.join('\n'))
+  const source = ['--data-dir', archive, '--release', '3.4', ...flags]
+  const exported = parse(await etcdscope('export', ...source, '--script', scriptFile, '--out', out, '--json'))
+  const want = (await inspect(build, out, boot, exported)).verdict.after_boot
+  equal('the simulation wrote three revisions', want.revision, served.verdict.after_boot.revision + 3)
+  await withServers(build, out, members, [], (etcdctl) => compare(etcdctl, want, exported, boot))
+}
+
+function memberAt(host, name) {
+  return { name, client: `http://${host}:${portOf(name)}`, peer: `http://${host}:${portOf(name) + 1}` }
+}
+
+/** The output of `etcdscope inspect`, which must agree with the simulation. */
+async function inspect(build, out, boot, exported) {
+  const dirs = boot.map((name) => join(out, name))
+  const inspected = parse(await etcdscope('inspect', ...dirs, '--release', build.version, '--json'))
+  const { boots, after_boot: want } = inspected.verdict
+  equal('inspect says that it boots', boots, true)
+  const held = exported.members.find(({ name }) => name === boot[0])
+  if (held.revision !== null) equal('inspect and the simulation: revision', want.revision, held.revision)
+  if (held.hashkv !== null) equal('inspect and the simulation: hashkv', want.hashkv, held.hashkv)
+  return inspected
+}
+
+/** Boots `members` from their data directories in `dir`, and calls `check` for each with a function that runs etcdctl against it. */
+async function withServers(build, dir, members, flags, check) {
+  const servers = members.map((member) => startServer(build, dir, member, flags))
+  try {
+    for (const { client } of members)
+      await check((...args) => etcdctlWhenReady(build, servers, client, ...args), client)
+  } finally {
+    await Promise.all(servers.map((server) => server.stop()))
+  }
+}
+
+/** Sends the same commands to the simulation and to the server, in order. */
+async function compareAnswers(build, endpoint, recording, script, asks, dir) {
+  const lines = join(dir, 'asks')
+  writeFileSync(lines, script + asks.map((line) => `etcdctl ${line}\n`).join(''))
+  const { client } = parse(await etcdscope('run', recording, '--script', lines, '--json'))
+  for (const [i, line] of asks.entries()) {
+    const ours = client.at(i - asks.length)
+    const patient = ['--dial-timeout=20s', '--command-timeout=20s']
+    const real = await runTool(build, ['etcdctl', `--endpoints=${endpoint}`, ...patient, ...line.split(' ')])
+    const withoutLog = (text) => text.replace(/^\{"level.*\n/gm, '').trim()
+    if (real.exit === 0) equal(line, real.stdout, ours.stdout)
+    else equal(line, withoutLog(real.stderr), withoutLog(ours.stderr))
+  }
+}
+
+/** The ids that the run will give its leases are those that its first lines give. */
+async function nameLeases(recording, scriptFile, script) {
+  writeFileSync(scriptFile, script.slice(0, script.indexOf('printf')))
+  const { client } = parse(await etcdscope('run', recording, '--script', scriptFile, '--json'))
+  const ids = client.flatMap(({ stdout }) => /^lease ([0-9a-f]+) granted/.exec(stdout)?.[1] ?? [])
+  equal('leases that are granted', ids.length, 3)
+  writeFileSync(
+    scriptFile,
+    script.replace(/LEASE(\d)/g, (_, n) => ids[n - 1]),
+  )
+}
+
+async function compare(etcdctl, want, exported, onlyNames) {
+  const kvs = parse(await etcdctl('get', '', '--from-key', '-w', 'json'))
+  const text = (base64) => Buffer.from(base64 ?? '', 'base64').toString()
+  equal('revision', kvs.header.revision, want.revision)
+  const rows = (kvs.kvs ?? []).map((kv) => [
+    text(kv.key),
+    text(kv.value),
+    kv.create_revision,
+    kv.mod_revision,
+    kv.version,
+    BigInt(kv.lease ?? 0).toString(16),
+  ])
+  const wanted = want.keys.map((kv) => [
+    kv.key,
+    kv.value,
+    kv.create_revision,
+    kv.mod_revision,
+    kv.version,
+    kv.lease,
+  ])
+  equal('keys', JSON.stringify(rows), JSON.stringify(wanted))
+  const [hash] = parse(await etcdctl('endpoint', 'hashkv', '-w', 'json'))
+  equal('hashkv', hash.HashKV.hash, want.hashkv)
+  await compareLeases(etcdctl, want, exported)
+  const list = await etcdctl('member', 'list')
+  const ids = list
+    .trim()
+    .split('\n')
+    .map((line) => line.split(',')[0])
+    .sort()
+  const wantedIds = exported.members
+    .filter(({ name }) => onlyNames === null || onlyNames.includes(name))
+    .map(({ id }) => id)
+  equal('members', ids.join(), wantedIds.sort().join())
+}
+
+/** The same leases with the same time and keys, and the same alarms. */
+async function compareLeases(etcdctl, want, exported) {
+  const told = await etcdctl('lease', 'list')
+  const ids = told
+    .split('\n')
+    .slice(1)
+    .filter((line) => line !== '')
+  const bare = (id) => id.replace(/^0+/, '')
+  equal('leases', ids.map(bare).sort().join(), want.leases.map(bare).sort().join())
+  const held = exported.members.find(({ leases }) => leases !== null)?.leases ?? []
+  for (const { id, ttl, keys } of held) {
+    const lease = await etcdctl('lease', 'timetolive', id, '--keys', '-w', 'json')
+    const { 'granted-ttl': granted, keys: attached } = JSON.parse(lease)
+    const names = (attached ?? []).map((key) => Buffer.from(key, 'base64').toString())
+    equal(`lease ${id}`, `${granted} ${names.sort().join()}`, `${ttl} ${[...keys].sort().join()}`)
+  }
+  const alarms = await etcdctl('alarm', 'list')
+  const wanted = exported.members.find((member) => member.alarms !== null)?.alarms ?? []
+  equal(
+    'alarms',
+    alarms
+      .split('\n')
+      .filter((line) => line !== '')
+      .sort()
+      .join(),
+    [...wanted].sort().join(),
+  )
+}
+
+/** @returns {any} */
+function parse(json) {
+  return parseWithIds(json)
+}
+
+function equal(what, got, wanted) {
+  expect(got, what).toEqual(wanted)
+}

@@ -1,0 +1,283 @@
+import { type Browser, chromium, expect as expectSoon, type FrameLocator, type Page } from '@playwright/test'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { inflateSync } from 'node:zlib'
+import { afterAll, describe, test, type TestContext } from 'vitest'
+
+import { markdownOf, runPage } from '../../e2e/docs-pages.ts'
+import { BROWSER_ARGS, findBrowser } from '../../scripts/find-browser.mjs'
+import { serve } from '../../scripts/serve.mjs'
+import { DOCS_PAGES } from '../docs-pages.ts'
+import { CACHE, lowerPriority, need, type Program, run } from './install.ts'
+import { hugo, mkdocs, npmPackages } from './programs.ts'
+
+/**
+ * Builds documentation sites as `docs/embed.md` describes, with the package that `npm run release` makes, and opens them in a browser.
+ * `ETCD_WEBSITE` may name a checkout of etcd's website, whose pages then replace the recorded blocks.
+ */
+
+lowerPriority()
+// Vitest sets it to "test", which would make Vite and the generators build for development.
+delete process.env.NODE_ENV
+
+interface Site {
+  readonly name: string
+  /** The generator, unless it is in the site's `package.json`. */
+  readonly program?: Program<string>
+  readonly args: readonly string[]
+  readonly out: string
+  /** Where the generator expects static files, if it cannot read them from the package. */
+  readonly assets?: string
+  /** Pages of etcd's documentation to add. At least `least` of their blocks must print the captured output. */
+  readonly blocks?: {
+    pages: readonly string[]
+    folder: string
+    under: string
+    ending?: string
+    least?: number
+  }
+  /** Set if the home page embeds three clusters. */
+  readonly embeds?: { chinese: string; feed?: string; darken: (page: Page) => Promise<void> }
+}
+
+const ONE_PAGE = ['dev-guide/interacting_v3']
+const SITES: readonly Site[] = [
+  {
+    name: 'Docusaurus',
+    blocks: { pages: ONE_PAGE, folder: 'docs', under: '' },
+    args: ['docusaurus', 'build'],
+    out: 'build',
+    embeds: {
+      chinese: 'zh-Hans/',
+      feed: 'blog/rss.xml',
+      darken: async (page) => {
+        const mode = page.getByRole('button', { name: /dark and light mode/ })
+        while ((await page.locator('html').getAttribute('data-theme')) !== 'dark') await mode.click()
+      },
+    },
+  },
+  {
+    name: 'VitePress',
+    assets: 'public',
+    blocks: { pages: ONE_PAGE, folder: '', under: '', ending: '.html' },
+    args: ['vitepress', 'build'],
+    out: '.vitepress/dist',
+    embeds: {
+      chinese: 'zh/',
+      darken: (page) => page.getByRole('switch').first().click(),
+    },
+  },
+  {
+    name: 'Hugo',
+    program: hugo,
+    args: ['--quiet'],
+    out: 'public',
+    embeds: {
+      chinese: 'zh/',
+      feed: 'index.xml',
+      darken: (page) => page.emulateMedia({ colorScheme: 'dark' }),
+    },
+  },
+  {
+    name: 'Docsy',
+    blocks: { pages: Object.keys(DOCS_PAGES), folder: 'content/docs', under: 'docs/', least: 94 },
+    program: hugo,
+    args: ['--quiet', '--minify'],
+    out: 'public',
+  },
+  {
+    name: 'MkDocs',
+    assets: 'docs',
+    blocks: { pages: ONE_PAGE, folder: 'docs', under: '' },
+    program: mkdocs,
+    args: ['build', '--quiet'],
+    out: 'site',
+  },
+]
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const expect = expectSoon.configure({ timeout: 120_000 })
+const cleanups: (() => unknown)[] = []
+afterAll(async () => {
+  for (const cleanup of cleanups.reverse()) await cleanup()
+})
+
+const browser: Program<Browser> = {
+  name: 'Chromium',
+  remedy: 'install it and set CHROMIUM_PATH',
+  async get() {
+    const launched = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
+    cleanups.push(() => launched.close())
+    return launched
+  },
+}
+
+let released: Promise<unknown> | undefined
+
+describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
+  let built: Promise<{ url: string; folder: string }> | undefined
+  /** Builds the site for the first test that needs it, and opens a blank page. */
+  const open = async (context: TestContext): Promise<{ url: string; folder: string; page: Page }> => {
+    const fixture = join(root, 'tests/fixtures/sites', site.name.toLowerCase())
+    const manifest = join(fixture, 'package.json')
+    const packages = existsSync(manifest) ? await need(context, npmPackages(site.name, manifest)) : null
+    const generator = site.program === undefined ? 'npx' : await need(context, site.program)
+    const launched = await need(context, browser)
+    const { url, folder } = await (built ??= buildSite(site, fixture, packages, generator))
+    const page = await launched.newPage({ colorScheme: 'light', locale: 'en-US' })
+    context.onTestFinished(() => page.close())
+    page.setDefaultTimeout(120_000)
+    await page.route(
+      (address) => !address.href.startsWith(url),
+      (route) => route.abort(),
+    )
+    return { url, folder, page }
+  }
+  const { blocks, embeds } = site
+
+  if (blocks !== undefined)
+    test("runs the code blocks of etcd's documentation", async (context) => {
+      const { url, page } = await open(context)
+      let asCaptured = 0
+      for (const name of blocks.pages) {
+        await page.goto(`${url}${blocks.under}${fileOf(name)}${blocks.ending ?? '/'}`)
+        const ran = await runPage(page, name)
+        expect(
+          ran.filter(({ difference }) => difference !== ''),
+          name,
+        ).toEqual([])
+        asCaptured += ran.filter(({ outcome }) => outcome === 'as captured').length
+      }
+      expect(asCaptured).toBeGreaterThanOrEqual(blocks.least ?? 1)
+    })
+
+  if (embeds === undefined) return
+  const { chinese, feed, darken } = embeds
+
+  test('shows three clusters, which follow its dark mode', async (context) => {
+    const { url, page } = await open(context)
+    await page.goto(url)
+    const frames = await clusters(page)
+    for (const frame of frames) {
+      await expect(frame.locator('html')).toHaveAttribute('data-theme', 'paper')
+      await expect(frame.locator('[data-member]')).toHaveCount(5)
+    }
+    await darken(page)
+    for (const frame of frames) await expect(frame.locator('html')).toHaveAttribute('data-theme', 'night')
+  })
+
+  test('shows them in Chinese on its Chinese page, no wider than a phone', async (context) => {
+    const { url, page } = await open(context)
+    await page.setViewportSize({ width: 390, height: 844 })
+    await page.goto(url + chinese)
+    for (const frame of await clusters(page))
+      await expect(frame.locator('[data-said]')).toContainText(/[一-鿿]/)
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390)
+  })
+
+  test('prints their pictures', async (context) => {
+    const { url, page } = await open(context)
+    await page.goto(url)
+    await clusters(page)
+    const printed = coloursOf(await page.pdf())
+    for (const scene of ['first-election', 'two-leaders', 'write-path']) {
+      const poster = readFileSync(`${root}dist/guide/en/${scene}-1.svg`, 'utf8')
+      const drawn = [...poster.matchAll(/ fill="(#\w{6})"/g)].map(([, colour = '']) => colour)
+      expect([...new Set(drawn)].filter((colour) => !printed.has(colour))).toEqual([])
+    }
+  })
+
+  if (feed !== undefined)
+    test('has the picture and the caption in its feed', async (context) => {
+      const text = readFileSync(join((await open(context)).folder, feed), 'utf8')
+      expect(text).toContain('https://docs.example/etcdscope/guide/en/two-leaders-1.svg')
+      expect(text).toMatch(/The network is cut in two|A partition separates|An etcd cluster of 5/)
+    })
+})
+
+/** Builds a copy of `fixture` and serves it. `packages` is the cached folder with its npm dependencies. */
+async function buildSite(
+  site: Site,
+  fixture: string,
+  packages: string | null,
+  generator: string,
+): Promise<{ url: string; folder: string }> {
+  await (released ??= run('npm', ['run', '-s', 'release'], { cwd: root }))
+  const packed = readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
+  // On the cache's file system, so that the packages can be hard-linked.
+  mkdirSync(CACHE, { recursive: true })
+  const cwd = mkdtempSync(join(CACHE, 'site-'))
+  cleanups.push(() => rmSync(cwd, { recursive: true, force: true }))
+  cpSync(fixture, cwd, { recursive: true })
+  if (packages === null) writeFileSync(join(cwd, 'package.json'), '{}')
+  else {
+    await run('cp', ['-al', join(packages, 'node_modules'), cwd])
+    cpSync(join(packages, 'package-lock.json'), join(cwd, 'package-lock.json'))
+    // npm would overwrite it through the link.
+    rmSync(join(cwd, 'node_modules/.package-lock.json'))
+  }
+  await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', `${root}release/${packed}`], {
+    cwd,
+  })
+  if (site.assets !== undefined)
+    cpSync(join(cwd, 'node_modules/etcdscope/static'), join(cwd, site.assets), { recursive: true })
+  const { pages = [], folder: content = '' } = site.blocks ?? {}
+  mkdirSync(join(cwd, content), { recursive: true })
+  for (const name of pages)
+    writeFileSync(join(cwd, content, `${fileOf(name)}.md`), markdownOf(name, process.env.ETCD_WEBSITE))
+  await run(generator, site.args, { cwd })
+  const folder = join(cwd, site.out)
+  const served = await serve({ root: folder })
+  cleanups.push(() => served.close())
+  return { url: served.url, folder }
+}
+
+function fileOf(page: string): string {
+  return page.replaceAll('/', '-')
+}
+
+/** Every cluster of the page, once somebody wanted to play with it. */
+async function clusters(page: Page): Promise<FrameLocator[]> {
+  const frames: FrameLocator[] = []
+  for (const element of await page.locator('etcd-scope').all()) {
+    // Its picture and its sentence are there before.
+    await expect(element).toContainText(/\p{L}.*[.。？?]/u)
+    await element.getByRole('button').click()
+    const frame = element.locator('iframe').contentFrame()
+    await expect(frame.locator('[data-said]')).toBeVisible()
+    frames.push(frame)
+  }
+  expect(frames).toHaveLength(3)
+  return frames
+}
+
+/** What a PDF fills its shapes with, as `#rrggbb`. */
+function coloursOf(pdf: Buffer): Set<string> {
+  const text = pdf.toString('latin1')
+  const found = new Set<string>()
+  for (const { index, 0: begins } of text.matchAll(/stream\r?\n/g)) {
+    const packed = pdf.subarray(index + begins.length, text.indexOf('endstream', index))
+    if (packed[0] !== 0x78) continue
+    for (const [, ...channels] of inflateSync(packed)
+      .toString('latin1')
+      .matchAll(/([\d.]+) ([\d.]+) ([\d.]+) rg\b/g)) {
+      const bytes = channels.map((part) =>
+        Math.round(Number(part) * 255)
+          .toString(16)
+          .padStart(2, '0'),
+      )
+      found.add(`#${bytes.join('')}`)
+    }
+  }
+  return found
+}
