@@ -34,7 +34,7 @@ export interface Session extends TimeControls, RunControls, ViewControls {
     at?: Pos,
   ): Promise<Result<{ readonly at: Pos; readonly view: AnswerOf<Q> }, Refusal>>
   /** Something of the guide, or of other runs; the one that is shown stays. null when it could not be played. */
-  askGuide<Q extends GuideQuestion>(this: void, question: Q): Promise<GuideAnswer<Q> | null>
+  readonly askGuide: <Q extends GuideQuestion>(question: Q) => Promise<GuideAnswer<Q> | null>
   /** Shows the run beside itself with one thing changed; which one, the reader can choose there. What was being told ends. */
   compare(change?: SettingChange): void
   /** After the worker died: a new worker, the same recording. */
