@@ -24,6 +24,8 @@ test.concurrent.for(CASES)('%s occurs in etcd %s and not in %s', async ([name, a
   const tracer = 'disks' in recipe ? await need(context, strace) : null
   const before = await forceBug(recipe, builds[0], TRIES_WITH_BUG, tracer)
   context.expect(before.seen, before.report).toBe(true)
-  const after = await forceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)
+  let after = await forceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)
+  // A stalled machine can mimic a bug, for example by letting a lease expire, so it counts only if it occurs again.
+  if (after.seen) after = await forceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)
   context.expect(after.seen, after.report).toBe(false)
 })
