@@ -21,6 +21,8 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v5
         with: { go-version: '1.26', cache: false }
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
       - run: apt-get update && apt-get install -y --no-install-recommends python3-pip
       - run: bash .ci/run
   start:

@@ -85,6 +85,27 @@ export const hugo: Program<string> = {
   get: async () => join(await debian('hugo', '0.111.3', ['hugo'], ['libsass1', 'libwebp7']), 'hugo'),
 }
 
+/** Docsy needs a newer Hugo than Debian has. */
+export const recentHugo: Program<string> = {
+  name: 'Hugo for Docsy',
+  remedy: 'install micromamba',
+  async get() {
+    const version = '0.162.1'
+    const dir = await cached(`hugo-${version}`, 'conda', (into) => {
+      const channel = ['--override-channels', '--channel', 'conda-forge']
+      return run('micromamba', [
+        'create',
+        '--yes',
+        '--prefix',
+        join(into, 'env'),
+        ...channel,
+        `hugo=${version}`,
+      ])
+    })
+    return join(dir, 'env/bin/hugo')
+  },
+}
+
 export const strace: Program<string> = {
   name: 'strace',
   remedy: `${NEEDS_DEBIAN}, with permission to trace other processes (CAP_SYS_PTRACE)`,

@@ -19,7 +19,7 @@ import { BROWSER_ARGS, findBrowser } from '../../scripts/find-browser.mjs'
 import { serve } from '../../scripts/serve.mjs'
 import { DOCS_PAGES } from '../docs-pages.ts'
 import { CACHE, lowerPriority, need, type Program, run } from './install.ts'
-import { hugo, mkdocs, npmPackages } from './programs.ts'
+import { hugo, mkdocs, npmPackages, recentHugo } from './programs.ts'
 
 /**
  * Builds documentation sites as `docs/embed.md` describes, with the package that `npm run release` makes, and opens them in a browser.
@@ -91,7 +91,7 @@ const SITES: readonly Site[] = [
   {
     name: 'Docsy',
     blocks: { pages: Object.keys(DOCS_PAGES), folder: 'content/docs', under: 'docs/', least: 94 },
-    program: hugo,
+    program: recentHugo,
     args: ['--quiet', '--minify'],
     out: 'public',
   },
