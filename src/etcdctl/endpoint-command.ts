@@ -56,45 +56,19 @@ export const ENDPOINT: CommandSpec = {
 
 /** Of every endpoint, one after the other. */
 function* endpointStatus(line: Invocation): Program {
-  const found: { readonly endpoint: string; readonly status: StatusResponse }[] = []
+  const found: EndpointResponse<StatusResponse>[] = []
   let failed = false
   line.checkFormat()
   for (const endpoint of yield* wantedEndpoints(line)) {
     const reply = yield* callOne(line.callOf({ verb: 'status' }, [endpoint]))
-    if (reply.ok && reply.response.kind === 'status') found.push({ endpoint, status: reply.response })
+    if (reply.ok && reply.response.kind === 'status') found.push([endpoint, reply.response])
     else {
       failed = true
       const why = reply.ok ? '' : reply.error
       line.shell.err(`Failed to get the status of endpoint ${endpoint} (${why})\n`)
     }
   }
-  const { columns, cells } = ofRelease(STATUS_ROWS, line.shell.release)
-  const rows = found.map(({ endpoint, status }) => cells(endpoint, status))
-  switch (line.format) {
-    case 'simple':
-      line.shell.out(rows.map((row) => `${row.join(', ')}\n`).join(''))
-      break
-    case 'table':
-      line.table(columns, rows)
-      break
-    case 'json':
-      line.shell.out(
-        `${toldJson(
-          line,
-          found.map(({ endpoint, status }) =>
-            jsonObject([
-              ['Endpoint', jsonText(endpoint)],
-              ['Status', line.json(status)],
-            ]),
-          ),
-        )}\n`,
-      )
-      break
-    case 'fields':
-      for (const { endpoint, status } of found) {
-        line.shell.out(`${statusFields(status, endpoint, line.form)}\n`)
-      }
-  }
+  printEndpoints(line, found, { rows: STATUS_ROWS, jsonKey: 'Status', fields: statusFields })
   return failed ? EXIT_ERROR : 0
 }
 
@@ -206,45 +180,55 @@ const HASH_ROWS: ByRelease<EndpointRows<HashResponse>> = {
 
 function* endpointHashKv(line: Invocation): Program {
   line.checkFormat()
-  const found: { readonly endpoint: string; readonly hash: HashResponse }[] = []
+  const found: EndpointResponse<HashResponse>[] = []
   let failure: string | null = null
   for (const endpoint of yield* wantedEndpoints(line)) {
     const reply = yield* callOne(line.callOf({ verb: 'hash-kv', revision: line.int('rev') }, [endpoint]))
-    if (reply.ok && reply.response.kind === 'hash-kv') found.push({ endpoint, hash: reply.response })
+    if (reply.ok && reply.response.kind === 'hash-kv') found.push([endpoint, reply.response])
     else {
       failure = reply.ok ? '' : reply.error
       line.shell.err(`Failed to get the hash of endpoint ${endpoint} (${failure})\n`)
     }
   }
-  const { columns, cells } = ofRelease(HASH_ROWS, line.shell.release)
-  const rows = found.map(({ endpoint, hash }) => cells(endpoint, hash))
-  switch (line.format) {
-    case 'simple':
-      line.shell.out(rows.map((row) => `${row.join(', ')}\n`).join(''))
-      break
-    case 'table':
-      line.table(columns, rows)
-      break
-    case 'json':
-      line.shell.out(
-        `${toldJson(
-          line,
-          found.map(({ endpoint, hash }) =>
-            jsonObject([
-              ['Endpoint', jsonText(endpoint)],
-              ['HashKV', line.json(hash)],
-            ]),
-          ),
-        )}\n`,
-      )
-      break
-    case 'fields':
-      for (const { endpoint, hash } of found) {
-        line.shell.out(`${hashFields(hash, endpoint, line.form)}\n`)
-      }
-  }
+  printEndpoints(line, found, { rows: HASH_ROWS, jsonKey: 'HashKV', fields: hashFields })
   if (failure !== null) throw new ExitError(EXIT_ERROR, failure)
   return 0
+}
+
+type EndpointResponse<R> = readonly [endpoint: string, response: R]
+
+interface EndpointFormats<R> {
+  readonly rows: ByRelease<EndpointRows<R>>
+  readonly jsonKey: string
+  readonly fields: (response: R, endpoint: string, form: Invocation['form']) => string
+}
+
+/** Prints one response per endpoint in the format chosen with `--write-out`. */
+function printEndpoints<R extends StatusResponse | HashResponse>(
+  line: Invocation,
+  found: readonly EndpointResponse<R>[],
+  formats: EndpointFormats<R>,
+): void {
+  const { columns, cells } = ofRelease(formats.rows, line.shell.release)
+  const rows = found.map(([endpoint, response]) => cells(endpoint, response))
+  switch (line.format) {
+    case 'simple':
+      return line.shell.out(rows.map((row) => `${row.join(', ')}\n`).join(''))
+    case 'table':
+      return line.table(columns, rows)
+    case 'json': {
+      const objects = found.map(([endpoint, response]) =>
+        jsonObject([
+          ['Endpoint', jsonText(endpoint)],
+          [formats.jsonKey, line.json(response)],
+        ]),
+      )
+      return line.shell.out(`${toldJson(line, objects)}\n`)
+    }
+    case 'fields':
+      for (const [endpoint, response] of found)
+        line.shell.out(`${formats.fields(response, endpoint, line.form)}\n`)
+  }
 }
 
 /** What `-w json` says when no endpoint answered. */
