@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { encodeKvStore } from './encode-kv-store.ts'
+import { encodeKvStore } from '../../../tests/support/encode-kv-store.ts'
 import { ByteWriter } from '../../base/byte-writer.ts'
 import { compareBytes, textOf, utf8 } from '../../base/bytes.ts'
 import type { KeyValue } from '../../pb/mvccpb.ts'

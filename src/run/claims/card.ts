@@ -13,7 +13,7 @@ export interface Card {
   readonly rule: Rule
 }
 
-/** A sentence that is true of every run. `engine/claims/rules.ts` holds each against all of them. */
+/** A sentence that is true of every run. `tests/support/claims/rules.ts` holds each against all of them. */
 export type Rule = keyof typeof RULES
 
 interface Sources {

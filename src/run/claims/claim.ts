@@ -7,7 +7,7 @@ import type { TraceOf } from '../events/trace.ts'
 
 /**
  * Everything that the page can say of a run, as data. Words are made of a claim alone (`i18n/say`, `i18n/why`), and each kind has a
- * check that holds it against the simulation (`engine/claims`): the compiler asks for both.
+ * check that holds it against the simulation (`tests/support/claims`): the compiler asks for both.
  */
 export type Claim = ClaimedEvent | Fact
 

@@ -15,7 +15,7 @@ export const RANKS = [
 ] as const
 export type Rank = (typeof RANKS)[number]
 
-/** All that is decided of one kind of trace event, but for its words (`i18n/say`) and the check of what they claim (`engine/claims`). */
+/** All that is decided of one kind of trace event, but for its words (`i18n/say`) and the check of what they claim (`tests/support/claims`). */
 export type EventSpec<E> = Drawn<E> | Said<E> | News<E>
 
 export type EventTable<Facts extends { readonly kind: string }> = {

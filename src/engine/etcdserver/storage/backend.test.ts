@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { encodeKvStore } from '../../mvcc/encode-kv-store.ts'
+import { encodeKvStore } from '../../../../tests/support/encode-kv-store.ts'
 
 import { ByteWriter } from '../../../base/byte-writer.ts'
 import { utf8 } from '../../../base/bytes.ts'

@@ -1,5 +1,5 @@
-import type { ByteWriter } from '../../base/byte-writer.ts'
-import type { KvStore } from './kv-store.ts'
+import type { ByteWriter } from '../../src/base/byte-writer.ts'
+import type { KvStore } from '../../src/engine/mvcc/kv-store.ts'
 
 /** Canonical bytes of a store, for tests: equal bytes are equal stores. */
 export function encodeKvStore(store: KvStore, out: ByteWriter): void {
@@ -21,7 +21,6 @@ export function encodeKvStore(store: KvStore, out: ByteWriter): void {
       out.u8(1).bytes(key).bytes(value).varint(createRevision).varint(version).string(lease)
     }
   }
-  // Only newer releases have any, and what older ones did keeps its hash.
   for (const { hash, revision, compactRevision } of store.hashes) {
     out
       .varint(hash)
