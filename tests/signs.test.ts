@@ -27,6 +27,13 @@ const STAGES = [
 /** The smallest phone: under a sentence, a long one, and a question. */
 const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
 
+/** IDs of the marks that label a sign, where that is not the shared `meaning:word`. */
+const LABELS: Partial<Record<Sign, RegExp>> = {
+  brace: /^brace:0:does$/,
+  ballot: /^message:\d+:word$/,
+  heartbeat: /^message:\d+:named$/,
+}
+
 const PLAYED = new Map<string, { story: PlayedStory; stills: readonly Still[] }>()
 
 function played(page: string) {
@@ -39,19 +46,20 @@ function played(page: string) {
 test('where the table brings a sign, the picture has its word, on a desk and on a phone', async () => {
   await loadTexts('zh')
   for (const [page, all] of Object.entries(SIGN_TABLE)) {
-    // The line of time is no mark of the picture, and what flies has its word with it where there is room.
-    const rows = all.filter(
-      ({ brings }) => brings !== undefined && !['time', 'heartbeat', 'ballot'].includes(brings),
-    )
+    // The timeline is a control below the stage, so the scene has no mark for it.
+    const rows = all.filter(({ brings }) => brings !== undefined && brings !== 'time')
     if (rows.length === 0) continue
     const stills = played(page).stills
-    for (const { stop } of rows) {
+    for (const { stop, brings } of rows) {
       const [still, shown] = [stills[stop - 1]!, calmAt(page, stop - 1)!]
       for (const size of STAGES)
         for (const lang of ['en', 'zh'] as const) {
           const marks = stillScene(still, null, size, sceneTexts(texts(lang), [], shown), shown)
-          const isExplained = marks.some(({ id }) => id === 'meaning:word' || id === 'brace:0:does')
-          expect(isExplained, `${page} ${stop}, ${size.width}, ${lang}`).toBe(true)
+          const id = LABELS[brings!] ?? /^meaning:word$/
+          const label = marks.find((mark) => id.test(mark.id))
+          expect(label?.kind === 'text' ? label.text : '', `${page} ${stop}, ${size.width}, ${lang}`).toMatch(
+            /\p{L}/u,
+          )
         }
     }
   }

@@ -75,7 +75,9 @@ export function firstFlights(flights: readonly Flight[], input: FirstFlights): r
         return overlap(box, next.box) < COVERED && (next.way !== way || far >= APART)
       }),
   )
-  const isNamed = input.shown.named === 'heartbeat' && input.size.width >= ROOMY
+  // A lesson pauses on the heartbeat, so it is labeled even on a narrow stage.
+  const isNamed =
+    input.shown.named === 'heartbeat' && (input.size.width >= ROOMY || input.shown.stand !== undefined)
   // On the longest way the word is far from everything else that it could mean.
   const names = (isNamed ? drawn : [])
     .filter(({ said }) => said.kind === 'heartbeat')
@@ -178,11 +180,15 @@ function flightOf(
 }
 
 /** Its word beside one of several heartbeats; null where that would cover something. */
-function nameMark(id: string, { x, y }: Point, { k, spots, taken, texts }: FirstFlights): Mark | null {
+function nameMark(
+  id: string,
+  { x, y }: Point,
+  { k, size: stage, spots, taken, texts }: FirstFlights,
+): Mark | null {
   const word = texts.heartbeat
   const size = Math.max(15, 15 * k)
   const box = { x: x + 12 * k, y: y - size * 0.7, width: textWidth(word, size, 680) + 8, height: size * 1.4 }
-  if (taken.some((other) => overlap(box, other) > 0)) return null
+  if (box.x + box.width > stage.width || taken.some((other) => overlap(box, other) > 0)) return null
   if ([...spots.values()].some((spot) => discDepth(box, spot, 86 * k) > 0)) return null
   const look = { size, weight: 680, halo: 'bg0', anchor: 'start', layer: 'moving', z: 45 } as const
   return text(`${id}:named`, word, { x: x + 14 * k + 4, y: y + size * 0.36, ...look })
@@ -195,7 +201,7 @@ function signOf(
   said: Said,
   id: string,
   hue: ReturnType<typeof hueIn>,
-  { k, size: stage, texts }: FirstFlights,
+  { k, size: stage, texts, shown }: FirstFlights,
 ): { readonly marks: readonly Mark[]; readonly extent: Point } {
   const moving = { layer: 'moving', z: 40 } as const
   const size = Math.max(14, 13 * k)
@@ -223,11 +229,11 @@ function signOf(
       extent: { x: width / 2, y: height / 2 },
     }
   }
-  // A narrow stage has room for the sign alone.
+  // A narrow stage shows the symbol alone, except in the step that introduces vote requests.
   const answer = said.kind === 'stored' ? 'yes' : said.answer
   const words =
     said.kind === 'stored' ? cut(said.word, size * 6, size) : answer === null ? texts.vote : texts[answer]
-  const word = stage.width < ROOMY ? '' : words
+  const word = stage.width < ROOMY && !shown.signs.includes('ballot') ? '' : words
   const sign = answer === null ? 0 : size * 0.9
   const wide = word === '' ? 0 : textWidth(word, size, 680)
   const width = Math.max(height * 0.9, sign + wide + size * 1.1)
