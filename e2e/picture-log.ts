@@ -23,9 +23,12 @@ function inspectLog(): readonly string[] {
     const shown = words?.textContent ?? ''
     const both =
       value === undefined || (shown.startsWith(key.slice(0, 1)) && shown.includes(`=${value.slice(0, 1)}`))
-    // A whole key is enough where no other cell gives it another value.
+    // The value is there to tell logs apart. If no other cell gives the key a different value, `bread` says more than
+    // `bre…=1`, so a value with a digit may be left out.
     const isEnough =
-      shown === key && cells.every(({ title }) => title === cell.title || !title.startsWith(`${key}=`))
+      shown === key &&
+      /\d/.test(value ?? '') &&
+      cells.every(({ title }) => title === cell.title || !title.startsWith(`${key}=`))
     if (!both && !isEnough) problems.add(`a cell hides its value: ${shown} of ${cell.title.slice(0, 60)}`)
     if (words !== null && words.scrollWidth > words.clientWidth + 1)
       problems.add(`clipped in its cell: ${shown}`)

@@ -174,7 +174,8 @@ export class Chaos {
     if (act === 'member-update') {
       const moved = this.rng.pick(present)
       const peerURLs = [`http://10.0.1.${this.rng.between(1, 200)}:2380`]
-      // Nobody does that to a learner where it spoils the list of members.
+      // With etcd's issue 21737 an updated learner is listed as a voter. The reconfiguration checks then miscount, and can
+      // let the last real voter be removed. That known failure has its own test in `etcd-patches.test.ts`.
       const spoils = [sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])].some(
         (release) => factsOf(release).has('update-forgets-learner'),
       )

@@ -267,6 +267,10 @@ function apartness(sim: Simulation): string {
     if (server === null) return `${name} is down`
     if (server.applied !== applied) return `${name} applied ${server.applied}, the leader ${applied}`
     if (server.kv.rev !== kv.rev) return `${name} is at revision ${server.kv.rev}, the leader at ${kv.rev}`
+    if (server.kv.compactRev !== kv.compactRev)
+      return `${name} has another compaction revision than the leader`
+    // Stores are not equal byte for byte: each member compacts at its own pace, and a restart empties its hash cache.
+    // This hash covers every row that can still be read.
     if (server.kv.hashKv() !== hash) return `${name} has other keys than the leader`
     if (membersText(server.membership) !== members) return `${name} has other members than the leader`
   }

@@ -273,3 +273,19 @@ it('a member that only the db knows goes from 3.5.26 on', () => {
   }
   expect([rows('3.5.25'), rows('3.5.26')]).toEqual([2, 1])
 })
+
+it('a learner that is listed as a voter after an update lets the last real voter be removed', () => {
+  const broken = (release: string): readonly string[] =>
+    play(`set release=${release}
+set members=1
+wait 7s
+etcdctl member add n2 --learner --peer-urls=http://127.0.0.1:22380
+start n2
+wait 7s
+etcdctl member update $n2 --peer-urls=http://127.0.0.1:22380 ${N1}
+wait 1s
+etcdctl member remove $n1 ${N1}
+wait 1s`).broken
+  expect(broken('3.6.11')).toContain('n1 died: panic: removed all voters')
+  expect(broken('3.6.12')).toEqual([])
+})

@@ -48,7 +48,8 @@ export const ofClients = {
         ? index === 0
         : isUnasked === (unasked === true) &&
           isByHalf === (byHalf === true) &&
-          // The words name the leader's commit index. That it is fresh is said by the rule, where the run has all that the rule needs.
+          // The caption only reports the leader's commit index. With a safety rule disabled, that index can really be stale
+          // or belong to a commit that was lost later, and the card warns of it.
           (missingFor('read-index', seen.sim.config).length > 0 || index >= least) &&
           (settledTerm(seen, index) > 0 || (index > 0 && index <= seen.everCommitted)))
     )

@@ -60,12 +60,18 @@ export const ofDisks = {
   },
   purged: ({ member, path }, { sim, before }) =>
     before(member).disk.has(path) && !sim.member(member).disk.has(path),
-  'lease-expired': ({ id, member, lease, ttl, keys, ...pos }, { sim }) => {
+  'lease-expired': ({ id, member, lease, ttl, keys, ...pos }, seen) => {
+    const { sim } = seen
     const lessor = sim.member(member).server?.api.lessor
     const known = lessor?.lookup(parseId64(lease) ?? ID_NONE)
-    // A lone voter that applies before it has saved revokes it in the same step.
+    // A lone voter that applies entries before saving them revokes the lease in the same step.
     const isRevoked = stepOf(pos, sim).some(
-      (event) => event.kind === 'applied' && event.entry === 'lease-revoke' && event.id > id,
+      (event) =>
+        event.kind === 'applied' &&
+        event.entry === 'lease-revoke' &&
+        event.id > id &&
+        seen.wasAppliedUnsaved(event) &&
+        parseId64(seen.written(event.index, event.term)?.subject ?? '') === parseId64(lease),
     )
     if (lessor?.isPrimary !== true) return false
     return known === undefined ? isRevoked : known.ttl === ttl && known.keys.size === keys

@@ -80,16 +80,14 @@ export const ofElections = {
       return raft.role === 'follower' && (joint || grants < quorum) && raft.term + (pre ? 1 : 0) === term
     return grants >= quorum && raft.term === term && (pre || raft.role === 'leader')
   },
-  'quorum-lost': ({ member, term, joint, active, quorum }, { sim }) => {
+  'quorum-lost': ({ member, term, joint, active, quorum }, seen) => {
+    const { sim } = seen
     const raft = raftOf(sim, member)
-    const heardSince = (since: SimMicros): number =>
-      (raft?.voters ?? []).filter((id) => id === raft?.id || hears(sim, member, id, since)).length
-    // The tick with which the timeout began may have waited for the loop.
-    const began = timeoutBegan(sim, member)
-    const isCounted =
-      heardSince(began + sim.member(member).syncTakes) <= active && active <= heardSince(began)
+    // The tick that restarted the timer runs late if it had to wait for an fsync.
+    const since = Math.max(timeoutBegan(sim, member), seen.timerStartedAt(member))
+    const heard = (raft?.voters ?? []).filter((id) => id === raft?.id || hears(sim, member, id, since))
     return (
-      (joint || isCounted || hadOtherTime(sim, member)) &&
+      (joint || heard.length === active || hadOtherTime(sim, member)) &&
       raft?.role === 'follower' &&
       raft.term === term &&
       raft.quorum === quorum &&

@@ -32,7 +32,7 @@ export const ofLogs = {
       entries.every(
         ({ index, term, committed: was }) =>
           (committed.term(index) === term || seen.lostTo(index, term) !== null) === (was === true) ||
-          // What was committed there may be the other leader's entry.
+          // If two leaders of one term each wrote this index, index and term do not say which entry was committed.
           (was !== true && seen.hasTwin({ index, term })),
       )
     )

@@ -239,3 +239,16 @@ test('each general sentence is refuted by an event that breaks it, and by nothin
       expect.arrayContaining([rule]),
     ])
 })
+
+test('the handover and snapshot rules still apply after the sender has stepped down', () => {
+  const lines = parseLabScript(`${SCRIPT}\npartition n1 | n2 n3\nwait 5s\nheal\nwait 1s`)
+  if (!lines.ok) throw new Error(lines.error)
+  const sim = Simulation.create(1, config)
+  const witness = new Witness(sim)
+  new LabRunner(sim, () => witness.observe(sim, () => {})).runScript(lines.value)
+  expect(sim.member('n1').server?.node.status()).toMatchObject({ role: 'follower', term: 3 })
+  const refutes = (facts: TraceFacts) => refutedBy({ id: 1e6, ...sim.pos, cause: -1, ...facts }, witness)
+  expect(refutes(BROKEN.handover)).toEqual(['handover'])
+  expect(refutes({ ...sent, type: 'MsgTimeoutNow', from: 'n1', to: 'n2' })).toEqual([])
+  expect(refutes(BROKEN.snapshot)).toEqual(['snapshot'])
+})

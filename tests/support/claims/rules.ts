@@ -3,7 +3,6 @@ import { ID_NONE } from '../../../src/base/id64.ts'
 import { bugsAgainst, missingFor, type Rule } from '../../../src/run/claims/card.ts'
 import type { Name } from '../../../src/run/input/input.ts'
 import type { TraceEvent, TraceKind, TraceOf } from '../../../src/run/events/trace.ts'
-import { factsOf } from '../../../src/run/releases/releases.ts'
 import type { RaftStatus } from '../../../src/engine/raft/status.ts'
 import type { CheckerKind } from '../../../src/engine/sim/checkers/checker.ts'
 import { checkQuorum } from '../../../src/engine/sim/checkers/check-quorum.ts'
@@ -82,7 +81,8 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
     'client-done': ({ status, request }, seen) => {
       const entry = seen.entryOf(request)
       if (status !== 'ok' || entry === null) return true
-      return seen.committed.term(entry.index) === entry.term || isCommittedWhenMade(seen)
+      // A release with this bug answers too early. The durability checker reports that, so only such entries are exempt.
+      return seen.committed.term(entry.index) === entry.term || seen.wasAppliedUnsaved(entry)
     },
   },
   'an-error': {
@@ -126,10 +126,11 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   defragmentation: {
     // A small file without free room may even grow by a page.
     defragmented: ({ id, stage, member, ...pos }, { sim }) => {
-      // What waited for it is applied in the same step, and a release that commits then frees pages again.
+      // The size is read at the end of the step. In two cases the defragmented file is gone by then: a received snapshot
+      // replaced it, or this member applied queued entries on a release that commits at once, which frees pages again.
       const isFollowed =
         sim.member(member).server?.options.etcd.has('saves-index-before-rows') === true &&
-        stepOf(pos, sim).some((event) => event.kind === 'applied' && event.id > id)
+        stepOf(pos, sim).some((event) => event.kind === 'applied' && event.member === member && event.id > id)
       const { total, inUse } = sim.member(member).server?.backend.size ?? { total: 0, inUse: 0 }
       return (
         stage === 'begun' ||
@@ -166,6 +167,7 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
     'member-refused': ({ reason, what, percent }) =>
       what.verb !== 'member-promote' ||
       reason === 'not-found' ||
+      // Like an unknown ID, a voter is rejected before its progress is considered.
       reason === 'not-a-learner' ||
       (reason === 'learner-not-ready') === percent < 90,
   },
@@ -175,12 +177,12 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   },
   joint: { committed: isStoredByMajorities },
   handover: {
-    sent: ({ type, from, to, term }, { sim }) => {
+    sent: ({ type, from, to, term }, seen) => {
       if (type !== 'MsgTimeoutNow') return true
-      const raft = raftOf(sim, from)
-      // A loop that was stuck sends it late, when the log of then is gone with the leadership.
-      if (raft?.term !== term) return true
-      const match = raft.progress.find(({ id }) => nameOf(sim, id) === to)?.match
+      // A blocked Ready loop can send this after the leader has stepped down.
+      const raft = seen.asLeader(from)
+      if (raft?.term !== term) return false
+      const match = raft.progress.find(({ id }) => nameOf(seen.sim, id) === to)?.match
       return match === undefined || match === raft.lastIndex
     },
   },
@@ -191,13 +193,14 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   probe: { progress: ({ state, inflight }) => state !== 'StateProbe' || inflight === 0 },
   replicate: { progress: ({ inflight }, { sim }) => inflight <= sim.config.maxInflightMsgs },
   snapshot: {
-    'snapshot-sent': ({ member, to, first, ahead }, { sim }) => {
-      const raft = raftOf(sim, member)
-      // It leaves when the loop is free. Who has stepped down by then has forgotten what it knew of the follower.
-      if (raft?.role !== 'leader') return true
-      const known = raft.progress.find(({ id }) => nameOf(sim, id) === to)
-      // Who is ahead gets one for another reason, which its sentence names.
-      if (known === undefined || ahead === true) return true
+    'snapshot-sent': ({ member, to, first }, seen) => {
+      // A blocked Ready loop can send this after the leader has stepped down.
+      const raft = seen.asLeader(member)
+      if (raft === undefined) return false
+      const known = raft.progress.find(({ id }) => nameOf(seen.sim, id) === to)
+      if (known === undefined) return true
+      // A follower that is ahead of its leader also gets one, and the caption says so. That takes a broken Raft rule.
+      if (known.match > raft.lastIndex) return missingFor('commit', seen.sim.config).length > 0
       // An answer that was under way may show that the follower has caught up in the meantime.
       return known.state === 'StateSnapshot' ? known.match + 1 < first : known.match + 1 >= first
     },
@@ -248,17 +251,13 @@ export class RuleWatch {
       checker.observe(events, seen.sim).length > 0 ? rules : [],
     )
     const refuted = new Set([...broken, ...events.flatMap((event) => refutedBy(event, seen))])
-    // Of these the page says itself that they may not hold.
+    // The page does not claim these: the card names the disabled Raft rules and the release's bugs that can break them.
+    // Stale reads on such releases still fail the `read-index` claim and the fuzzer's linearizability checker.
     const { config } = seen.sim
     return [...refuted].filter(
       (rule) => missingFor(rule, config).length + bugsAgainst(rule, config).length === 0,
     )
   }
-}
-
-/** To older releases the entry of a lone voter is committed before its disk has it; the promise of durability judges that. */
-function isCommittedWhenMade({ sim }: Seen): boolean {
-  return sim.leastVoters === 1 && factsOf(sim.config.release).has('applies-before-save')
 }
 
 function hasNotMoved(member: Name, seen: Seen): boolean {

@@ -18,6 +18,12 @@ export interface Seen {
   readonly everCommitted: number
   /** What a member was before the step. */
   readonly before: (member: Name) => Was
+  /** A member's Raft state now if it leads, or else at the end of the last step in which it led. */
+  asLeader(member: Name): RaftStatus | undefined
+  /** When a leader's election timer last restarted before this step. That begins its CheckQuorum interval. */
+  timerStartedAt(member: Name): SimMicros
+  /** Whether a lone voter applied this entry before it was on its disk (etcd's issue 14370). */
+  wasAppliedUnsaved(entry: LogPoint): boolean
   /** How a client's request began. */
   asked(request: number): TraceOf<'client-sent'> | undefined
   /** The member that had a client's request before the step. */
@@ -109,6 +115,9 @@ export class Witness implements Seen {
   private readonly dropped = new Map<number, TraceOf<'proposal-dropped'>>()
   private readonly passed = new Map<number, Passed>()
   private readonly removed = new Set<Id64>()
+  private readonly leaderStates = new Map<Name, RaftStatus>()
+  private readonly timerStarts = new Map<Name, SimMicros>()
+  private readonly appliedUnsaved = new Set<string>()
   private traced = 0
 
   /** `ending`: who watched the same run to its end. */
@@ -146,9 +155,23 @@ export class Witness implements Seen {
         this.deadlines.set(request, asked?.find((one) => one.request === request)?.deadline ?? 0)
       }
     for (const { name } of sim.members) if (events.some((event) => touches(event, name))) this.look(name)
+    this.rememberLeaders()
   }
 
   readonly before = (member: Name): Was => this.members.get(member) ?? NOTHING
+
+  asLeader(member: Name): RaftStatus | undefined {
+    const raft = this.sim.member(member).server?.node.status()
+    return raft?.role === 'leader' ? raft : this.leaderStates.get(member)
+  }
+
+  timerStartedAt(member: Name): SimMicros {
+    return this.timerStarts.get(member) ?? 0
+  }
+
+  wasAppliedUnsaved({ index, term }: LogPoint): boolean {
+    return this.appliedUnsaved.has(`${index} ${term}`)
+  }
 
   asked(request: number): TraceOf<'client-sent'> | undefined {
     return this.requests.get(request)
@@ -258,6 +281,10 @@ export class Witness implements Seen {
       const { member, index, term, revision } = event
       this.revisions.set(index, [...(this.revisions.get(index) ?? []), revision])
       this.appliedTerms.set(`${index} ${member}`, term)
+      const { server } = this.sim.member(member)
+      const isAffected = server?.options.etcd.has('applies-before-save') === true
+      if (isAffected && server.membership.voters.length === 1 && index > server.durable)
+        this.appliedUnsaved.add(`${index} ${term}`)
     }
     if (event.kind === 'applied' && event.entry === 'conf-change')
       for (const id of this.sim.member(event.member).server?.membership.removed ?? []) this.removed.add(id)
@@ -266,6 +293,16 @@ export class Witness implements Seen {
       const { index, term, asked } = entry
       this.entries.set(`${index} ${term}`, entry).set(`${index} ${term} ${event.member}`, entry)
       if (asked !== undefined) this.writes.set(asked.request, { index, term })
+    }
+  }
+
+  private rememberLeaders(): void {
+    for (const { name, server } of this.sim.members) {
+      if (server?.node.isLeader !== true) continue
+      const [was, now] = [this.leaderStates.get(name), server.node.status()]
+      if (was?.term !== now.term || now.electionElapsed < was.electionElapsed)
+        this.timerStarts.set(name, this.sim.pos.at)
+      this.leaderStates.set(name, now)
     }
   }
 

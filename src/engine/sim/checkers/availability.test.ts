@@ -34,6 +34,11 @@ const apart = (sim: Simulation, ...names: readonly Name[]): Input => ({
   groups: [names, sim.members.map(({ name }) => name).filter((name) => !names.includes(name))],
 })
 const ask = (to: Name, request: MemberRequest): Input => ({ kind: 'client', client: 'c1', request, to: [to] })
+const restartWithout = (member: Name, flag: string) =>
+  [
+    [0, { kind: 'crash', member }],
+    [0.1, { kind: 'restart', member, flags: { [flag]: 'false' } }],
+  ] as const
 const ADD = { verb: 'member-add', name: 'n9', peerURLs: ['http://10.0.0.9:2380'], learner: false } as const
 
 describe('check-quorum', () => {
@@ -95,6 +100,15 @@ describe('pre-vote', () => {
     expect(seen({ preVote: false }, leaves)).toEqual([])
   })
 
+  it('is still checked when another member runs with --pre-vote=false', () => {
+    const inputs = (sim: Simulation) => {
+      const [cutOff = '', other = ''] = followers(sim)
+      return [...restartWithout(other, 'pre-vote'), [5, apart(sim, cutOff)]] as const
+    }
+    expect(seen({}, inputs)).toEqual([])
+    expect(seen(without('pre-vote'), inputs)).toContain('pre-vote')
+  })
+
   it('a leader that was removed is heard by nobody (seeds 994 and 2936 of the swarm)', () => {
     for (const members of [3, 4, 5]) {
       const removed = seen(
@@ -147,6 +161,19 @@ describe('strict reconfiguration check', () => {
   it('nothing is promised where it is not asked for, and a lone voter may take in a second one', () => {
     expect(seen({ strictReconfigCheck: false }, addToTwoOfThree)).toEqual([])
     expect(seen({}, (sim) => [[0, ask(leader(sim).name, ADD)]], 1)).toEqual([])
+  })
+
+  it('is still checked when another member runs with --strict-reconfig-check=false', () => {
+    const inputs = (sim: Simulation) => {
+      const [dead = '', other = ''] = followers(sim)
+      return [
+        ...restartWithout(other, 'strict-reconfig-check'),
+        [7, { kind: 'crash', member: dead }],
+        [8, ask(leader(sim).name, ADD)],
+      ] as const
+    }
+    expect(seen({}, inputs)).toEqual([])
+    expect(seen(without('strict-reconfig-check'), inputs)).toContain('strict-reconfig-check')
   })
 
   it('a dead member is no loss: it may be removed', () => {

@@ -51,8 +51,7 @@ function checker(
   return {
     observe(events, sim) {
       const found: Violation[] = []
-      const isOff = sim.members.some(({ server }) => server?.options.config.preVote === false)
-      if (isOff || !sim.config.preVote || !sim.config.checkQuorum) return found
+      if (!sim.config.preVote || !sim.config.checkQuorum) return found
       // Patience and heartbeats go by the members' own clocks.
       if (sim.members.some(({ tickMicros }) => tickMicros !== sim.config.heartbeatMs * 1000)) hearings.clear()
       for (const event of events) {
@@ -64,9 +63,10 @@ function checker(
         } else if (event.kind === 'received' && isOfLeader(event.type)) {
           hear(hearings, event.to, event.from, termOf(event.sent, sim), event.at, leaseOf(sim))
         } else if (event.kind === 'campaign' && event.type === 'election') {
+          if (sim.member(event.member).server?.options.config.preVote === false) continue
           const timeout = sim.config.electionMs * 1000
           const yes = yeses.get(event.member)
-          // Whoever said yes had heard no leader for an election time-out.
+          // A granted pre-vote stays valid however late it arrives, so the leader must have been heard when it was granted.
           const asked = yes?.term === event.term ? yes.at - timeout : Infinity
           const steadySince = Math.min(event.at - STEADY * timeout, asked)
           if ((resumedAt.get(event.member) ?? 0) > steadySince) continue

@@ -40,14 +40,17 @@ function checker(
   return {
     observe(events, sim) {
       const found: Violation[] = []
-      if (sim.members.some(({ server }) => server?.options.config.strictReconfigCheck === false)) return found
       for (const event of events) {
         if (event.kind === 'client-sent') {
           const { what } = event
           if (what.verb === 'member-add' || what.verb === 'member-remove') requests.set(event.request, what)
         } else if (event.kind === 'proposed' && !taken.has(event.request)) {
           const what = requests.get(event.request)
-          if (what !== undefined) taken.set(event.request, takenOn(event.member, what, sim))
+          if (what === undefined) continue
+          // Only the member that the client asked runs the check, so its flag decides.
+          if (sim.member(event.member).server?.options.config.strictReconfigCheck === false)
+            requests.delete(event.request)
+          else taken.set(event.request, takenOn(event.member, what, sim))
         } else if (event.kind === 'configured') {
           for (const one of taken.values()) {
             if (!isOf(one, event, sim)) continue
