@@ -51,7 +51,10 @@ function make(): unknown {
   const text = printDataDirs({ clusterId: clusterId(ids), configuredTo: members.length, alone: '', members })
   if (!text.ok) throw new Error(text.error)
   const run = { ...config, dataDirs: text.value }
-  return recordingJson({ version: 1, seed: 7, config: run, inputs: [] })
+  const request = { verb: 'put', key: 'k', value: '1' } as const
+  const put = { kind: 'client', client: 'you', request, to: ['n1'] } as const
+  const inputs = [{ pos: { at: 4_000_000, seq: 0 }, input: put }]
+  return recordingJson({ version: 1, seed: 7, config: run, inputs })
 }
 
 function renewal(index: number, term: number): Entry {

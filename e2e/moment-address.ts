@@ -4,7 +4,7 @@ import type { Etcdscope } from '../src/element/api.d.ts'
 import { createSession } from '../src/session/create-session.ts'
 import type { Recording } from '../src/run/recording/recording.ts'
 import { parseRecording } from '../src/run/recording/recording-parse.ts'
-import { spawnInProcess } from '../src/worker/in-process.ts'
+import { spawnInProcess } from '../tests/support/in-process-worker.ts'
 import type { PictureMoment } from './moments.ts'
 
 /** Where a moment is, found without a browser by the session that the page has. */
@@ -29,7 +29,9 @@ export async function addressOf(moment: PictureMoment): Promise<MomentAddress> {
   const api = createApi(session)
   await api.ready()
   await goTo(api, moment)
-  const { at, inFlight } = api.state()
+  const { at, inFlight, members } = api.state()
+  if (members.every(({ term }) => (term ?? 0) < (moment.term ?? 0)))
+    throw new Error(`No member has reached term ${moment.term}`)
   if (inFlight.length < (moment.inFlight ?? 0))
     throw new Error(`${inFlight.length} messages in flight, not ${moment.inFlight ?? 0}`)
   const address = {

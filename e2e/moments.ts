@@ -1,3 +1,5 @@
+import { pageConfig } from '../src/run/recording/config.ts'
+import { encodeRecording } from '../src/run/recording/encode-recording.ts'
 import { longLog } from './long-log.ts'
 
 /** One fixed moment of one fixed run: how to get there, by what a reader or `window.etcdscope` can do. */
@@ -18,6 +20,8 @@ export interface PictureMoment {
   readonly press?: string
   /** At least so many messages are under way; with fewer the picture is not the one meant. */
   readonly inFlight?: number
+  /** The highest term must be at least this; otherwise the picture is not the one meant. */
+  readonly term?: number
   /** What the reader then does in the page, since no address holds it: goes back and acts there, which leaves an old branch. */
   readonly back?: readonly { readonly seek: string; readonly lines: readonly string[] }[]
   /** The page's worker dies once it is drawn. */
@@ -47,13 +51,16 @@ const TO_STALE_LOG = [
   'wait 30ms',
 ] as const
 
-/** One member stands again and again; with a term that high the others step down and follow it. */
-const TO_TERM_40 = [
-  'wait until leader',
-  'wait 3s',
-  ...Array.from({ length: 37 }, () => ['campaign n1', 'wait 10ms']).flat(),
-  'wait 2s',
-]
+/** Without pre-vote, each of 38 campaigns raises the term by one. */
+const TO_TERM_40 = encodeRecording({
+  version: 1,
+  seed: 7,
+  config: { ...pageConfig(5), preVote: false },
+  inputs: Array.from({ length: 38 }, (_, i) => ({
+    pos: { at: 4_000_000 + i * 10_000, seq: 0 },
+    input: { kind: 'campaign', member: 'n1' },
+  })),
+})
 
 const LONG_KEY = `/registry/services/endpoints/kube-system/${'a-rather-long-name/'.repeat(8)}end`
 
@@ -119,7 +126,7 @@ export const MOMENTS: readonly PictureMoment[] = [
   },
   {
     name: 'crowd',
-    run: 'seed=3&members=9&set.latencyMs=800&set.electionMs=5000&set.lossPermille=50&set.workload=60',
+    run: 'seed=3&members=9&set.latencyMs=800&set.electionMs=5000&set.lossPermille=50&set.workload=150',
     lines: ['wait until leader', 'wait 3s'],
     seeks: [],
     inFlight: 400,
@@ -169,7 +176,7 @@ export const MOMENTS: readonly PictureMoment[] = [
     select: 'member:n1',
     lens: 'members',
   },
-  { name: 'term-40', lines: TO_TERM_40, seeks: [] },
+  { name: 'term-40', run: `r=${TO_TERM_40}`, lines: [], seeks: ['6.5s'], term: 40 },
   {
     name: 'long-keys',
     lines: [
@@ -184,14 +191,14 @@ export const MOMENTS: readonly PictureMoment[] = [
   {
     name: 'long-log',
     run: 'seed=7&set.workload=200',
-    lines: ['wait until leader', 'wait 5s'],
-    seeks: [],
+    lines: [],
+    seeks: ['6.2s'],
   },
   {
     name: 'long-log-100000',
     recording: longLog,
-    lines: ['wait until leader', 'wait 2s', 'etcdctl put colour red', 'wait 100ms'],
-    seeks: [],
+    lines: [],
+    seeks: ['4.1s'],
     lens: 'log',
   },
   {

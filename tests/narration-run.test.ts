@@ -11,7 +11,7 @@ import { sentence } from '../src/i18n/say/sentence.ts'
 import { isSaid } from '../src/run/events/telling.ts'
 import { classOf } from '../src/ui/narration/pick-event.ts'
 import { narrate } from '../src/ui/narration/use-sentence.ts'
-import { spawnInProcess } from '../src/worker/in-process.ts'
+import { spawnInProcess } from './support/in-process-worker.ts'
 
 /** What the one sentence tells while whole runs are played by the director (docs/pacing.md). */
 

@@ -4,7 +4,7 @@ import { createSession } from '../session/create-session.ts'
 import type { Session } from '../session/session.ts'
 import type { SessionOptions } from '../session/session-options.ts'
 import { OPENING } from '../run/recording/opening.ts'
-import { spawnInProcess } from '../worker/in-process.ts'
+import { spawnInProcess } from '../../tests/support/in-process-worker.ts'
 import { createApi } from './js-api.ts'
 import type { Etcdscope } from '../element/api.d.ts'
 

@@ -6,7 +6,11 @@ import { defaultConfig } from '../run/recording/config.ts'
 import { OPENING } from '../run/recording/opening.ts'
 import { endOf, LONGEST_RUN, type Pos } from '../run/position.ts'
 import type { Recording } from '../run/recording/recording.ts'
-import { inProcessWorker, spawnInProcess, type InProcessWorker } from '../worker/in-process.ts'
+import {
+  inProcessWorker,
+  spawnInProcess,
+  type InProcessWorker,
+} from '../../tests/support/in-process-worker.ts'
 import { createSession } from './create-session.ts'
 import { playbackOf } from './machines/modes.ts'
 import type { SessionOptions } from './session-options.ts'
@@ -397,4 +401,14 @@ test('a watched line is left when the run goes elsewhere, and given up when it h
   while (late.value === null && session.playhead() < from + 70_000_000) await watch(session, 4)
   expect(late.value).toMatchObject({ exit: 124, stderr: expect.stringContaining('had not ended') as string })
   expect(session.playhead()).toBeGreaterThanOrEqual(from + 60_000_000)
+})
+
+test('a seek right after an action waits for it, and is not undone by it', async () => {
+  const session = await started({ at: seconds(3) })
+  // The page now holds frames past the target, so it could seek without asking the worker.
+  await watch(session, 8)
+  await Promise.all([session.act({ kind: 'crash', member: 'n1' }), session.seek(seconds(3.5))])
+  await settled()
+  expect(session.playhead()).toBe(3_500_000)
+  expect(session.recording().inputs.find(({ input }) => input.kind === 'crash')?.pos.at).toBe(3_000_000)
 })

@@ -36,6 +36,11 @@ export class RunLink {
     return this.opening
   }
 
+  /** Resolves when the run is open and every change requested so far is applied. A change moves the playhead, so seeks wait for this. */
+  async settled(): Promise<void> {
+    await Promise.all([this.opening, this.lastChange])
+  }
+
   /** Another run in the same worker. One that is refused leaves what is shown as it is. */
   async load(recording: unknown, at: Pos | null): Promise<void> {
     await this.opening

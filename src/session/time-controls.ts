@@ -73,17 +73,17 @@ export function timeControls(frames: FramePlayer, run: RunLink, modes: ModesActo
       }
     },
     step: async (n, unit) => {
-      await run.opened()
+      await run.settled()
       modes.send({ type: 'PAUSE' })
       if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.here(), n, unit })
     },
     seek: async (to) => {
-      await run.opened()
+      await run.settled()
       const pos = comparePos(to, START) === 0 ? endOf(0) : to
       if (!frames.jump(pos)) await seekPos(pos)
     },
     seekLandmark: async (direction, what) => {
-      await run.opened()
+      await run.settled()
       modes.send({ type: 'PAUSE' })
       await run.seek({ kind: 'landmark', from: frames.here(), direction, what })
     },

@@ -4,7 +4,7 @@ import { createSession } from '../../session/create-session.ts'
 import type { Session } from '../../session/session.ts'
 import { defaultConfig } from '../../run/recording/config.ts'
 import type { Recording } from '../../run/recording/recording.ts'
-import { spawnInProcess } from '../../worker/in-process.ts'
+import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
 import { toCause } from './Cause.tsx'
 
 const open: Session[] = []

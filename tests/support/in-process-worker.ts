@@ -1,5 +1,5 @@
-import type { WorkerReport, ToWorker } from '../protocol/messages.ts'
-import { Host } from './host.ts'
+import type { WorkerReport, ToWorker } from '../../src/protocol/messages.ts'
+import { Host } from '../../src/worker/host.ts'
 
 type Listener = (event: { readonly data: unknown; preventDefault(): void; readonly message: string }) => void
 
@@ -30,12 +30,12 @@ export function inProcessWorker(): InProcessWorker {
     },
     later: soon,
     parts: {
-      line: () => import('./line.ts'),
-      lens: async () => (await import('./lens/answer-lens.ts')).answerLens,
-      promises: async () => (await import('../engine/sim/checkers/index.ts')).CHECKERS,
-      inspect: async () => (await import('./inspect/inspect-part.ts')).inspectFiles,
-      guide: async () => (await import('./guide/answer-guide.ts')).answerGuide,
-      dirs: async () => (await import('./inspect/inspect-part.ts')).refusesDataDirs,
+      line: () => import('../../src/worker/line.ts'),
+      lens: async () => (await import('../../src/worker/lens/answer-lens.ts')).answerLens,
+      promises: async () => (await import('../../src/engine/sim/checkers/index.ts')).CHECKERS,
+      inspect: async () => (await import('../../src/worker/inspect/inspect-part.ts')).inspectFiles,
+      guide: async () => (await import('../../src/worker/guide/answer-guide.ts')).answerGuide,
+      dirs: async () => (await import('../../src/worker/inspect/inspect-part.ts')).refusesDataDirs,
     },
   })
   const worker = {
