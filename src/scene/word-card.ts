@@ -207,7 +207,7 @@ export function wordMarks(
   const [high, low] = slim ? [box.y + 16, box.y + 35] : [box.y + 24 * scale, box.y + 58 * scale]
   const size = slim ? 14 : Math.max(14.5, 19 * scale)
   const small = slim ? 13.6 : Math.max(14, 15 * scale)
-  const answer = request === undefined ? '' : texts.answer(request)
+  const answer = request === undefined ? '' : fitted(texts.answer(request), box.width - edge, 14)
   const fits = (words: string): boolean => textWidth(words, size, 600, true) <= right - left
   const word = request === undefined ? '' : wordOf(request, signs, texts, fits)
   const beside = right - left - textWidth(answer, size, 700) - size * 0.6
@@ -232,6 +232,11 @@ export function wordMarks(
   ]
 }
 
+/** Shortens proportional text only if it is wider than `room`. */
+function fitted(words: string, room: number, size: number): string {
+  return textWidth(words, size) <= room ? words : cut(words, room, size)
+}
+
 function lowMarks(box: Box, client: Name, request: RequestView, texts: SceneTexts): readonly Mark[] {
   const id = `client:${client}`
   const name = texts.clientName(client)
@@ -247,7 +252,7 @@ function lowMarks(box: Box, client: Name, request: RequestView, texts: SceneText
       mono: true,
       weight: 600,
     }),
-    text(`${id}:answer`, texts.answer(request), {
+    text(`${id}:answer`, fitted(texts.answer(request), box.width - 4, 13.6), {
       ...look,
       y: box.y + 32,
       weight: request.state === 'ok' ? 700 : 440,
