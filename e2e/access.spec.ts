@@ -1,5 +1,4 @@
-import AxeBuilder from '@axe-core/playwright'
-
+import { axeViolations } from './axe.ts'
 import { member, members } from './hands.ts'
 import { expect, test } from './site.ts'
 
@@ -8,29 +7,29 @@ for (const theme of ['paper', 'night'])
     test(`axe finds nothing: ${theme}, ${lang}`, async ({ page, site }) => {
       await page.goto(`${site}#v=1&play=0&t=3s&theme=${theme}&lang=${lang}`)
       await expect(page.getByRole('button', { name: /^n\d[,，]/ }).first()).toBeVisible()
-      await clean(page)
+      expect(await axeViolations(page)).toEqual([])
       // The pages behind are the same texts and tokens: half of the pairs show each of them.
       if ((theme === 'paper') === (lang === 'zh')) return
       await page
         .getByRole('button', { name: /^n\d[,，]/ })
         .first()
         .click()
-      await clean(page)
+      expect(await axeViolations(page)).toEqual([])
       await page.keyboard.press('?')
       await expect(page.getByRole('dialog')).toBeVisible()
-      await clean(page)
+      expect(await axeViolations(page)).toEqual([])
     })
 
 test('axe finds nothing on a phone and in a frame', async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(`${site}#v=1&play=0&t=3s`)
   await expect(members(page)).toHaveCount(5)
-  await clean(page)
+  expect(await axeViolations(page)).toEqual([])
   await page.setViewportSize({ width: 720, height: 480 })
   await page.goto('about:blank')
   await page.goto(`${site}#v=1&play=0&t=3s&embed=stage+narration+tape&controls=play`)
   await expect(members(page)).toHaveCount(5)
-  await clean(page)
+  expect(await axeViolations(page)).toEqual([])
 })
 
 test('each member is one button that tells its role, term, log and commit', async ({ page, site }) => {
@@ -51,10 +50,3 @@ test('reduced motion starts paused, and says so', async ({ page, site }) => {
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Reduce motion' })).toHaveAttribute('aria-pressed', 'true')
 })
-
-async function clean(page: Parameters<Parameters<typeof test>[2]>[0]['page']): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).analyze()
-  expect(
-    violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`),
-  ).toEqual([])
-}

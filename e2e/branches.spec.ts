@@ -1,4 +1,4 @@
-import { crashLeader, deck, member, members, newLeader } from './hands.ts'
+import { advance, crashLeader, deck, member, members, newLeader } from './hands.ts'
 import { expect, test, traceHashOf } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -66,10 +66,11 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('a run that was left comes back from the menu of the tape', async ({ page, site }) => {
-    await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+    await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&play=0`)
     const first = await newLeader(page)
     await member(page, first).tap()
     await page.getByRole('button', { name: 'Crash', exact: true }).first().tap()
+    await advance(page, 3)
     await newLeader(page, [first])
     await page.getByRole('button', { name: 'Undo', exact: true }).tap()
     await expect(member(page, first)).toHaveAccessibleName(/, leader/)

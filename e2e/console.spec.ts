@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Locator, Page } from '@playwright/test'
 
+import { axeViolations } from './axe.ts'
 import { deck, members, newLeader, pause } from './hands.ts'
 import { expect, test } from './site.ts'
 
@@ -13,9 +13,9 @@ const shown = (page: Page): Locator => page.getByRole('log').getByRole('listitem
 const lineOf = (page: Page, text: string): Locator =>
   page.locator('[role=log] > ol > li').filter({ has: page.getByText(text, { exact: false }) })
 
-/** A page with a leader, its speed fixed so that waiting is short, and the console in front. */
+/** Opens a paused cluster with a leader, and focuses the console. Each command plays until it ends. */
 async function opened(page: Page, site: string): Promise<void> {
-  await page.goto(`${site}${RUN}&speed=1`)
+  await page.goto(`${site}${RUN}&t=3s&play=0&speed=1`)
   await expect(members(page)).toHaveCount(5)
   await newLeader(page)
   await page.keyboard.press('/')
@@ -36,8 +36,6 @@ test('by keyboard alone: a terminal that prints, waits, reads, listens, and goes
   page,
   site,
 }) => {
-  // A session of twenty commands: three minutes are not enough where eight others share two cores.
-  test.setTimeout(480_000)
   await opened(page, site)
 
   await test.step('a put and a get print what etcdctl prints', async () => {
@@ -121,7 +119,7 @@ test('by keyboard alone: a terminal that prints, waits, reads, listens, and goes
     await page.keyboard.press('Control+Z')
     await expect(page.locator('[role=log] > ol > li')).toHaveCount(1)
   })
-  expect((await new AxeBuilder({ page }).analyze()).violations.map(({ id }) => id)).toEqual([])
+  expect(await axeViolations(page)).toEqual([])
 })
 
 test('a line that waits says so, and a stand-still that it started ends with it', async ({ page, site }) => {
@@ -142,7 +140,7 @@ test.describe('by touch on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('a line is written, run, ended and looked into by taps', async ({ page, site }) => {
-    await page.goto(`${site}${RUN}&speed=1&lens=console`)
+    await page.goto(`${site}${RUN}&t=3s&play=0&speed=1&lens=console`)
     await newLeader(page)
     await prompt(page).tap()
     await prompt(page).fill('watch tea &')
@@ -160,6 +158,6 @@ test.describe('by touch on a phone', () => {
       .getByRole('button', { name: /committed/ })
       .tap()
     await expect(page.getByRole('list', { name: 'Life of put tea green' })).toBeVisible()
-    expect((await new AxeBuilder({ page }).analyze()).violations.map(({ id }) => id)).toEqual([])
+    expect(await axeViolations(page)).toEqual([])
   })
 })

@@ -1,5 +1,4 @@
-import AxeBuilder from '@axe-core/playwright'
-
+import { axeViolations } from './axe.ts'
 import { docsOf, expect, test } from './site.ts'
 
 const BLOCKS = [
@@ -73,7 +72,7 @@ test('from another origin they run, too, and See how plays the command to its an
   await page.goto(docs.url)
   await page.getByRole('button', { name: 'Run etcdctl put color red' }).click()
   await expect(page.getByRole('log')).toHaveText('OK')
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  expect(await axeViolations(page)).toEqual([])
   await page.getByRole('button', { name: 'See how' }).click()
   const picture = page.locator('etcd-scope')
   await expect(picture).toBeInViewport({ ratio: 0.95 })

@@ -26,7 +26,7 @@ for (const { name, use, press, type } of WAYS)
       page,
       site,
     }) => {
-      await page.goto(`${site}#v=1&seed=7&lens=guide`)
+      await page.goto(`${site}#v=1&seed=7&play=0&lens=guide`)
       await press(page.getByRole('button', { name: /06:14/ }))
       await expect(alert(page)).toContainText('etcdNoLeader')
       await expect(page).toHaveURL(/#drill=3$/)

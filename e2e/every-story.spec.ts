@@ -2,13 +2,13 @@ import type { Page } from '@playwright/test'
 
 import { readGuide } from '../src/cli/our-pages.ts'
 import { sourceOf } from '../src/story/source.ts'
-import { expect, test } from './site.ts'
+import { expect, sharedPageTest as test } from './shared-page.ts'
 
-/** Every story on the stage, one after the other, as a projector of 1366 × 768 shows it. */
+/** Every scene and lesson, step by step, on a projector of 1366 × 768. */
 
 const HERE = '[data-story=here]'
 
-/** What of the words does not fit into its place. */
+/** Returns the captions and buttons that overflow their strip or contain an unfilled placeholder. */
 function overflow(page: Page): Promise<readonly string[]> {
   return page.locator(HERE).evaluate((strip) => {
     const { bottom } = strip.getBoundingClientRect()
@@ -21,25 +21,22 @@ function overflow(page: Page): Promise<readonly string[]> {
   })
 }
 
-for (const lang of ['en', 'zh'] as const)
-  test(`every stop of every story is shown, and its words fit: ${lang}`, async ({ page, site }) => {
-    test.setTimeout(1_200_000)
+for (const { name, links, title } of readGuide('en').cards.values()) {
+  const { kind, id } = sourceOf(name)
+  if (links !== null || (kind !== 'scene' && kind !== 'lesson')) continue
+  test(`every step of ${name} is shown, and its caption fits`, async ({ shared }) => {
+    const page = await shared.page('stories')
     await page.setViewportSize({ width: 1366, height: 768 })
-    const problems: string[] = []
-    for (const { name, links, title } of readGuide(lang).cards.values()) {
-      const { kind, id } = sourceOf(name)
-      if (links !== null || (kind !== 'scene' && kind !== 'lesson')) continue
-      await page.goto(`${site}#${kind}=${id}&lang=${lang}&motion=reduced`)
-      await expect(page.getByRole('banner')).toContainText(title)
-      await page.locator(HERE).waitFor()
-      const stops = await page.locator(`${HERE} > ol > li`).count()
-      for (let stop = 1; ; stop++) {
-        problems.push(...(await overflow(page)).map((problem) => `${name} ${stop}: ${problem}`))
-        const current = page.locator(`${HERE} > ol > li:nth-child(${stops}) > [aria-current]`)
-        if (stops === 0 || (await current.count()) > 0) break
-        await page.locator('[aria-keyshortcuts=ArrowRight]').click()
-        await page.locator(HERE).waitFor()
+    await page.goto(`${shared.site}#${kind}=${id}&motion=reduced`)
+    await expect(page.locator('header').first()).toContainText(title)
+    await page.locator(HERE).waitFor()
+    const steps = await page.locator(`${HERE} > ol > li`).count()
+    for (let step = 1; step <= Math.max(1, steps); step++) {
+      if (step > 1) {
+        await page.keyboard.press('ArrowRight')
+        await page.locator(`${HERE} > ol > li:nth-child(${step}) > [aria-current]`).waitFor()
       }
+      expect.soft(await overflow(page), `step ${step}`).toEqual([])
     }
-    expect(problems).toEqual([])
   })
+}

@@ -1,8 +1,11 @@
 import type { Page } from '@playwright/test'
 
 import { main } from '../src/cli/main.ts'
-import { members, put } from './hands.ts'
+import { advance, members, put } from './hands.ts'
 import { expect, test } from './site.ts'
+
+// With reduced motion the page starts paused and a story jumps from step to step. `signs.spec.ts` and `lecture-hall.spec.ts` play steps.
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const story = (page: Page) => page.getByRole('region', { name: 'Story' })
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
@@ -12,6 +15,7 @@ const told = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisib
 test('what a reader did outlives a reload, and a look at a lesson', async ({ page, site }) => {
   await page.goto(site)
   await put(page, 'hello', '1')
+  await advance(page, 1)
   await page.getByRole('tab', { name: 'Log' }).click()
   const written = page.getByRole('tabpanel', { name: 'Log' }).getByText('hello=1').first()
   await expect(written).toBeVisible()
@@ -189,6 +193,7 @@ test('an exercise is found, solved by pointer, and its link judged by the comman
   await page.getByRole('button', { name: /^n3, follower/ }).click()
   await page.getByRole('tab', { name: 'Members' }).click()
   await page.getByRole('button', { name: 'Hand over to n3' }).click()
+  await advance(page, 2)
   await expect(exercise).toContainText('Solved.', { timeout: 20_000 })
   await exercise.getByRole('button', { name: 'Copy my solution' }).click()
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible()
@@ -228,6 +233,7 @@ test.describe('on a phone, in Chinese', () => {
   })
 
   test('what two taps need in time waits for the second one', async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.goto(`${site}#exercise=three-disks`)
     await expect(page.locator('[data-exercise=trying]')).toBeVisible()
     await page.locator('[aria-keyshortcuts=e]').tap()

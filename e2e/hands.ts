@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
+import type { Etcdscope } from '../src/element/api.d.ts'
 import { traceHashOf, type test } from './site.ts'
 
 /** What a reader's hand does and what their eye reads, by role and name only. */
@@ -65,10 +66,6 @@ export function deck(page: Page): Locator {
   return page.getByRole('group', { name: 'Playback' })
 }
 
-export async function play(page: Page): Promise<void> {
-  await deck(page).getByRole('button', { name: 'Play', exact: true }).click()
-}
-
 /** Pauses a page that plays; one that stands already stays. */
 export async function pause(page: Page): Promise<void> {
   await expect(deck(page).getByRole('button', { name: /^(Play|Pause)$/ })).toBeVisible()
@@ -76,18 +73,27 @@ export async function pause(page: Page): Promise<void> {
   if (await button.isVisible()) await button.click()
 }
 
-/** Plays on until a leader is elected, crashes it, and pauses when there is another. Resolves to the crashed one. */
+/**
+ * Moves a paused cluster forward by `seconds` of virtual time. Prefer this to playing: it draws one frame instead of hundreds, and the
+ * run no longer depends on how fast the test clicks.
+ */
+export async function advance(page: Page, seconds: number): Promise<void> {
+  await page.evaluate(async (by) => {
+    const { etcdscope } = window as unknown as { etcdscope: Etcdscope }
+    await etcdscope.ready()
+    await etcdscope.seek(`${(Number.parseFloat(etcdscope.state().at) + by).toFixed(3)}s`)
+  }, seconds)
+}
+
+/** On a paused page at time 0: waits for a leader, crashes it, and waits for the next one. Resolves to the crashed member. */
 export async function crashLeader(page: Page): Promise<string> {
-  await setSpeed(page, '1×')
-  await play(page)
+  await advance(page, 2)
   const name = await newLeader(page)
-  await pause(page)
   await member(page, name).click()
   await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
   await expect(member(page, name)).toHaveAccessibleName(/down/)
-  await play(page)
+  await advance(page, 2.5)
   await newLeader(page, [name])
-  await pause(page)
   return name
 }
 
@@ -192,8 +198,10 @@ export const WAYS: readonly Way[] = [POINTER, KEYBOARD, TOUCH]
 
 /** Presses a key again and again, until it has led there. */
 async function pressUntil(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
-  const hasFocus = (): Promise<boolean> => target.evaluate((element) => element === document.activeElement)
   await expect(target).toBeVisible()
+  // Resolving a locator by role scans the whole page, so do it once and not after every key.
+  const handle = await target.elementHandle()
+  const hasFocus = (): Promise<boolean> => handle.evaluate((element) => element === document.activeElement)
   for (let i = 0; i < 150 && !(await hasFocus()); i++) await target.page().keyboard.press(key)
   await expect(target).toBeFocused()
 }

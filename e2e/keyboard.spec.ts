@@ -1,13 +1,22 @@
 import type { Page } from '@playwright/test'
 
-import { entries, factsOf, leadersOf, member, members, newLeader, opensElsewhere, tabTo } from './hands.ts'
+import {
+  advance,
+  entries,
+  factsOf,
+  leadersOf,
+  member,
+  members,
+  newLeader,
+  opensElsewhere,
+  tabTo,
+} from './hands.ts'
 import { expect, test } from './site.ts'
 
 /** The story by keyboard alone: no pointer touches the page. */
 
-/** Plays, or pauses: a cut-off leader steps down within two virtual seconds, and who writes to it must not be hurried. */
+/** Presses Space on the timeline, and expects the button to read `then`. */
 async function playOrPause(page: Page, then: 'Play' | 'Pause'): Promise<void> {
-  await tabTo(page, /^Time tape$/)
   await page.keyboard.press('Space')
   await expect(page.getByRole('contentinfo').getByRole('button', { name: then, exact: true })).toBeVisible()
 }
@@ -30,13 +39,14 @@ async function write(page: Page, key: string, value: string, to: string | null =
   await page.keyboard.press('Control+a')
   await page.keyboard.type(value)
   await page.keyboard.press('Enter')
+  await advance(page, 0.5)
 }
 
 test('the whole story by keyboard alone: crash, write, partition, a stuck write struck, undo, back, and a link', async ({
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&speed=2`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&play=0`)
   const first = await newLeader(page)
 
   await test.step('crash the leader: its number selects it, k kills it', async () => {
@@ -47,6 +57,7 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await page.keyboard.press('k')
     await expect(member(page, first)).toHaveAccessibleName(/, down/)
   })
+  await advance(page, 3)
   const second = await newLeader(page, [first])
 
   await test.step('write to the client', async () => {
@@ -59,6 +70,7 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await tabTo(page, /^n\d, /)
     await page.keyboard.press(first.slice(1))
     await page.keyboard.press('k')
+    await advance(page, 2)
     await expect.poll(() => entries(page, 'tea=green').count()).toBe(5)
   })
 
@@ -73,10 +85,10 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await expect(other).toHaveAttribute('aria-pressed', 'true')
     await page.keyboard.press('k')
     await expect(other).not.toHaveAccessibleName(/, down/)
+    await advance(page, 2)
   })
 
   await test.step('partition: p, digits, Enter', async () => {
-    await playOrPause(page, 'Play')
     await tabTo(page, /^n\d, /)
     await page.keyboard.press('p')
     await page.keyboard.press(second.slice(1))
@@ -86,8 +98,8 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
 
   await test.step('a write to the leader that is cut off stays stuck; the others elect another', async () => {
     await write(page, 'stuck', 'here', second)
-    await playOrPause(page, 'Pause')
     await expect(entries(page, 'stuck=here').first()).toBeVisible()
+    await advance(page, 3)
     await newLeader(page, [first, second])
   })
   const third = await newLeader(page, [first, second])
@@ -97,7 +109,9 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await page.keyboard.press('Control+z')
     await expect(entries(page, 'stuck=here')).toHaveCount(0)
     await page.keyboard.press('Control+Shift+Z')
+    await advance(page, 3)
     await expect(entries(page, 'stuck=here').first()).toBeVisible()
+    await advance(page, 3)
     await newLeader(page, [first, second])
   })
 
@@ -107,6 +121,7 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await page.keyboard.press('Escape')
     await tabTo(page, /^Heal$/)
     await page.keyboard.press('Enter')
+    await advance(page, 3)
     await expect.poll(() => entries(page, 'shape=round').count()).toBe(5)
     await expect(entries(page, 'stuck=here')).toHaveCount(0)
     await expect.poll(async () => (await leadersOf(page)).length).toBe(1)
@@ -119,8 +134,8 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await page.keyboard.press('Escape')
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await tabTo(page, /^Time tape$/)
-    await page.keyboard.press('Space')
-    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+    await playOrPause(page, 'Pause')
+    await playOrPause(page, 'Play')
     await page.keyboard.press('Home')
     await expect(members(page).first()).toHaveAccessibleName(/term 1/)
   })

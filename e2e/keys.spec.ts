@@ -1,12 +1,12 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Locator, Page } from '@playwright/test'
 
-import { newLeader, pause, tabTo } from './hands.ts'
+import { axeViolations } from './axe.ts'
+import { advance, newLeader, tabTo } from './hands.ts'
 import { expect, test } from './site.ts'
 
 /** The Keys lens: keys, revisions, the read line, compaction, watches, and the file's pages. */
 
-const RUN = 'v=1&seed=7&members=3&set.workload=0&speed=1&lens=keys'
+const RUN = 'v=1&seed=7&members=3&set.workload=0&t=3s&play=0&lens=keys'
 
 function lens(page: Page): Locator {
   return page.getByRole('region', { name: 'Keys' })
@@ -50,6 +50,7 @@ async function ask(
   await form.getByRole('combobox', { name: 'What to ask' }).selectOption(verb)
   for (const [name, text] of Object.entries(fields)) await form.getByRole('textbox', { name }).fill(text)
   await form.getByRole('button', { name: 'Send' }).click()
+  await advance(page, 1)
   await expect(reply(page).getByRole('status')).toHaveText(answer)
 }
 
@@ -94,7 +95,8 @@ test('by pointer: two puts, a delete and a put are two generations; the dragged 
   await expect(lens(page).getByText(/required revision has been compacted$/)).toHaveText(
     'get --rev=3 → Error: etcdserver: mvcc: required revision has been compacted',
   )
-  await expect(lane(page, 'a').getByRole('option')).toHaveCount(1)
+  // Since 3.5.16 a tombstone at the compacted revision survives, so that a watch from there still sees the delete.
+  await expect(lane(page, 'a').getByRole('option')).toHaveCount(2)
   await ask(page, 'compaction', { Revision: '2' }, /^Error: .*required revision has been compacted$/)
 
   await ask(
@@ -118,6 +120,7 @@ test('by keyboard: put, read an older revision, choose a revision of the key, fo
   await page.keyboard.press('Tab')
   await page.keyboard.type('red')
   await page.keyboard.press('Enter')
+  await advance(page, 1)
   await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(reads('red'))
   // What was sent left an empty form.
   await tabTo(page, /^key$/)
@@ -125,8 +128,8 @@ test('by keyboard: put, read an older revision, choose a revision of the key, fo
   await page.keyboard.press('Tab')
   await page.keyboard.type('green')
   await page.keyboard.press('Enter')
+  await advance(page, 1)
   await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(reads('green'))
-  await pause(page)
 
   await tabTo(page, /^Read line$/)
   await page.keyboard.press('ArrowLeft')
@@ -143,8 +146,7 @@ test('by keyboard: put, read an older revision, choose a revision of the key, fo
   await tabTo(page, /^Show entry \d+ of term \d+ in the log$/)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tabpanel', { name: 'Log' })).toBeVisible()
-  const { violations } = await new AxeBuilder({ page }).analyze()
-  expect(violations).toEqual([])
+  expect(await axeViolations(page)).toEqual([])
 })
 
 test('a transaction is one revision of several keys, a lease drains, and the pages hold the same rows as the index', async ({
@@ -156,12 +158,13 @@ test('a transaction is one revision of several keys, a lease drains, and the pag
   await form.getByRole('combobox', { name: 'What to ask' }).selectOption('txn')
   await form.getByRole('group', { name: 'Then' }).getByRole('textbox', { name: 'key' }).fill('a=1 b=2 c=3')
   await form.getByRole('button', { name: 'Send' }).click()
+  await advance(page, 1)
   await expect(reply(page).getByRole('status')).toContainText('SUCCESS')
   for (const key of ['a', 'b', 'c'])
     await expect(lane(page, key).getByRole('option', { name: /^revision 2:/ })).toHaveCount(1)
   await ask(page, 'lease-grant', { 'Seconds to live': '30' }, /^lease [0-9a-f]+ granted with TTL\(30s\)$/)
   await expect(lens(page).getByRole('list', { name: 'Leases' })).toContainText(/\d+ s of 30 left/)
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  expect(await axeViolations(page)).toEqual([])
 
   await lens(page).getByRole('button', { name: 'Pages' }).click()
   await expect(lens(page).getByRole('region', { name: 'B+tree of bucket key' })).toContainText(
@@ -179,5 +182,5 @@ test('a transaction is one revision of several keys, a lease drains, and the pag
       .textContent()) ?? '',
   )
   await expect(squares).toHaveCount(Number(counted?.[1]))
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  expect(await axeViolations(page)).toEqual([])
 })

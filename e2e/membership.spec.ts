@@ -1,13 +1,14 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Locator, Page } from '@playwright/test'
 
-import { everywhere, factsOf, leadersOf, member, newLeader, pause, tabTo } from './hands.ts'
+import { axeViolations } from './axe.ts'
+import { advance, everywhere, factsOf, leadersOf, member, newLeader, tabTo } from './hands.ts'
 import { problemsOf } from './picture-checks.ts'
 import { expect, test } from './site.ts'
 
 /** Members come and go on the page: the right way to replace a dead one, and what is said to the wrong way. */
 
-const RUN = 'v=1&seed=7&members=3&speed=3'
+/** After 6 s the members have been connected long enough for etcd to accept a membership change. */
+const RUN = 'v=1&seed=7&members=3&t=6s&play=0'
 
 function lens(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Members' })
@@ -27,16 +28,25 @@ async function takesWrites(page: Page): Promise<void> {
   const revision = async (): Promise<number> =>
     Number(/revision (\d+)/.exec((await cluster(page).textContent()) ?? '')?.[1] ?? Number.NaN)
   const before = await revision()
+  await advance(page, 3)
   await expect.poll(revision).toBeGreaterThan(before + 1)
 }
 
 /** The named member has everything that the leader had when this was asked. */
 async function catchesUp(page: Page, name: string): Promise<void> {
+  await advance(page, 1)
   await expect(member(page, name)).toHaveAccessibleName(/, (follower|leader), /)
   let log = 0
   await expect.poll(async () => (log = (await leadersOf(page))[0]?.log ?? 0)).toBeGreaterThan(0)
+  await advance(page, 1)
   await everywhere(page, log)
   expect((await factsOf(page)).map((facts) => facts.name)).toContain(name)
+}
+
+/** Presses a button that acts on the cluster, then gives the action a second to take effect. */
+async function perform(button: Locator, how: 'click' | 'tap' = 'click'): Promise<void> {
+  await button[how]()
+  await advance(button.page(), 1)
 }
 
 async function aFollower(page: Page): Promise<string> {
@@ -48,27 +58,27 @@ test('by pointer: a member is added, started and catches up', async ({ page, sit
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await lens(page).getByRole('button', { name: 'Add n4', exact: true }).click()
+  await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }))
   await expect(lens(page).getByRole('row', { name: /n4.*not started/ })).toBeVisible()
   await expect(cluster(page)).toContainText('4 voters, quorum 3, can lose 0')
   await expect(lens(page).getByRole('status')).toContainText(/^Member [0-9a-f]{16} added to cluster/)
-  await lens(page).getByRole('button', { name: 'Start n4' }).click()
+  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
   await catchesUp(page, 'n4')
   await expect(cluster(page)).toContainText('4 voters, quorum 3, can lose 1')
   // As `member list` and `endpoint status` have it.
-  await expect(lens(page).getByRole('row', { name: /^n4 .*3\.4\.23/ })).toContainText(/ [kM]?B/)
+  await expect(lens(page).getByRole('row', { name: /^n4 .*3\.7\.\d/ })).toContainText(/ [kM]?B/)
 })
 
 test('by pointer: a learner is added, started and promoted', async ({ page, site }) => {
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await lens(page).getByRole('button', { name: 'Add n4 as learner' }).click()
-  await lens(page).getByRole('button', { name: 'Start n4' }).click()
+  await perform(lens(page).getByRole('button', { name: 'Add n4 as learner' }))
+  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
   await expect(member(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
   await expect(lens(page).getByText(/100 %; it can be promoted from 90 % on/)).toBeVisible()
   await expect(cluster(page)).toContainText('3 voters, quorum 2')
-  await lens(page).getByRole('button', { name: 'Promote n4' }).click()
+  await perform(lens(page).getByRole('button', { name: 'Promote n4' }))
   await expect(cluster(page)).toContainText('4 voters, quorum 3')
   await catchesUp(page, 'n4')
 })
@@ -80,27 +90,26 @@ test('by pointer: a dead member is removed, then another added, and the cluster 
   await page.goto(`${site}#${RUN}`)
   const dead = await aFollower(page)
   await member(page, dead).click()
-  await page
-    .getByRole('toolbar', { name: /^Actions/ })
-    .getByRole('button', { name: 'Crash', exact: true })
-    .click()
+  await perform(
+    page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
+  )
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 0')
   await takesWrites(page)
 
-  await plan(page, new RegExp(`Remove ${dead} first: allowed`))
-    .getByRole('button', { name: `Remove ${dead}` })
-    .click()
+  await perform(
+    plan(page, new RegExp(`Remove ${dead} first: allowed`)).getByRole('button', { name: `Remove ${dead}` }),
+  )
   await expect(cluster(page)).toContainText('2 voters, quorum 2, can lose 0')
   await expect(lens(page).getByRole('row', { name: new RegExp(`${dead}.*removed`) })).toBeVisible()
   await takesWrites(page)
 
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await lens(page).getByRole('button', { name: 'Add n4', exact: true }).click()
+  await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }))
   await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 0')
   await takesWrites(page)
 
-  await lens(page).getByRole('button', { name: 'Start n4' }).click()
+  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
   await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 1')
   await catchesUp(page, 'n4')
   await takesWrites(page)
@@ -115,14 +124,13 @@ test('by pointer: adding first is refused with its reason; without the check it 
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const dead = await aFollower(page)
   await member(page, dead).click()
-  await page
-    .getByRole('toolbar', { name: /^Actions/ })
-    .getByRole('button', { name: 'Crash', exact: true })
-    .click()
+  await perform(
+    page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
+  )
   await expect(plan(page, /Add n4 first: refused/)).toContainText(
     new RegExp(`Not connected to n\\d: ${dead}\\.`),
   )
-  await lens(page).getByRole('button', { name: 'Add n4', exact: true }).click()
+  await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }))
   await expect(lens(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
   await expect(lens(page).getByRole('status')).toBeInViewport()
   await expect(lens(page)).toContainText(
@@ -139,12 +147,13 @@ test('by pointer: adding first is refused with its reason; without the check it 
   await page.keyboard.press('Escape')
   await expect(card).toHaveCount(0)
 
-  await lens(page).getByRole('checkbox', { name: 'Strict check' }).click()
+  await perform(lens(page).getByRole('checkbox', { name: 'Strict check' }))
   await expect(lens(page).getByRole('checkbox', { name: 'Strict check: off in this run' })).not.toBeChecked()
   await expect(cluster(page)).toContainText('Rule off: “no change of members that could stop the cluster”')
   // The same run: there the addition went through, and ended the quorum that had let it.
   await expect(cluster(page)).toContainText('4 voters, quorum 3, no majority')
   await expect(lens(page)).toContainText('no majority: 2 up and in touch, 3 are needed')
+  await advance(page, 3)
   await expect.poll(async () => (await leadersOf(page)).length).toBe(0)
   await expect(plan(page, new RegExp(`Remove ${dead} first: cannot be committed`))).toBeVisible()
 })
@@ -160,12 +169,10 @@ test('by pointer: the address of a member is updated, and a leader hands over', 
     .click()
   const field = lens(page).getByRole('textbox', { name: `Peer URL of ${other}` })
   await field.fill('http://10.0.0.42:2380')
-  await lens(page).getByRole('button', { name: 'Update', exact: true }).click()
+  await perform(lens(page).getByRole('button', { name: 'Update', exact: true }))
   await expect(lens(page).getByRole('status')).toContainText('updated in cluster')
   await expect(lens(page).getByText('peer URL http://10.0.0.42:2380')).toBeVisible()
-  await lens(page)
-    .getByRole('button', { name: `Hand over to ${other}` })
-    .click()
+  await perform(lens(page).getByRole('button', { name: `Hand over to ${other}` }))
   await expect.poll(async () => (await leadersOf(page))[0]?.name).toBe(other)
   expect(other).not.toBe(first)
 })
@@ -183,7 +190,7 @@ test('by pointer: several members at once go through a joint configuration, whic
   const voters = lens(page).getByRole('group', { name: 'Voters to be' })
   for (const name of [gone, 'n4', 'n5']) await voters.getByRole('checkbox', { name }).click()
   await expect(lens(page).getByText('incoming: 3 of 4 needed, 2 up and in touch')).toBeVisible()
-  await lens(page).getByRole('button', { name: 'Enter the joint configuration' }).click()
+  await perform(lens(page).getByRole('button', { name: 'Enter the joint configuration' }))
   await expect(cluster(page)).toContainText('joint: majority of 4 and of 3')
   await expect(
     lens(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 2 up and in touch' }),
@@ -191,13 +198,13 @@ test('by pointer: several members at once go through a joint configuration, whic
   await expect(
     lens(page).getByRole('img', { name: 'outgoing: 2 of 3 needed, 3 up and in touch' }),
   ).toBeVisible()
-  await lens(page).getByRole('button', { name: 'Start n4' }).click()
-  await lens(page).getByRole('button', { name: 'Start n5' }).click()
+  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
+  await perform(lens(page).getByRole('button', { name: 'Start n5' }))
   await expect(
     lens(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 4 up and in touch' }),
   ).toBeVisible()
   await takesWrites(page)
-  await lens(page).getByRole('button', { name: 'Leave the joint configuration' }).click()
+  await perform(lens(page).getByRole('button', { name: 'Leave the joint configuration' }))
   await expect(cluster(page)).toContainText('4 voters, quorum 3, can lose 1')
   await expect(lens(page).getByRole('row', { name: new RegExp(`${gone}.*removed`) })).toBeVisible()
   await catchesUp(page, 'n5')
@@ -212,20 +219,14 @@ test('by pointer: a removed member is added again under its name, on an empty da
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const gone = await aFollower(page)
   await lens(page).getByRole('button', { name: gone, exact: true }).click()
-  await lens(page)
-    .getByRole('button', { name: `Remove ${gone}` })
-    .click()
+  await perform(lens(page).getByRole('button', { name: `Remove ${gone}` }))
   await expect(cluster(page)).toContainText('2 voters, quorum 2')
-  await lens(page)
-    .getByRole('button', { name: `Delete ${gone}’s data dir` })
-    .click()
-  await lens(page)
-    .getByRole('button', { name: `Add ${gone} again` })
-    .click()
+  // A removed member takes a moment to shut down.
+  await advance(page, 2)
+  await perform(lens(page).getByRole('button', { name: `Delete ${gone}’s data dir` }))
+  await perform(lens(page).getByRole('button', { name: `Add ${gone} again` }))
   await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 0')
-  await lens(page)
-    .getByRole('button', { name: `Start ${gone}` })
-    .click()
+  await perform(lens(page).getByRole('button', { name: `Start ${gone}` }))
   await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 1')
   await catchesUp(page, gone)
 })
@@ -250,6 +251,7 @@ async function openByKeyboard(page: Page, site: string): Promise<void> {
 async function pressButton(page: Page, name: RegExp): Promise<void> {
   await tabTo(page, name)
   await page.keyboard.press('Enter')
+  await advance(page, 1)
 }
 
 test('by keyboard: a learner is added, started and promoted', async ({ page, site }) => {
@@ -303,6 +305,7 @@ test('by keyboard: an address is updated, and the strict check switched off', as
   await page.keyboard.press('Control+a')
   await page.keyboard.type('http://10.0.0.55:2380')
   await page.keyboard.press('Enter')
+  await advance(page, 1)
   await expect(lens(page).getByText('peer URL http://10.0.0.55:2380')).toBeVisible()
   await tabTo(page, /^Strict check$/)
   await page.keyboard.press('Space')
@@ -315,8 +318,6 @@ test('by pointer: a member’s server log, from its action row, and a line leads
 }) => {
   await page.goto(`${site}#${RUN}`)
   const leader = await newLeader(page)
-  await takesWrites(page)
-  await pause(page)
   await member(page, leader).click()
   await page
     .getByRole('toolbar', { name: /^Actions/ })
@@ -382,15 +383,10 @@ test('the lens fits every screen, and can be read and hit, in both languages', a
       .click()
     await expect(tab.getByRole('listitem').first()).toBeAttached()
     expect.soft(await problemsOf(page, touch), `${look}, server logs`).toEqual([])
-    expect.soft(await violationsOf(page), look).toEqual([])
+    expect.soft(await axeViolations(page), look).toEqual([])
     await context.close()
   }
 })
-
-async function violationsOf(page: Page): Promise<readonly string[]> {
-  const { violations } = await new AxeBuilder({ page }).analyze()
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`)
-}
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
@@ -404,20 +400,21 @@ test.describe('on a phone', () => {
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
     const dead = await aFollower(page)
     await member(page, dead).tap()
-    await page
-      .getByRole('toolbar', { name: /^Actions/ })
-      .getByRole('button', { name: 'Crash', exact: true })
-      .tap()
+    await perform(
+      page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
+      'tap',
+    )
     await page.getByRole('button', { name: 'Close', exact: true }).tap()
-    await lens(page).getByRole('button', { name: 'Add n4', exact: true }).tap()
+    await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
     await expect(lens(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
     await expect(lens(page).getByRole('status')).toBeInViewport()
-    await plan(page, new RegExp(`Remove ${dead} first: allowed`))
-      .getByRole('button', { name: `Remove ${dead}` })
-      .tap()
+    await perform(
+      plan(page, new RegExp(`Remove ${dead} first: allowed`)).getByRole('button', { name: `Remove ${dead}` }),
+      'tap',
+    )
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
-    await lens(page).getByRole('button', { name: 'Add n4', exact: true }).tap()
-    await lens(page).getByRole('button', { name: 'Start n4' }).tap()
+    await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
+    await perform(lens(page).getByRole('button', { name: 'Start n4' }), 'tap')
     await catchesUp(page, 'n4')
   })
 })
@@ -426,12 +423,13 @@ test('by pointer: three members go to the next etcd, one after the other, and th
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=3&members=3&release=3.6&t=6s&lens=members&speed=5`)
+  await page.goto(`${site}#v=1&seed=3&members=3&release=3.6&t=6s&lens=members&play=0`)
   const list = page.getByRole('region', { name: 'Upgrade to etcd 3.7' })
   for (const left of [2, 1, 0]) {
     const next = list.getByRole('button', { name: /^Upgrade n\d$/ })
     await expect(next).toBeEnabled()
     await next.click()
+    await advance(page, 10)
     if (left > 0) await expect(list.getByText(/will run 3\.7/)).toHaveCount(left)
   }
   // All run the newest: there is nothing left to do.

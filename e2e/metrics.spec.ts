@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 
-import { newLeader, pause } from './hands.ts'
+import { newLeader } from './hands.ts'
 import { expect, test } from './site.ts'
 
 /** The Metrics lens: what a dashboard shows, and which alerts ring. */
@@ -9,9 +9,8 @@ test('an alert says how long its trouble must last, the clock runs there, and a 
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&members=3&speed=1&lens=metrics`)
+  await page.goto(`${site}#v=1&seed=7&members=3&t=3s&play=0&lens=metrics`)
   const leader = await newLeader(page)
-  await pause(page)
   const lens = page.getByRole('region', { name: 'Metrics' })
   const alerts = lens.getByRole('list', { name: 'Alerts' })
   await expect(lens.getByText('No alert rings.')).toBeVisible()

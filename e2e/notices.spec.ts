@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import { deck, member, members, newLeader, pause, play } from './hands.ts'
+import { advance, deck, member, members, newLeader } from './hands.ts'
 import { expect, test, traceHashOf } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -31,9 +31,9 @@ for (const { on, viewport } of [
     test.use({ viewport })
 
     test('a refusal lies over no member, and goes when the reader goes on', async ({ page, site }) => {
-      await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+      await page.clock.install()
+      await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&play=0`)
       const leader = await newLeader(page)
-      await pause(page)
       await member(page, leader).click()
       await page.keyboard.press('k')
       await expect(member(page, leader)).toHaveAccessibleName(/, down/)
@@ -63,6 +63,7 @@ for (const { on, viewport } of [
         await crashAgain()
         await expect(refusal).toBeVisible()
         await page.mouse.move(2, 2)
+        await page.clock.fastForward('00:20')
         await expect(refusal).toHaveCount(0)
       })
     })
@@ -81,15 +82,13 @@ for (const { on, viewport } of [
     })
 
     test('whatever is said, the picture keeps its height', async ({ page, site }) => {
-      await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+      await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&play=0`)
       const leader = await newLeader(page)
-      await pause(page)
       await member(page, leader).click()
       await page.keyboard.press('k')
       await page.keyboard.press('Escape')
-      await play(page)
+      await advance(page, 2.5)
       await newLeader(page, [leader])
-      await pause(page)
       const picture = page.getByTestId('stage')
       const said = page.getByRole('region', { name: 'Narration' }).locator('p').first()
       const heights = new Set<number>()

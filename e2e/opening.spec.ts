@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 
+import { axeViolations } from './axe.ts'
 import { FIRST_SCREENS, firstVisit, WAYS } from './first-visit.ts'
 import { members } from './hands.ts'
 import { problemsOf } from './picture-checks.ts'
@@ -30,7 +30,7 @@ test('a newcomer writes a word, crashes who answered, and is led to the whole in
   await expect(said(page)).toContainText('Five servers keep one list')
   await expect(page.getByRole('tab')).toHaveCount(0)
   await said(page).getByRole('textbox').fill('jam')
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  expect(await axeViolations(page)).toEqual([])
   await page.keyboard.press('Enter')
   await expect(servers(page).first()).toHaveAccessibleName('Crash n1, which has milk, eggs, jam')
   // What nobody presses in time is done by itself.

@@ -7,8 +7,10 @@ import { textProblems } from './picture-text.ts'
 
 /** What is wrong with how the page is drawn, in words; the list of a good picture is empty. */
 export async function problemsOf(page: Page, touch: boolean): Promise<readonly string[]> {
+  // See `setScreen` in picture-page.ts.
+  const canEmulateTouch = page.context().browser()?.browserType().name() === 'chromium'
   return [
-    ...(await page.evaluate(inspectFrame, touch)),
+    ...(await page.evaluate(inspectFrame, touch && canEmulateTouch)),
     ...(await textProblems(page)),
     ...(await colourProblems(page)),
     ...(await logProblems(page)),

@@ -34,13 +34,14 @@ const screens = new WeakMap<Page, CDPSession>()
 export async function openPicturePage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ locale: 'en-US', viewport: null })
   const page = await context.newPage()
-  screens.set(page, await context.newCDPSession(page))
+  if (browser.browserType().name() === 'chromium') screens.set(page, await context.newCDPSession(page))
   return page
 }
 
+/** Only Chromium can switch between mouse and touch on an open page. Other browsers keep the mouse. */
 async function setScreen(page: Page, { width, height, touch }: Look): Promise<void> {
   const screen = screens.get(page)
-  if (screen === undefined) throw new Error('openPicturePage opens the pages of pictures')
+  if (screen === undefined) return page.setViewportSize({ width, height })
   await screen.send('Emulation.setTouchEmulationEnabled', { enabled: touch, maxTouchPoints: touch ? 5 : 1 })
   await screen.send('Emulation.setDeviceMetricsOverride', {
     width,

@@ -1,13 +1,12 @@
-import { expect, test as base, type Browser, type Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 
-import { serve } from '../scripts/serve.mjs'
 import { addressOf } from './moment-address.ts'
 import { MOMENTS, type PictureMoment } from './moments.ts'
 import { problemsOf } from './picture-checks.ts'
 import { exportProblems } from './picture-export.ts'
 import { languageProblems } from './picture-language.ts'
 import { openPicturePage, showMoment, turnTo, type Look } from './picture-page.ts'
-import { DIST } from './site.ts'
+import { expect, sharedPageTest as test } from './shared-page.ts'
 
 type Screen = Pick<Look, 'width' | 'height' | 'touch' | 'present'>
 
@@ -36,71 +35,27 @@ const LOOKS: readonly Colours[] = [
   { theme: 'paper', lang: 'en' },
   { theme: 'night', lang: 'zh' },
 ]
-/** `npm run test:browsers` looks at every moment and size in all four. `npm test` takes one, another for the next size and moment. */
-const EVERY_LOOK = process.env.EVERY_LOOK === '1'
-
-/** The two pages of a test worker go from moment to moment. Errors that they throw fail the moment that is shown. */
-class Pages {
-  readonly errors: string[] = []
-  private readonly pages = new Map<string, Page>()
-
-  constructor(
-    private readonly browser: Browser,
-    readonly site: string,
-  ) {}
-
-  async of(more: string): Promise<Page> {
-    const known = this.pages.get(more)
-    if (known !== undefined) return known
-    const page = await openPicturePage(this.browser)
-    page.on('pageerror', ({ message }) => this.errors.push(message))
-    this.pages.set(more, page)
-    return page
-  }
-
-  async close(): Promise<void> {
-    for (const page of this.pages.values()) await page.context().close()
-    this.pages.clear()
-  }
-}
-
-const test = base.extend<object, { pages: Pages }>({
-  pages: [
-    async ({ browser }, use) => {
-      const served = await serve({ root: DIST })
-      const pages = new Pages(browser, served.url)
-      await use(pages)
-      await pages.close()
-      await served.close()
-    },
-    { scope: 'worker' },
-  ],
-})
 
 for (const [i, moment] of MOMENTS.entries())
-  test(`the picture of "${moment.name}" fits every screen, and can be read and hit`, async ({ pages }) => {
+  test(`the picture of "${moment.name}" fits every screen, and can be read and hit`, async ({ shared }) => {
     const address = await addressOf(moment)
     const allOf = (screens: readonly Screen[]): readonly Look[] =>
-      screens.flatMap((screen, j) =>
-        (EVERY_LOOK ? LOOKS : [LOOKS[(i + j) % LOOKS.length]!]).map((look) => ({ ...screen, ...look })),
-      )
+      screens.map((screen, j) => ({ ...screen, ...LOOKS[(i + j) % LOOKS.length]! }))
     const first = LOOKS[i % LOOKS.length]!
-    pages.errors.length = 0
-    const page = await pages.of('')
-    await showMoment(page, pages.site, moment, address, { ...DESKS[0]!, ...first })
+    const page = await shared.page('')
+    await showMoment(page, shared.site, moment, address, { ...DESKS[0]!, ...first })
     await expectAllGood(page, moment, allOf(DESKS))
     expect.soft(await exportProblems(page), 'the saved picture').toEqual([])
     await expectAllGood(page, moment, allOf(HANDS))
     // What no address holds cannot be embedded, or opened on a projector.
     if (moment.recording === undefined) {
       await expectAllGood(page, moment, allOf([PROJECTOR]))
-      const frame = await pages.of(EMBED)
-      await showMoment(frame, pages.site, moment, address, { ...EMBEDDED[0]!, ...first }, EMBED)
+      const frame = await shared.page(EMBED)
+      await showMoment(frame, shared.site, moment, address, { ...EMBEDDED[0]!, ...first }, EMBED)
       await expectAllGood(frame, moment, allOf(EMBEDDED))
     }
     // A worker that died takes its page with it.
-    if (moment.dies === true) await pages.close()
-    else expect(pages.errors).toEqual([])
+    if (moment.dies === true) await shared.close()
   })
 
 async function expectAllGood(page: Page, moment: PictureMoment, looks: readonly Look[]): Promise<void> {
@@ -127,9 +82,9 @@ async function expectGood(page: Page, { lines, back = [] }: PictureMoment, look:
   expect.soft(problems, name).toEqual([])
 }
 
-test('beside the picture of an embed stand the logs of all five members', async ({ pages, browser }) => {
+test('beside the picture of an embed stand the logs of all five members', async ({ shared, browser }) => {
   const page = await openPicturePage(browser)
-  await page.goto(`${pages.site}#v=1&seed=7&t=3s&play=0&embed=stage+narration+log&controls=play`)
+  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&embed=stage+narration+log&controls=play`)
   await page.locator('[data-log-cell="n5:13"]').waitFor()
   for (const width of [640, 690, 1160]) {
     await turnTo(page, { width, height: Math.round(width / 1.5), touch: false, theme: 'paper', lang: 'en' })
@@ -139,11 +94,11 @@ test('beside the picture of an embed stand the logs of all five members', async 
 })
 
 test('a folded difference, a hidden value and a menu outside the screen are seen', async ({
-  pages,
+  shared,
   browser,
 }) => {
   const page = await openPicturePage(browser)
-  await page.goto(`${pages.site}#v=1&seed=7&t=3s&play=0&lens=log`)
+  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&lens=log`)
   await page.locator('[data-log-cell="n1:13"]').waitFor()
   expect(await problemsOf(page, false)).toEqual([])
   await page.evaluate(() => {

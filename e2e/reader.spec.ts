@@ -4,7 +4,7 @@ import { expect, test } from './site.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a jump stands still at what it went to, and says so', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=1`)
   const leader = await newLeader(page)
   await page.keyboard.press('j')
   await page.getByRole('button', { name: 'Previous election' }).click()
@@ -15,7 +15,7 @@ test('a jump stands still at what it went to, and says so', async ({ page, site 
 })
 
 test('time waits for who writes a command, and goes on with the line', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=1`)
   await newLeader(page)
   await page.keyboard.press('/')
   await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused()
@@ -32,9 +32,8 @@ test('a leader that is cut off is written to from its own row, and an undo says 
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
   const leader = await newLeader(page)
-  await pause(page)
   await member(page, leader).click()
   await page.getByRole('button', { name: 'Isolate', exact: true }).click()
   await page.getByRole('button', { name: 'Write…', exact: true }).click()
@@ -50,9 +49,8 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('the prompt’s keys stand side by side while a line waits', async ({ page, site }) => {
-    await page.goto(`${site}#v=1&seed=7&set.workload=0&speed=1&play=1`)
+    await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
     const leader = await newLeader(page)
-    await pause(page)
     await member(page, leader).tap()
     await page.getByRole('button', { name: 'Isolate', exact: true }).tap()
     await page.getByRole('tab', { name: 'Console' }).tap()

@@ -1,4 +1,5 @@
 import {
+  advance,
   entries,
   everywhere,
   factsOf,
@@ -8,7 +9,6 @@ import {
   newLeader,
   opensElsewhere,
   pause,
-  play,
   put,
   setSpeed,
 } from './hands.ts'
@@ -39,9 +39,12 @@ test('a visitor sees an election, kills the leader, writes, partitions, heals, u
     await newLeader(page, [first])
   })
   const second = await newLeader(page, [first])
+  // Both elections were watched in real time. From here on the test moves the clock.
+  await pause(page)
 
   await test.step('a write reaches every running member', async () => {
     await put(page, 'colour', 'blue')
+    await advance(page, 1)
     await expect.poll(() => entries(page, 'colour=blue').count()).toBe(4)
     const highest = Math.max(...(await factsOf(page)).map(({ log }) => log).filter(Number.isFinite))
     await everywhere(page, highest)
@@ -51,18 +54,18 @@ test('a visitor sees an election, kills the leader, writes, partitions, heals, u
     await member(page, first).click()
     await page.getByRole('button', { name: 'Restart', exact: true }).first().click()
     await expect(member(page, first)).toHaveAccessibleName(/follower/)
+    await advance(page, 2)
     await expect.poll(() => entries(page, 'colour=blue').count()).toBe(5)
   })
 
   await test.step('a partition leaves the leader with one other member', async () => {
-    await pause(page)
     await page.getByRole('button', { name: 'Partition', exact: true }).click()
     await member(page, second).click()
     await member(page, first).click()
     await page.keyboard.press('Enter')
     await expect(page.getByText(/partition/i).first()).toBeVisible()
     await put(page, 'stuck', 'here', second)
-    await play(page)
+    await advance(page, 3)
     await expect(entries(page, 'stuck=here').first()).toBeVisible()
     await newLeader(page, [first, second])
   })
@@ -70,12 +73,14 @@ test('a visitor sees an election, kills the leader, writes, partitions, heals, u
 
   await test.step('the majority takes a write that the minority never sees', async () => {
     await put(page, 'shape', 'round', third)
+    await advance(page, 1)
     await expect.poll(() => entries(page, 'shape=round').count()).toBe(3)
   })
 
   await test.step('after healing the stuck entry is struck from every log, and the feed says so', async () => {
     await page.getByRole('button', { name: 'All events' }).click()
     await page.getByRole('button', { name: 'Heal', exact: true }).first().click()
+    await advance(page, 2)
     const feed = page.getByRole('region', { name: 'Events' })
     await expect(feed.getByText(/ strikes /).first()).toBeAttached()
     await page.getByRole('button', { name: 'All events' }).click()
@@ -91,7 +96,6 @@ test('a visitor sees an election, kills the leader, writes, partitions, heals, u
   })
 
   await test.step('they go back on the tape, to before the write', async () => {
-    await pause(page)
     const tape = page.getByRole('slider', { name: 'Time tape' })
     const box = (await tape.boundingBox())!
     // Its upper row is the whole run; below it stand the last seconds.

@@ -57,7 +57,7 @@ test('time goes on until there is a leader, and stands there; a member stands fo
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&lens=members`)
+  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&lens=members&set.preVote=false`)
   await expect(members(page)).toHaveCount(5)
   const until = async (what: string): Promise<void> => {
     await page.keyboard.press('j')

@@ -56,7 +56,7 @@ test('a task is made of a run, solved under its cover from the link alone, sent 
   await expect(said(page)).toContainText('It can be solved.', PLAYED)
 
   const student = await opened(context, await copied(page, 'Copy link'))
-  await expect(student.getByRole('heading', { level: 2 })).toHaveText(
+  await expect(student.locator('section').getByRole('heading', { level: 2 })).toHaveText(
     'Three are <b>gone</b> {leader}',
     PLAYED,
   )
@@ -130,9 +130,9 @@ test('a script is completed, its error stands at its line, and the console takes
   await expect(page.getByRole('button', { name: /^n7, / }).first()).toBeVisible()
 })
 
-test('50 tasks of random runs open to the moment that Node has played', async ({ page, site }) => {
-  test.setTimeout(600_000)
-  for (let seed = 1, seen = 0; seen < 50; seed++) {
+/** `make-task.test.ts` checks many more in Node; these show that the page opens them the same way. */
+test('tasks of random runs open to the moment that Node has played', async ({ page, site }) => {
+  for (let seed = 1, seen = 0; seen < 5; seed++) {
     const task = randomTask(seed)
     if (task === null) continue
     await page.goto(`${site}#${task.hash}`)

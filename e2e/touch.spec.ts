@@ -1,4 +1,4 @@
-import { entries, leadersOf, member, members, newLeader, opensElsewhere } from './hands.ts'
+import { advance, entries, leadersOf, member, members, newLeader, opensElsewhere } from './hands.ts'
 import { expect, test } from './site.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
@@ -17,9 +17,10 @@ test('on a phone: an election, a crash, writes, a partition, a stuck write struc
     await form.getByLabel('Value').fill(value)
     if (to !== undefined) await form.getByLabel('To').selectOption(to)
     await form.getByRole('button', { name: /send/i }).tap()
+    await advance(page, 0.5)
   }
 
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&speed=1`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&play=0`)
   await expect(members(page)).toHaveCount(5)
   const first = await newLeader(page)
 
@@ -28,6 +29,7 @@ test('on a phone: an election, a crash, writes, a partition, a stuck write struc
     await tapButton('Crash')
     await expect(member(page, first)).toHaveAccessibleName(/, down/)
   })
+  await advance(page, 3)
   const second = await newLeader(page, [first])
 
   await test.step('a write reaches every running member, and the crashed one when it is back', async () => {
@@ -35,19 +37,19 @@ test('on a phone: an election, a crash, writes, a partition, a stuck write struc
     await expect.poll(() => entries(page, 'tea=green').count()).toBe(4)
     await member(page, first).tap()
     await tapButton('Restart')
+    await advance(page, 2)
     await expect.poll(() => entries(page, 'tea=green').count()).toBe(5)
   })
 
   await test.step('a partition leaves the leader with one other member, and its write stuck', async () => {
-    await page.getByRole('button', { name: 'Pause', exact: true }).last().tap()
     await tapButton('Tools')
     await tapButton('Partition')
     await member(page, second).tap()
     await member(page, first).tap()
     await tapButton('Draw wall')
     await write('stuck', 'here', second)
-    await page.getByRole('button', { name: 'Play', exact: true }).tap()
     await expect(entries(page, 'stuck=here').first()).toBeVisible()
+    await advance(page, 3)
     await newLeader(page, [first, second])
   })
   const third = await newLeader(page, [first, second])
@@ -57,6 +59,7 @@ test('on a phone: an election, a crash, writes, a partition, a stuck write struc
     await expect.poll(() => entries(page, 'shape=round').count()).toBe(3)
     await tapButton('Tools')
     await tapButton('Heal')
+    await advance(page, 3)
     await expect.poll(() => entries(page, 'shape=round').count()).toBe(5)
     await expect(entries(page, 'stuck=here')).toHaveCount(0)
     await expect.poll(async () => (await leadersOf(page)).length).toBe(1)
@@ -72,6 +75,7 @@ test('on a phone: an election, a crash, writes, a partition, a stuck write struc
     const box = (await tape.boundingBox())!
     await tape.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
     await expect(entries(page, 'tea=green')).toHaveCount(0)
+    await tapButton('Play')
     await page.getByRole('button', { name: 'Pause', exact: true }).last().tap()
   })
 

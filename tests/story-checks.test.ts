@@ -26,7 +26,8 @@ describe.each([...english.values()].map(({ name, text }, index) => ({ name, text
         return { how, ...checkStory(chinese.get(name)?.text ?? '', how) }
       })
       for (const { how, fault } of results) expect(fault, JSON.stringify(how)).toBeNull()
-      // A story moves on to the next seed when one takes another course. That must stay the exception.
+      // A story moves on to the next seed when one takes another course. That may happen to one seed in ten; the limit leaves room for
+      // chance, and takes effect when `npm run fuzz` plays many seeds.
       const retried = results.filter(({ seedsSkipped }) => seedsSkipped > 0)
       expect(retried.length).toBeLessThanOrEqual(Math.max(2, results.length / 4))
     })

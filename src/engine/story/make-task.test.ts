@@ -47,7 +47,7 @@ const crash = (member: string): Input => ({ kind: 'crash', member })
 const restart = (member: string): Input => ({ kind: 'restart', member })
 
 test('tasks of random runs are solved by their own solutions, and open to their authors’ moments', () => {
-  expect(seeds(20).flatMap((seed) => randomTask(seed) ?? [])).not.toEqual([])
+  expect(seeds(60).flatMap((seed) => randomTask(seed) ?? [])).not.toEqual([])
 })
 
 test('a run that mends nothing makes no task, and what comes by itself is no goal', () => {
