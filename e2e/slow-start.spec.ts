@@ -52,6 +52,17 @@ test('a lazy panel appears as soon as its chunk arrives, without waiting for a t
 test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 
+  test('a page script that throws replaces the poster with an error', async ({ context, site }) => {
+    // A page of its own, because an uncaught error in the usual one fails the test.
+    const page = await context.newPage()
+    await page.route('**/assets/page-*.js', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("broken")' }),
+    )
+    await page.goto(site)
+    await expect(page.getByRole('alert')).toContainText('The page could not be loaded.')
+    await expect(page.locator('#poster')).toHaveCount(0)
+  })
+
   test('a page script that fails to load replaces the poster with an error', async ({ page, site }) => {
     await page.route('**/assets/page-*.js', (route) => route.abort())
     await page.goto(site)

@@ -5,7 +5,7 @@ import { dropPoster } from './story-poster.ts'
 const SLOW_AFTER_MS = 8000
 
 /**
- * Shows a notice while loading takes long, and an error if the page script fails to load. The notice only informs: nothing is ever
+ * Shows a notice while loading takes long, and an error if the page script fails to load or throws while it starts. The notice only informs: nothing is ever
  * canceled for being slow.
  * @param pageScript The `src` attribute of the page script.
  */
@@ -30,8 +30,9 @@ export function watchLoading(lang: Lang, pageScript: string): void {
   // Load errors do not bubble, so listen in the capture phase.
   addEventListener(
     'error',
-    ({ target }) => {
-      if (!(target instanceof HTMLScriptElement) || target.getAttribute('src') !== pageScript) return
+    (event: Event) => {
+      const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
+      if (url !== new URL(pageScript, location.href).href || html.dataset.etcdscope !== 'loading') return
       clearTimeout(timer)
       dropPoster()
       show('alert', LOADING_TEXTS[lang].failed)

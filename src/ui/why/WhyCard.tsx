@@ -33,7 +33,11 @@ export function WhyCard() {
   // A frame in somebody's page stays with the run that it was made for.
   const isWholePage = useApp(({ view }) => view.embed === null)
   const scene = isWholePage && target?.kind === 'event' ? seeItHappen(target.event) : null
-  const query = useMemo(() => target && queryOf(target, session.playhead()), [session, target])
+  // The same question about another run or step needs another answer, so both are part of the query.
+  const query = useMemo(() => {
+    const { run, moment } = session.store.getState()
+    return target && { ...queryOf(target), epoch: run.epoch, askedAt: moment?.pos }
+  }, [session, target])
   const { data, isFresh } = useWorkerQuery(query, ({ question, pos }) => session.askLens(question, pos))
   const { card: why, code } = isFresh && data?.ok === true ? data.value.view : { card: null, code: null }
   const card = useRef<HTMLElement>(null)
@@ -235,18 +239,15 @@ function useEscape(close: () => void, open: boolean): void {
  * An event is explained at its own position, anything else at the playhead. `playhead` only makes the same question at another time a new
  * query.
  */
-function queryOf(
-  target: WhyTarget,
-  playhead: number,
-): { question: WhyQuestion; pos?: Pos; playhead?: number } {
+function queryOf(target: WhyTarget): { question: WhyQuestion; pos?: Pos } {
   switch (target.kind) {
     case 'event': {
       const { id, at, seq } = target.event
       return { question: { about: 'why', event: id }, pos: { at, seq } }
     }
     case 'entry':
-      return { question: { about: 'why', index: target.index, term: target.term }, playhead }
+      return { question: { about: 'why', index: target.index, term: target.term } }
     case 'progress':
-      return { question: { about: 'why', member: target.member, peer: target.peer }, playhead }
+      return { question: { about: 'why', member: target.member, peer: target.peer } }
   }
 }
