@@ -34,7 +34,7 @@ export async function need<T>(context: Pick<TestContext, 'skip'>, program: Progr
   } catch (error) {
     const reason = (error as Error).message.trim().split('\n').at(-1)
     const note = `Skipped: ${program.name} is unavailable (${reason}); to get it, ${program.remedy}.`
-    if (!reported.has(note)) console.warn(note)
+    if (!reported.has(note)) console.warn(`${note}\n${(error as Error).message}`)
     reported.add(note)
     return context.skip(note)
   }
@@ -92,7 +92,7 @@ export async function run(
   args: readonly string[],
   { cwd, env }: { cwd?: string; env?: NodeJS.ProcessEnv } = {},
 ): Promise<string> {
-  const options = { cwd, env: { ...process.env, ...env }, maxBuffer: 1 << 29 }
+  const options = { cwd, env: { ...process.env, ...env }, maxBuffer: 1 << 29, timeout: 25 * 60_000 }
   const increment = Math.max(0, LOW_PRIORITY - getPriority())
   try {
     return (await promisify(execFile)('nice', [`-n${increment}`, command, ...args], options)).stdout

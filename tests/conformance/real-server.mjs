@@ -1,7 +1,8 @@
-import { spawn } from 'node:child_process'
 import { closeSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+
+import { spawn } from './children.mjs'
 
 const PATIENCE_MS = 120_000
 

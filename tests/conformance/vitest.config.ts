@@ -9,12 +9,12 @@ export default defineConfig({
   root: fileURLToPath(new URL('../..', import.meta.url)),
   test: {
     include: ['tests/conformance/*.test.ts'],
-    setupFiles,
+    setupFiles: [setupFiles, 'tests/conformance/setup.ts'].flat(),
     execArgv,
     server,
     // With an empty cache, a test also waits for the programs it needs to be built.
-    testTimeout: 30 * 60_000,
-    hookTimeout: 30 * 60_000,
+    testTimeout: 45 * 60_000,
+    hookTimeout: 45 * 60_000,
     // All files start at once: most wait for real servers, and the others run at a lower priority.
     maxWorkers: 16,
     maxConcurrency: 4,

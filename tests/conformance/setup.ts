@@ -1,0 +1,5 @@
+import { afterAll } from 'vitest'
+
+import { killChildren } from './children.mjs'
+
+afterAll(killChildren)
