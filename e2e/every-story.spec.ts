@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { readGuide } from '../src/cli/our-pages.ts'
+import { LANGS } from '../src/i18n/catalogue.ts'
 import { sourceOf } from '../src/story/source.ts'
 import { expect, sharedPageTest as test } from './shared-page.ts'
 
@@ -21,22 +22,26 @@ function overflow(page: Page): Promise<readonly string[]> {
   })
 }
 
-for (const { name, links, title } of readGuide('en').cards.values()) {
-  const { kind, id } = sourceOf(name)
-  if (links !== null || (kind !== 'scene' && kind !== 'lesson')) continue
-  test(`every step of ${name} is shown, and its caption fits`, async ({ shared }) => {
-    const page = await shared.page('stories')
-    await page.setViewportSize({ width: 1366, height: 768 })
-    await page.goto(`${shared.site}#${kind}=${id}&motion=reduced`)
-    await expect(page.locator('header').first()).toContainText(title)
-    await page.locator(HERE).waitFor()
-    const steps = await page.locator(`${HERE} > ol > li`).count()
-    for (let step = 1; step <= Math.max(1, steps); step++) {
-      if (step > 1) {
+for (const lang of LANGS)
+  for (const { name, links, title } of readGuide(lang).cards.values()) {
+    const { kind, id } = sourceOf(name)
+    if (links !== null || (kind !== 'scene' && kind !== 'lesson')) continue
+    test(`every step of ${name} is shown, and its caption fits (${lang})`, async ({ shared }) => {
+      const page = await shared.page('stories')
+      await page.setViewportSize({ width: 1366, height: 768 })
+      await page.goto(`${shared.site}#${kind}=${id}&lang=${lang}&motion=reduced`)
+      await expect(page.locator('header').first()).toContainText(title)
+      for (;;) {
+        // Waits until the step is shown. A question can show its answer before the next step comes.
+        const caption = await page.locator(HERE).textContent()
+        expect.soft(await overflow(page)).toEqual([])
+        if ((await page.locator(`${HERE} > ol > li:not(:last-child) > [aria-current]`).count()) === 0) break
         await page.keyboard.press('ArrowRight')
-        await page.locator(`${HERE} > ol > li:nth-child(${step}) > [aria-current]`).waitFor()
+        await page.waitForFunction(
+          ([here, before]) => (document.querySelector(here)?.textContent ?? before) !== before,
+          [HERE, caption] as const,
+        )
       }
-      expect.soft(await overflow(page), `step ${step}`).toEqual([])
-    }
-  })
-}
+      await expect(page.locator(`${HERE} > ol > li:last-child > :not([aria-current])`)).toHaveCount(0)
+    })
+  }

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { serve } from '../scripts/serve.mjs'
 import { DIST, expect, test } from './site.ts'
 
-/** Scripts, workers and styles that a first visit loads, gzipped. 1 kB is 1000 bytes. */
+/** Scripts, workers and styles that a first visit loads, gzipped. 1 kB is 1000 bytes. It includes lazy chunks and the painter worker (19 kB). */
 const RECORDED_KB = 451
 const ALLOWED_GROWTH = 1.05
 

@@ -7,8 +7,8 @@ import { findBrowser } from './find-browser.mjs'
 import { closingLine, countPlaywright, countVitest, exitCodeOf, NO_TESTS, sum } from './test-counts.mjs'
 
 /**
- * Runs a suite or a single stage: `node scripts/test.mjs NAME [ARGUMENT…]`. Further arguments, such as a file filter, go to Vitest or
- * Playwright. Every stage runs even if an earlier one failed, and the last line adds up their counts.
+ * Runs a suite or a single stage: `node scripts/test.mjs NAME [ARGUMENT…]`. A stage passes further arguments, such as a file filter, to
+ * Vitest or Playwright. Every stage runs even if an earlier one failed, and the last line adds up their counts.
  */
 const root = fileURLToPath(new URL('..', import.meta.url))
 const reports = join(root, 'node_modules/.cache/test-reports')
@@ -34,6 +34,10 @@ const SUITES = {
 
 if (!Object.hasOwn(SUITES, name) && !Object.hasOwn(STAGES, name)) {
   console.error(`Name a suite or a stage: ${Object.keys({ ...SUITES, ...STAGES }).join(', ')}`)
+  process.exit(2)
+}
+if (Object.hasOwn(SUITES, name) && extra.length > 0) {
+  console.error('To run some tests only, name their stage: node scripts/test.mjs unit|e2e FILTER')
   process.exit(2)
 }
 mkdirSync(reports, { recursive: true })

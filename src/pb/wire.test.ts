@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 
 import { bigintOf, id64, type Id64 } from '../base/id64.ts'
 import { decode, FieldWriter, type WireReader } from './wire.ts'
+import { FUZZ_SCALE } from '../../tests/support/seeds.ts'
 
 type Field =
   | { readonly kind: 'number'; readonly field: number; readonly value: number }
@@ -76,7 +77,7 @@ test('what is written is what protobuf’s own writer writes, and is read back',
       expect(bytes).toEqual(judged.finish())
       expect(decode(readAs(fields), bytes)).toEqual({ ok: true, value: fields })
     }),
-    { numRuns: 300 },
+    { numRuns: 300 * FUZZ_SCALE },
   )
 })
 
@@ -103,7 +104,7 @@ test('random bytes are fields, or are refused, as protobuf’s own reader has th
       if (theirs !== null) readable++
       expect(ours.ok ? ours.value : null).toEqual(theirs)
     }),
-    { numRuns: 3000 },
+    { numRuns: 3000 * FUZZ_SCALE },
   )
   expect(readable).toBeGreaterThan(300)
 })

@@ -5,6 +5,7 @@ import { Rng } from '../../base/rng.ts'
 import { BoltDb } from './bolt-db.ts'
 import { type BoltFile, openBolt } from './bolt-reader.ts'
 import { pageMap } from './page-map.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 type Rows = readonly (readonly [string, Uint8Array])[]
 
@@ -129,7 +130,7 @@ describe('commits', () => {
           expect(free).toEqual(unused)
         }
       }),
-      { numRuns: 60 },
+      { numRuns: 60 * FUZZ_SCALE },
     )
   })
 
@@ -144,7 +145,7 @@ describe('commits', () => {
           again = BoltDb.opened(bytes, opened(bytes))
         }
       }),
-      { numRuns: 40 },
+      { numRuns: 40 * FUZZ_SCALE },
     )
   })
 

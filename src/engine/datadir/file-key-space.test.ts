@@ -21,6 +21,7 @@ import { Lessor } from '../lease/lessor.ts'
 import { readDb } from './db-file.ts'
 import { FileKeySpace } from './file-key-space.ts'
 import { filesIn } from './inspect.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 /** The db of a real etcd: 19 revisions, some keys deleted, one on a lease. */
 const DB = sampleDb()
@@ -79,7 +80,7 @@ it('answers requests as the key space of a server that runs does, and ends with 
         all.kvs.map(({ key, value }) => [key, value]),
       )
     }),
-    { numRuns: 150 },
+    { numRuns: 150 * FUZZ_SCALE },
   )
 })
 

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { concatBytes, textOf, utf8 } from '../../base/bytes.ts'
 import { Disk, type FileContent } from './disk.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 function withFile(text = 'first'): Disk {
   const disk = new Disk()
@@ -178,7 +179,7 @@ test('any number of clones agree with plain copies of their bytes', () => {
         expect(disk.list()).toMatchObject([{ bytes: twin.bytes.length, durableBytes: twin.durable }])
       }
     }),
-    { numRuns: 60 },
+    { numRuns: 60 * FUZZ_SCALE },
   )
 })
 

@@ -5,6 +5,7 @@ import { ByteWriter } from '../../base/byte-writer.ts'
 import { compareBytes, textOf, utf8 } from '../../base/bytes.ts'
 import type { KeyValue } from '../../pb/mvccpb.ts'
 import { KvStore } from './kv-store.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const k = (text: string): Uint8Array => utf8(text)
 
@@ -166,7 +167,7 @@ test('every revision reads as in a list of whole maps, also in clones that went 
         expect(store.count()).toBe(twin.at(store.rev).length)
       }
     }),
-    { numRuns: 60 },
+    { numRuns: 60 * FUZZ_SCALE },
   )
 })
 
@@ -207,7 +208,7 @@ test('a compaction changes no read at its revision or later, and refuses every e
         if (error === null) expect(all(store, revision)).toEqual(twin.at(revision))
       }
     }),
-    { numRuns: 60 },
+    { numRuns: 60 * FUZZ_SCALE },
   )
 })
 

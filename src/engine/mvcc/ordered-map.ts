@@ -1,6 +1,5 @@
 /**
- * A map in key order: an AVL tree whose nodes are never changed, so a copy shares everything and costs nothing. Ours
- * because the package for it, `sorted-btree`, took 6 of the 90 kB that a first load of the engine may weigh.
+ * A map in key order: an AVL tree whose nodes are never changed, so a copy shares everything and costs nothing.
  */
 export class OrderedMap<K, V> {
   private root: Node<K, V> | null = null

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Entry } from '../../pb/raftpb.ts'
 import { EntrySeq } from './entry-seq.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
@@ -48,6 +49,6 @@ it('behaves as an array does, and a clone never sees what the other does', () =>
         expect(contents(twin)).toEqual(twin.model)
       }
     }),
-    { numRuns: 100 },
+    { numRuns: 100 * FUZZ_SCALE },
   )
 })

@@ -6,6 +6,7 @@ import { entriesSize } from './entry-size.ts'
 import { Journal } from './journal.ts'
 import { RaftLog } from './raft-log.ts'
 import { MemoryStorage } from './storage.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
@@ -90,7 +91,7 @@ describe('a raft log', () => {
         }
         expect(log.slice(from, to, maxSize)).toEqual(from < first ? 'ErrCompacted' : fits)
       }),
-      { numRuns: 500 },
+      { numRuns: 500 * FUZZ_SCALE },
     )
   })
 
@@ -146,7 +147,7 @@ describe('a raft log', () => {
           expect(given).toEqual(given.map((_, i) => i + 1))
         },
       ),
-      { numRuns: 300 },
+      { numRuns: 300 * FUZZ_SCALE },
     )
   })
 

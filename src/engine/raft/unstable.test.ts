@@ -5,6 +5,7 @@ import type { Entry, Snapshot } from '../../pb/raftpb.ts'
 import { Journal } from './journal.ts'
 import { EMPTY_CONF_STATE } from './storage.ts'
 import { Unstable } from './unstable.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 const snapshotAt = (index: number, term: number): Snapshot => ({
@@ -100,7 +101,7 @@ it('the unstable part of a log is what two arrays would be, whatever is written 
         for (const at of twin.entries) expect(unstable.term(at.index)).toBe(at.term)
       })
     }),
-    { numRuns: 300 },
+    { numRuns: 300 * FUZZ_SCALE },
   )
 })
 

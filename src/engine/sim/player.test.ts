@@ -24,7 +24,7 @@ describe('the same recording', () => {
   })
 
   it('gives the same run in one go and in steps of any size', () => {
-    for (let seed = 1; seed <= 8; seed++) {
+    for (const seed of seeds(8)) {
       const whole = Player.start(recording(randomInputs(seed, 5, 5), 5, seed))
       const pieces = Player.start(whole.recording)
       whole.runTo(endOf(6_000_000))
@@ -36,7 +36,7 @@ describe('the same recording', () => {
   })
 
   it('goes on the same from a clone taken anywhere, and the clone does not disturb its origin', () => {
-    for (let seed = 1; seed <= 6; seed++) {
+    for (const seed of seeds(6)) {
       const origin = Player.start(recording(randomInputs(seed, 5, 5), 5, seed))
       const alone = Player.start(origin.recording)
       origin.runTo(endOf(Rng.fromSeed(seed).below(5_000_000)))

@@ -21,7 +21,7 @@ import { GoalWatch } from './goal-watch.ts'
 import { gradeAttempt, gradeRun } from './grade-run.ts'
 import { makeTask } from './make-task.ts'
 import { openStory, playStory } from './play-story.ts'
-import { seeds } from '../../../tests/support/seeds.ts'
+import { FUZZ_SCALE, seeds } from '../../../tests/support/seeds.ts'
 
 /** Three members; one thing is done each second, from the third on. */
 function runOf(...inputs: readonly Input[]): Recording {
@@ -132,7 +132,7 @@ test('whatever is typed as a caption is read as it was typed', () => {
         ).toEqual([typed, typed])
       },
     ),
-    { numRuns: 500 },
+    { numRuns: 500 * FUZZ_SCALE },
   )
 })
 

@@ -11,6 +11,7 @@ import type { Simulation } from '../../engine/sim/simulation.ts'
 import type { KeysQuestion, KeySpaceView, KeyMark } from '../../protocol/view/keys.ts'
 import { keysView } from './keys.ts'
 import { RevisionsMade } from './revisions-made.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const ASKED: KeysQuestion = {
   about: 'keys',
@@ -111,7 +112,7 @@ test('the read column says what a whole map of that revision says, or why it is 
       }
       expect(rows.every(({ read: held }) => held === null)).toBe(true)
     }),
-    { numRuns: 300 },
+    { numRuns: 300 * FUZZ_SCALE },
   )
 })
 
@@ -141,7 +142,7 @@ test('marks of single revisions are the changes from one whole map to the next',
         expect(marked).toEqual(changed)
       }
     }),
-    { numRuns: 200 },
+    { numRuns: 200 * FUZZ_SCALE },
   )
 })
 
@@ -159,7 +160,7 @@ test('folded columns count the same changes, one mark a column, and lose none', 
         expect(sum(marks, 'delete')).toBe(sum(whole, 'delete'))
       }
     }),
-    { numRuns: 200 },
+    { numRuns: 200 * FUZZ_SCALE },
   )
 })
 
@@ -175,7 +176,7 @@ test('a generation spans the revisions at which the key lives without a gap', ()
           expect(lives).toBe(maps[revision]!.has(nameOf(name)))
         }
     }),
-    { numRuns: 200 },
+    { numRuns: 200 * FUZZ_SCALE },
   )
 })
 
@@ -195,7 +196,7 @@ test('any window of keys is that part of the whole list, and the selected key is
         expect(part.selected?.rank ?? -1).toBe(all.length - 1)
       },
     ),
-    { numRuns: 200 },
+    { numRuns: 200 * FUZZ_SCALE },
   )
 })
 

@@ -5,6 +5,7 @@ import type { RaftStatus } from '../../../src/engine/raft/raw-node.ts'
 import { runInteractionDirective } from './interaction-directives.ts'
 import { InteractionEnv } from './interaction-env.ts'
 import { parseTranscript } from './transcript-file.ts'
+import { FUZZ_SCALE } from '../seeds.ts'
 
 /** Scripts that nobody wrote: whatever is lost, late or changed meanwhile, the library's panics never come. */
 
@@ -132,7 +133,7 @@ describe('a random script', () => {
         expect(settles(env)).toBe(true)
         watch.look(env)
       }),
-      { numRuns: 150 },
+      { numRuns: 150 * FUZZ_SCALE },
     )
   })
 })

@@ -13,6 +13,7 @@ import { checkTxn } from './check.ts'
 import { applyPut, applyTxn } from './kv-apply.ts'
 import { rangeResponse } from './range.ts'
 import { putOfText, txnOfText } from './to-pb.ts'
+import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
 const ETCD = factsOf('3.4')
 
@@ -197,7 +198,7 @@ describe('a transaction', () => {
           expect([applied.kv.rev, response.header.revision]).toEqual([twin.revision, twin.revision])
         }
       }),
-      { numRuns: 200 },
+      { numRuns: 200 * FUZZ_SCALE },
     )
   })
 
@@ -210,7 +211,7 @@ describe('a transaction', () => {
         // What one inner transaction puts and a later one deletes, etcd lets through.
         if (twice || !nested) expect(refused).toBe(twice)
       }),
-      { numRuns: 500 },
+      { numRuns: 500 * FUZZ_SCALE },
     )
   })
 

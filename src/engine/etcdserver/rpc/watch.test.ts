@@ -5,6 +5,7 @@ import { revisionHeader, type WatchEvent } from '../../../pb/rpcpb.ts'
 import type { WatchRequest } from '../../../run/input/client-request.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import { WatchHub, type WatchNews } from './watch.ts'
+import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
 type Op = readonly [kind: 'put' | 'del', key: string]
 const ops = fc.tuple(fc.constantFrom('put', 'del'), fc.constantFrom('a', 'ab', 'b')) as fc.Arbitrary<Op>
@@ -75,7 +76,7 @@ test('a watch is told every change from its revision on, once and in order, when
         expect(Math.max(0, ...(revisions[i - 1] ?? []))).toBeLessThan(Math.min(Infinity, ...list))
       }
     }),
-    { numRuns: 300 },
+    { numRuns: 300 * FUZZ_SCALE },
   )
 })
 

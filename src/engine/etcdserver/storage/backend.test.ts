@@ -16,6 +16,7 @@ import { DB_PATH, NOTHING_HELD } from './backend.ts'
 import { Membership } from '../membership/membership.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
 import type { KnownCluster } from '../membership/known-cluster.ts'
+import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
 const member = (n: number, changes: Partial<Member> = {}): Member => ({
   id: id64(n),
@@ -128,7 +129,7 @@ describe('a db file', () => {
           }
         },
       ),
-      { numRuns: 60 },
+      { numRuns: 60 * FUZZ_SCALE },
     )
   })
 

@@ -7,6 +7,7 @@ import { ProgressTracker } from '../tracker/progress-tracker.ts'
 import { confStateOf } from '../tracker/tracker-config.ts'
 import { Changer, type ChangedConfig } from './changer.ts'
 import { restoreConfig } from './restore.ts'
+import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
 const changes = fc.array(
   fc.record({
@@ -80,7 +81,7 @@ describe('a random walk through configurations', () => {
             expect(ids).toEqual(sorted(ids))
         })
       }),
-      { numRuns: 400 },
+      { numRuns: 400 * FUZZ_SCALE },
     )
   })
 

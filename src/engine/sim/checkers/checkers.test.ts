@@ -21,6 +21,7 @@ import { leaderAppendOnly } from './leader-append-only.ts'
 import { leaderCompleteness } from './leader-completeness.ts'
 import { logMatching } from './log-matching.ts'
 import { stateMachineSafety } from './state-machine-safety.ts'
+import { seeds } from '../../../../tests/support/seeds.ts'
 
 /** Events that somebody made up, one a step. */
 const events = (...facts: readonly TraceFacts[]): TraceEvent[] =>
@@ -43,7 +44,7 @@ function led(members = 3): Simulation {
 }
 
 it('no checker complains of random runs with every rule on', () => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (const seed of seeds(12)) {
     const sim = cluster(seed % 2 === 0 ? 3 : 5, seed, { workload: 4 })
     const found = watch(sim, 14_000_000, randomInputs(seed, sim.members.length, 10))
     expect(found).toEqual([])

@@ -18,6 +18,7 @@ import {
   runUntil,
   runUntilLeader,
 } from '../../../../tests/support/runs.ts'
+import { seeds } from '../../../../tests/support/seeds.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000 }
 
@@ -79,7 +80,7 @@ describe('a torn write', () => {
   })
 
   it('at random, and clean stops, break no promise', () => {
-    for (let seed = 1; seed <= 4; seed++) {
+    for (const seed of seeds(4)) {
       const sim = cluster(3, seed, { ...SMALL, workload: 10, fsyncMs: 12 })
       const rng = Rng.fromSeed(seed)
       const checkers = CHECKERS.map((kind) => kind.create())
@@ -145,7 +146,7 @@ describe('a damaged disk', () => {
   })
 
   it('with a rotten db starts, dies, or reads something else, and never halts the show', () => {
-    for (let seed = 1; seed <= 12; seed++) {
+    for (const seed of seeds(12)) {
       const sim = busy(1, 8 + seed)
       sim.apply({ kind: 'stop', member: 'n1' })
       sim.apply({ kind: 'bit-rot', member: 'n1', file: 'db' })
