@@ -2,7 +2,8 @@ import type { Locator, Page } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { readFileSync } from 'node:fs'
 
-import { pause, tabTo } from './hands.ts'
+import { pageConfig } from '../src/run/recording/config.ts'
+import { advance, pause, tabTo } from './hands.ts'
 import { expect, leaderOf, test } from './site.ts'
 
 /** A member's disk on the page: the log is cut, bytes rot, power fails, and what etcd then says. */
@@ -154,4 +155,32 @@ test('a restore drill by pointer: every member crashes and gets the backup, and 
   }
   await ask('wait until leader')
   expect((await ask('etcdctl get color')).stdout).toBe('color\nred\n')
+})
+
+test('every fault button sends its fault, and each toggle can be switched off again', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#${SMALL}&t=4s&play=0`)
+  await showDiskOf(page, 'n1')
+  const faults = lens(page).getByRole('group', { name: 'Faults' })
+  const lastInput = (): Promise<unknown> => page.evaluate('etcdscope.recording().inputs.at(-1)?.input')
+  for (const [name, input] of [
+    ['Disk full', { kind: 'disk-full', full: true }],
+    ['Make room', { kind: 'disk-full', full: false }],
+    ['Let fsync lie', { kind: 'fsync-lies', lies: true }],
+    ['Honest fsync', { kind: 'fsync-lies', lies: false }],
+    ['Slow disk', { kind: 'slow-disk', micros: 200_000 }],
+    ['Normal disk', { kind: 'slow-disk', micros: pageConfig(3).fsyncMs * 1000 }],
+    ['Keep a copy', { kind: 'copy-dir', as: 'A' }],
+    ['Torn write', { kind: 'torn-write' }],
+    ['Stop cleanly', { kind: 'stop' }],
+    ['Wipe the dir', { kind: 'wipe' }],
+    ['Put copy A back', { kind: 'put-back', copy: 'A' }],
+    ['Restart', { kind: 'restart' }],
+  ] as const) {
+    await faults.getByRole('button', { name, exact: true }).click()
+    await expect.poll(lastInput, name).toMatchObject({ ...input, member: 'n1' })
+    if (input.kind === 'stop') await advance(page, 2)
+  }
 })

@@ -72,3 +72,26 @@ test('time goes on until there is a leader, and stands there; a member stands fo
   await until('everybody has caught up')
   await expect(member(page, other)).toHaveAccessibleName(/term [3-9]/)
 })
+
+test('Step and Step back move by the chosen unit', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0`)
+  await expect(members(page)).toHaveCount(5)
+  const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
+  const reached = new Set<string>()
+  for (const unit of ['sentence', 'event', 'message']) {
+    await deck(page).getByRole('combobox', { name: 'One step' }).first().selectOption(unit)
+    for (const [name, direction] of [
+      ['Step', 1],
+      ['Step back', -1],
+    ] as const) {
+      await page.evaluate(`etcdscope.seek('3s').then(() => etcdscope.step(${direction}, '${unit}'))`)
+      const expected = await position()
+      await page.evaluate(`etcdscope.seek('3s')`)
+      await deck(page).getByRole('button', { name, exact: true }).click()
+      await expect.poll(position, `${name} by ${unit}`).toBe(expected)
+      reached.add(expected)
+    }
+  }
+  // Otherwise this moment could not tell the units apart.
+  expect(reached.size).toBeGreaterThanOrEqual(4)
+})

@@ -27,4 +27,6 @@ test('without completions the line stays, and it is said', () => {
 test('earlier lines come back newest first, and no line twice in a row', () => {
   for (const line of ['put a 1', 'put a 1', '  ', 'get a']) remember(line)
   expect([recall(1), recall(2), recall(3)]).toEqual(['get a', 'put a 1', null])
+  remember('put a 1')
+  expect([recall(1), recall(2), recall(3)]).toEqual(['put a 1', 'get a', 'put a 1'])
 })

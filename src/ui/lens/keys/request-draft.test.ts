@@ -47,3 +47,28 @@ test('a transaction compares, then does several things in one revision', () => {
   expect(of({ ...draft, then: { verb: 'put', keys: 'a' } })).toBeNull()
   expect(of({ ...draft, compare: { target: 'VERSION', key: 'a', result: 'EQUAL', value: 'two' } })).toBeNull()
 })
+
+test.each<[Partial<Draft>, unknown]>([
+  [{ verb: 'del' }, null],
+  [
+    { verb: 'del', key: 'a' },
+    { verb: 'del', key: 'a' },
+  ],
+  [
+    { verb: 'del', key: 'a', prefix: true },
+    { verb: 'del', key: 'a', span: { kind: 'prefix' } },
+  ],
+  [{ verb: 'lease-grant' }, { verb: 'lease-grant', ttl: 60, id: '0' }],
+  [
+    { verb: 'lease-grant', number: '5' },
+    { verb: 'lease-grant', ttl: 5, id: '0' },
+  ],
+  [
+    { verb: 'lease-revoke', lease: ' A9 ' },
+    { verb: 'lease-revoke', id: 'a9' },
+  ],
+  [{ verb: 'lease-revoke' }, null],
+  [{ verb: 'defragment' }, { verb: 'defragment' }],
+])('the form %j sends %j', (draft, request) => {
+  expect(of(draft)).toEqual(request)
+})
