@@ -19,8 +19,10 @@ test('a picture in somebody’s page: prose drives it, it follows the theme, and
   await page.getByRole('button', { name: 'crash it' }).click()
   await expect(one.getByRole('button', { name: /^n\d, (crashed|down)/ }).first()).toBeVisible()
   await expect(one.locator('html')).toHaveAttribute('data-theme', 'paper')
-  await page.evaluate(() => document.documentElement.classList.add('dark'))
-  await expect(one.locator('html')).toHaveAttribute('data-theme', 'night')
+  for (const theme of ['night', 'paper', 'night']) {
+    await page.evaluate(() => document.documentElement.classList.toggle('dark'))
+    await expect(one.locator('html')).toHaveAttribute('data-theme', theme)
+  }
   const fits = await page.locator('#one').evaluate((element) => element.clientWidth <= 640)
   expect(fits).toBe(true)
 

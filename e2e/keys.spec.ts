@@ -143,6 +143,12 @@ test('by keyboard: put, read an older revision, choose a revision of the key, fo
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('Enter')
   await expect(readLine(page)).toHaveAttribute('aria-valuenow', '2')
+  // Each revision links to the entry that wrote it.
+  const link = lens(page).getByRole('button', { name: /^Show entry/ })
+  const index = Number(/\d+/.exec((await link.getAttribute('aria-label')) ?? ''))
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('Enter')
+  await expect(link).toHaveAccessibleName(new RegExp(`^Show entry ${index + 1} `))
   await tabTo(page, /^Show entry \d+ of term \d+ in the log$/)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tabpanel', { name: 'Log' })).toBeVisible()

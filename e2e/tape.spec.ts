@@ -95,3 +95,26 @@ test('Step and Step back move by the chosen unit', async ({ page, site }) => {
   // Otherwise this moment could not tell the units apart.
   expect(reached.size).toBeGreaterThanOrEqual(4)
 })
+
+test('the timeline’s keys move backward and forward, within what was watched', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&seed=7&t=30s&play=0`)
+  await expect(members(page)).toHaveCount(5)
+  const seconds = (): Promise<number> => page.evaluate('parseFloat(etcdscope.state().at)')
+  const timeline = page.getByRole('slider', { name: 'Time tape' })
+  const KEYS = {
+    Home: -1,
+    PageUp: 1,
+    ArrowRight: 1,
+    ArrowUp: 1,
+    ArrowLeft: -1,
+    ArrowDown: -1,
+    PageDown: -1,
+    End: 1,
+  }
+  for (const [key, direction] of Object.entries(KEYS)) {
+    const before = await seconds()
+    await timeline.press(key)
+    await expect.poll(async () => Math.sign((await seconds()) - before), key).toBe(direction)
+  }
+  await expect.poll(seconds).toBe(30)
+})

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { texts } from '../../i18n/texts.ts'
 import { aMember, aWorld, calmWorld } from '../../../tests/support/worlds.ts'
 import { actionsOn } from './stage-actions.ts'
-import { wallInput } from './stage-inputs.ts'
+import { SLOW_MICROS, wallInput } from './stage-inputs.ts'
 
 const t = texts('en')
 const labels = (...args: Parameters<typeof actionsOn>): string[] =>
@@ -95,4 +95,34 @@ test('a member that was added is started, and of one that was removed only the l
   const world = { ...calm, cluster: { ...calm.cluster, standings } }
   expect(labels({ kind: 'member', member: 'n2' }, world, t, 4000)).toEqual(['Start n2'])
   expect(labels({ kind: 'member', member: 'n3' }, world, t, 4000)).toEqual(['Server log'])
+})
+
+test('every action on a member or a message sends the input that its label names', () => {
+  const disk = { fsyncMicros: 200_000, sync: null, walBytes: 0, durableBytes: 0 }
+  const world = aWorld([
+    aMember('n1'),
+    aMember('n2', { status: 'paused', disk }),
+    aMember('n3', { status: 'down' }),
+  ])
+  const inputs = (target: Parameters<typeof actionsOn>[0]) =>
+    Object.fromEntries(actionsOn(target, world, t, 4000).map(({ label, inputs: [input] }) => [label, input]))
+  expect(inputs({ kind: 'member', member: 'n1' })).toMatchObject({
+    Crash: { kind: 'crash', member: 'n1' },
+    Pause: { kind: 'pause', member: 'n1' },
+    Isolate: { kind: 'partition', groups: [['n2', 'n3'], ['n1']] },
+    Campaign: { kind: 'campaign', member: 'n1' },
+    'Slow disk': { kind: 'slow-disk', member: 'n1', micros: SLOW_MICROS },
+  })
+  expect(inputs({ kind: 'member', member: 'n2' })).toMatchObject({
+    Resume: { kind: 'resume', member: 'n2' },
+    'Normal disk': { kind: 'slow-disk', member: 'n2', micros: 4000 },
+  })
+  expect(inputs({ kind: 'member', member: 'n3' })).toMatchObject({
+    Restart: { kind: 'restart', member: 'n3' },
+  })
+  expect(inputs({ kind: 'message', id: 9 })).toEqual({
+    [t('stage.drop')]: { kind: 'drop', message: 9 },
+    [t('stage.duplicate')]: { kind: 'duplicate', message: 9 },
+    [t('stage.delay')]: { kind: 'delay', message: 9, micros: 50_000 },
+  })
 })
