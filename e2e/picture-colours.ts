@@ -13,6 +13,8 @@ export function colourProblems(page: Page): Promise<readonly string[]> {
 
 /** Runs in the page, so it is one function. The canvas is painted from the same tokens and has no styles to read. */
 function inspectColours(tokens: readonly string[]): readonly string[] {
+  // Halfway through a transition, such as a hover, a color lies between two tokens.
+  for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
   const problems = new Set<string>()
   const probe = document.createElement('i')
   document.body.append(probe)
