@@ -45,14 +45,15 @@ process.exitCode = exitCodeOf(total, true)
 function explore(seed, scale, filters) {
   const pattern = "from '(fast-check|.*/seeds\\.ts)'"
   const pathspecs = ['*.test.ts', '*.test.tsx', ':!tests/conformance']
-  const files = execFileSync('git', ['grep', '-lE', pattern, '--', ...pathspecs], {
+  const all = execFileSync('git', ['grep', '-lE', pattern, '--', ...pathspecs], {
     cwd: root,
     encoding: 'utf8',
   })
     .split('\n')
-    .filter((file) => file !== '' && (filters.length === 0 || filters.some((part) => file.includes(part))))
+    .filter((file) => file !== '')
+  const files = all.filter((file) => filters.length === 0 || filters.some((part) => file.includes(part)))
   if (files.length === 0) {
-    console.error(`No randomized test file matches "${filters.join(' ')}".`)
+    console.error(`No randomized test file matches "${filters.join(' ')}". They are:\n${all.join('\n')}`)
     process.exit(2)
   }
   console.log(`Fuzzing ${files.length} test files with --seed ${seed} --scale ${scale}`)
