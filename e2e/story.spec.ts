@@ -1,5 +1,6 @@
 import {
   advance,
+  deck,
   entries,
   everywhere,
   factsOf,
@@ -15,8 +16,8 @@ import {
 import { expect, test } from './site.ts'
 
 /**
- * The visitor's story of the README, by pointer on visible things and by keyboard; the API is only asked at the end,
- * for the trace hash that a link promises.
+ * The visitor's story of the README, by pointer on visible things and by keyboard; the API only moves the clock,
+ * and reads the trace hash at the end.
  */
 test('a visitor sees an election, kills the leader, writes, partitions, heals, undoes, goes back, and shares', async ({
   page,
@@ -30,17 +31,22 @@ test('a visitor sees an election, kills the leader, writes, partitions, heals, u
     await newLeader(page)
   })
   const first = await newLeader(page)
+  // Act at fixed times. A leader that crashes right after its election leaves members that cannot serve clients yet.
+  await pause(page)
+  await page.evaluate(`etcdscope.seek('3s')`)
 
   await test.step('they click the leader and crash it; another one is elected', async () => {
     await member(page, first).click()
     await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
     await expect(member(page, first)).toHaveAccessibleName(/, down/)
     await setSpeed(page, '1×')
+    await deck(page).getByRole('button', { name: 'Play', exact: true }).click()
     await newLeader(page, [first])
   })
   const second = await newLeader(page, [first])
   // Both elections were watched in real time. From here on the test moves the clock.
   await pause(page)
+  await page.evaluate(`etcdscope.seek('7s')`)
 
   await test.step('a write reaches every running member', async () => {
     await put(page, 'colour', 'blue')
