@@ -75,7 +75,7 @@ function explore(seed, scale, filters) {
   if (status !== 0 && counts.failed === 0) counts.failed = 1
   const failures = report.testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
-      .filter((test) => test.status === 'failed')
+      .filter((test) => test.status !== 'passed')
       .map(({ fullName }) => ({ file: relative(root, name), title: fullName })),
   )
   return { seed, scale, counts, failures }

@@ -147,7 +147,7 @@ describe('a damaged disk', () => {
 
   it('with a rotten db starts, dies, or reads something else, and never halts the show', () => {
     for (const seed of seeds(12)) {
-      const sim = busy(1, 8 + seed)
+      const sim = busy(1, 8 + (seed % 64))
       sim.apply({ kind: 'stop', member: 'n1' })
       sim.apply({ kind: 'bit-rot', member: 'n1', file: 'db' })
       sim.apply({ kind: 'restart', member: 'n1' })
