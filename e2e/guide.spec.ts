@@ -48,7 +48,10 @@ test('the search comes when somebody types, and hands what a terminal printed to
   await expect(page.getByText('etcdctl member promote ID')).toBeVisible()
 })
 
-test('whoever types an error message finds its scene, and its address opens it', async ({ page, site }) => {
+test('searching for an error message finds its scene, and the scene’s URL opens it', async ({
+  page,
+  site,
+}) => {
   await page.goto(site)
   await page.getByRole('searchbox').fill('database space exceeded')
   await page

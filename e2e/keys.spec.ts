@@ -115,21 +115,16 @@ test('by keyboard: put, read an older revision, choose a revision of the key, fo
   site,
 }) => {
   await ready(page, site)
-  await tabTo(page, /^key$/)
-  await page.keyboard.type('colour')
-  await page.keyboard.press('Tab')
-  await page.keyboard.type('red')
-  await page.keyboard.press('Enter')
-  await advance(page, 1)
-  await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(reads('red'))
-  // What was sent left an empty form.
-  await tabTo(page, /^key$/)
-  await page.keyboard.type('colour')
-  await page.keyboard.press('Tab')
-  await page.keyboard.type('green')
-  await page.keyboard.press('Enter')
-  await advance(page, 1)
-  await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(reads('green'))
+  // Sending clears the form, so the second put types its key again.
+  for (const value of ['red', 'green']) {
+    await tabTo(page, /^key$/)
+    await page.keyboard.type('colour')
+    await page.keyboard.press('Tab')
+    await page.keyboard.type(value)
+    await page.keyboard.press('Enter')
+    await advance(page, 1)
+    await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(reads(value))
+  }
 
   await tabTo(page, /^Read line$/)
   await page.keyboard.press('ArrowLeft')

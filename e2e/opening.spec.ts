@@ -61,7 +61,7 @@ test('a newcomer writes a word, crashes who answered, and is led to the whole in
   await expect(said(page)).toHaveCount(0)
 })
 
-test('whoever crashes three servers is told why nobody answers; E shows everything, and less again', async ({
+test('crashing three servers explains the lost quorum, and E toggles the full view', async ({
   page,
   site,
 }) => {

@@ -47,7 +47,7 @@ for (const [i, moment] of MOMENTS.entries())
     await expectAllGood(page, moment, allOf(DESKS))
     expect.soft(await exportProblems(page), 'the saved picture').toEqual([])
     await expectAllGood(page, moment, allOf(HANDS))
-    // What no address holds cannot be embedded, or opened on a projector.
+    // A recording that is too large for a URL cannot be embedded or presented.
     if (moment.recording === undefined) {
       await expectAllGood(page, moment, allOf([PROJECTOR]))
       const frame = await shared.page(EMBED)

@@ -1,3 +1,4 @@
+import { holdRequests } from './hold-requests.ts'
 import { servePlainPages } from './plain-pages.ts'
 import { expect, test } from './site.ts'
 
@@ -16,9 +17,7 @@ test('a first lesson is calm, and E shows everything at the same stop', async ({
 
 test('a story’s first picture and sentence are there before the page is', async ({ page, site }) => {
   await servePlainPages(page, site, 'lesson-why-a-majority')
-  let release = (): void => undefined
-  const held = new Promise<void>((resolve) => (release = resolve))
-  await page.route(/assets\/page-.*\.js/, async (route) => route.continue(await held.then(() => ({}))))
+  const release = await holdRequests(page, '**/assets/page-*.js')
   await page.goto(`${site}#lesson=why-a-majority`, { waitUntil: 'commit' })
   await expect(page.locator('#poster svg')).toContainText('its list')
   await expect(page.locator('#poster')).toContainText('One server')

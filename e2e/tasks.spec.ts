@@ -39,7 +39,7 @@ async function opened(context: BrowserContext, link: string): Promise<Page> {
   return page
 }
 
-const mended = (site: string): string => `${site}#t=12s&play=0&r=${encodeRecording(brokenAndMended())}`
+const recoveredRun = (site: string): string => `${site}#t=12s&play=0&r=${encodeRecording(brokenAndMended())}`
 
 test('a task is made of a run, solved under its cover from the link alone, sent back and graded', async ({
   page,
@@ -47,7 +47,7 @@ test('a task is made of a run, solved under its cover from the link alone, sent 
   site,
 }) => {
   test.slow()
-  await page.goto(mended(site))
+  await page.goto(recoveredRun(site))
   await create(page, 'Make a task')
   await expect(said(page)).toContainText('It can be solved.', PLAYED)
   await page.getByLabel('Title').fill('Three are <b>gone</b> {leader}')
@@ -89,7 +89,7 @@ test('a task is made of a run, solved under its cover from the link alone, sent 
 })
 
 test('a run with a caption opens to the moment at which it was written', async ({ page, context, site }) => {
-  await page.goto(mended(site))
+  await page.goto(recoveredRun(site))
   await create(page, 'Write a caption')
   await page.getByLabel(/^A caption at/).fill('All *three* are back.')
   await page.keyboard.press('Enter')

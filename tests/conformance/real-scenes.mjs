@@ -14,7 +14,7 @@ const NAMES = [...cards.values()]
   .filter(({ name, links }) => links === null && sourceOf(name).kind === 'scene')
   .map(({ name }) => name)
 
-/** What `RealCluster` does in the midst of a story as ours does. */
+/** Inputs that `RealCluster` supports in the middle of a story. */
 const FOR_REAL =
   'crash stop start restart pause resume wipe copy-dir put-back partition heal cut mend latency'.split(' ')
 

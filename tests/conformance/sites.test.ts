@@ -261,7 +261,7 @@ async function clusters(page: Page): Promise<FrameLocator[]> {
   return frames
 }
 
-/** What a PDF fills its shapes with, as `#rrggbb`. */
+/** Returns the fill colors of a PDF's shapes, as `#rrggbb`. */
 function coloursOf(pdf: Buffer): Set<string> {
   const text = pdf.toString('latin1')
   const found = new Set<string>()
