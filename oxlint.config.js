@@ -36,19 +36,7 @@ const REACT = `
   unsupported-syntax`
 
 /** The engine's result must be the same in every JavaScript engine: no clock, no chance, no locale, no inexact maths. */
-const ENGINE = [
-  'base',
-  'pb',
-  'run',
-  'history',
-  'metrics',
-  'engine',
-  'etcdctl',
-  'shell',
-  'protocol',
-  'swarm',
-  'worker',
-].map((name) => `src/${name}/**`)
+const ENGINE = ['base', 'model', 'etcd', 'sim', 'worker'].map((name) => `src/${name}/**`)
 const INEXACT = 'log log2 log10 log1p exp expm1 pow sin cos tan atan2 random'
 const OF_LOCALE = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
 const OUTSIDE = 'Date Intl performance setTimeout setInterval console'
@@ -104,10 +92,10 @@ export default defineConfig({
         'no-empty-pattern': ['error', { allowObjectPatternsAsParameters: true }],
       },
     },
-    { files: ['src/**/*.tsx', 'src/session/**'], rules: errors(REACT, 'react/') },
+    { files: ['src/**/*.tsx', 'src/web/session/**'], rules: errors(REACT, 'react/') },
     {
       files: ENGINE,
-      excludeFiles: ['**/*.test.ts'],
+      excludeFiles: ['**/*.test.ts', 'src/model/{diagnose,search}/**'],
       rules: {
         'no-restricted-globals': ['error', ...words(OUTSIDE)],
         'no-restricted-properties': [

@@ -1,6 +1,6 @@
 import { defineConfig, type PlaywrightTestConfig } from '@playwright/test'
 
-import { BROWSER_ARGS } from './scripts/find-browser.mjs'
+import { BROWSER_ARGS } from './tools/find-browser.mjs'
 
 const executablePath = process.env.CHROMIUM_PATH
 

@@ -5,17 +5,17 @@ import { fileURLToPath } from 'node:url'
 import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 
-import { bundleScript } from './scripts/bundle-script.ts'
-import { classicParts } from './scripts/classic-parts.ts'
-import { docsRun } from './scripts/docs-run.ts'
-import { firstScript } from './scripts/first-script.ts'
+import { bundleScript } from './tools/build/bundle-script.ts'
+import { classicParts } from './tools/build/classic-chunks.ts'
+import { docsRun } from './tools/build/code-blocks.ts'
+import { firstScript } from './tools/build/boot-script.ts'
 
 /** What a script cannot start without is one part. Split by who else needs it, it was sixty, which spent their bytes on naming each other. */
 const AT_THE_START: Rolldown.CodeSplittingOptions = { groups: [{ name: 'start', tags: ['$initial'] }] }
 
 /** What needs nothing of Vite's, and imports nothing that does. In tests Node runs it as it is, which is faster. */
 const LEFT_TO_NODE =
-  /\/(?!.*(\.test\.ts|our-pages\/|load-guide|story-texts))(tests\/support|src\/(base|pb|run|story|protocol|metrics|pasted|find|why|history|engine|etcdctl|shell|worker|swarm|cli|i18n|scene))\/.*\.ts$/
+  /\/(?!.*(\.test\.ts|bundled\/|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(i18n|scene)))\/.*\.ts$/
 
 /**
  * One build for every place: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque
@@ -56,7 +56,7 @@ export default defineConfig({
   test: {
     include: ['src/**/*.test.{ts,tsx}', 'tests/**/*.test.ts'],
     exclude: ['tests/conformance/**'],
-    setupFiles: ['tests/setup.ts'],
+    setupFiles: ['tests/runner/setup.ts'],
     environment: 'node',
     testTimeout: 120_000,
     hookTimeout: 120_000,
@@ -67,7 +67,7 @@ export default defineConfig({
     execArgv: [
       '--max-semi-space-size=64',
       '--import',
-      new URL('tests/load-typescript.mjs', import.meta.url).href,
+      new URL('tests/runner/load-typescript.mjs', import.meta.url).href,
     ],
     server: { deps: { external: [LEFT_TO_NODE] } },
   },
@@ -109,7 +109,7 @@ function element(): Plugin {
     name: 'element',
     apply: 'build',
     async generateBundle() {
-      const source = await bundleScript('element/etcd-scope.ts')
+      const source = await bundleScript('embed/element/etcd-scope.ts')
       this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source })
     },
   }

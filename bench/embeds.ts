@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 
 import { layoutShift } from '../e2e/layout-shift.ts'
-import { BROWSER_ARGS, findBrowser } from '../scripts/find-browser.mjs'
-import { serve } from '../scripts/serve.mjs'
-import { linkCommand } from '../src/cli/link.ts'
+import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
+import { serve } from '../tools/serve.mjs'
+import { linkCommand } from '../src/node/cli/link.ts'
 import type { Row } from './engine.ts'
 import { measure } from './page.ts'
 
@@ -23,7 +23,9 @@ const HEAD = '<!doctype html><html lang="en"><title>Docs</title>'
 export async function run(): Promise<Row[]> {
   // The pictures that stand there before anybody plays.
   if (!existsSync(join(DIST, 'guide')))
-    execFileSync(process.execPath, [fileURLToPath(new URL('../scripts/guide-pages.mjs', import.meta.url))])
+    execFileSync(process.execPath, [
+      fileURLToPath(new URL('../tools/build/guide-pages.mjs', import.meta.url)),
+    ])
   const asked = new Set<string>()
   const site = await serve({
     root: DIST,

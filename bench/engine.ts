@@ -1,10 +1,10 @@
-import { swarmRun } from '../src/swarm/swarm-run.ts'
-import { CheckerWatch } from '../src/swarm/watch-run.ts'
-import { Player } from '../src/engine/sim/player.ts'
-import { Simulation } from '../src/engine/sim/simulation.ts'
-import { defaultConfig, type ClusterConfig } from '../src/run/recording/config.ts'
-import { endOf } from '../src/run/position.ts'
-import type { RecordedInput, Recording } from '../src/run/recording/recording.ts'
+import { swarmRun } from '../src/sim/fuzz/swarm-run.ts'
+import { CheckerWatch } from '../src/sim/fuzz/watch-run.ts'
+import { Player } from '../src/sim/cluster/player.ts'
+import { Simulation } from '../src/sim/cluster/simulation.ts'
+import { defaultConfig, type ClusterConfig } from '../src/model/recording/config.ts'
+import { endOf } from '../src/model/position.ts'
+import type { RecordedInput, Recording } from '../src/model/recording/recording.ts'
 
 export interface Row {
   readonly name: string

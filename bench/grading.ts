@@ -1,5 +1,5 @@
-import { gradeAttempt } from '../src/engine/story/grade-run.ts'
-import { readAttempt } from '../src/story/attempts.ts'
+import { gradeAttempt } from '../src/sim/story/grade-run.ts'
+import { readAttempt } from '../src/model/story/attempts.ts'
 import { classLinks, classTask } from '../tests/random-tasks.ts'
 import type { Row } from './engine.ts'
 

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm'
 
 import { utf8 } from '../src/base/bytes.ts'
 import { Rng } from '../src/base/rng.ts'
-import { KvStore } from '../src/engine/mvcc/kv-store.ts'
+import { KvStore } from '../src/etcd/mvcc/kv-store.ts'
 import type { Row } from './engine.ts'
 
 const KEYS = 1000

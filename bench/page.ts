@@ -1,8 +1,8 @@
 import { chromium, type Browser, type CDPSession, type Page } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
-import { BROWSER_ARGS, findBrowser } from '../scripts/find-browser.mjs'
-import { serve } from '../scripts/serve.mjs'
+import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
+import { serve } from '../tools/serve.mjs'
 import type { Row } from './engine.ts'
 
 const SECONDS = 5

@@ -2,8 +2,8 @@ import { Session, type Profiler } from 'node:inspector'
 
 import { id64, type Id64 } from '../src/base/id64.ts'
 import { Rng } from '../src/base/rng.ts'
-import { RawNode, type RaftConfig } from '../src/engine/raft/raw-node.ts'
-import { MemoryStorage } from '../src/engine/raft/storage.ts'
+import { RawNode, type RaftConfig } from '../src/etcd/raft/raw-node.ts'
+import { MemoryStorage } from '../src/etcd/raft/storage.ts'
 import { PLAIN_OPTIONS } from '../tests/support/plain-options.ts'
 import type { Row } from './engine.ts'
 

@@ -1,4 +1,4 @@
 #!/usr/bin/env node
-import { runBundled } from '../scripts/run-bundled.mjs'
+import { runBundled } from '../tools/run-bundled.mjs'
 
-await runBundled(new URL('../src/cli/start.ts', import.meta.url))
+await runBundled(new URL('../src/node/cli/start.ts', import.meta.url))

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { readFileSync } from 'node:fs'
 
-import { pageConfig } from '../src/run/recording/config.ts'
+import { pageConfig } from '../src/model/recording/config.ts'
 import { advance, pause, tabTo } from './hands.ts'
 import { expect, leaderOf, test } from './site.ts'
 

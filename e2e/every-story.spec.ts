@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
 
-import { readGuide } from '../src/cli/our-pages.ts'
-import { LANGS } from '../src/i18n/catalogue.ts'
-import { sourceOf } from '../src/story/source.ts'
+import { readGuide } from '../src/node/cli/our-pages.ts'
+import { LANGS } from '../src/web/i18n/catalogue.ts'
+import { sourceOf } from '../src/model/story/source.ts'
 import { expect, sharedPageTest as test } from './shared-page.ts'
 
 /** Every scene and lesson, step by step, on a projector of 1366 × 768. */

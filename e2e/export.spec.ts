@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
-import { serve } from '../scripts/serve.mjs'
+import { serve } from '../tools/serve.mjs'
 import { DIST, expect, test } from './site.ts'
 
 const STRICT_CSP =

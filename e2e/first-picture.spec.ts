@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import { serve } from '../scripts/serve.mjs'
+import { serve } from '../tools/serve.mjs'
 import { holdRequests } from './hold-requests.ts'
 import { DIST, expect, test } from './site.ts'
 

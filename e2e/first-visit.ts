@@ -5,7 +5,7 @@ import { turnTo, type Look } from './picture-page.ts'
 /** What a newcomer does: presses the sentence's button (`on`) or a server, or writes a word of his own. */
 type Act = 'on' | { readonly server: string } | { readonly word: string }
 
-/** Ways through the first visit. Each still is named by the sentence that it has (`src/i18n/en/opening.ts`). */
+/** Ways through the first visit. Each still is named by the sentence that it has (`src/web/i18n/en/opening.ts`). */
 export const WAYS: Readonly<Record<string, readonly Act[]>> = {
   opening: Array.from({ length: 9 }, () => 'on'),
   'opening-astray': [

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import { main } from '../src/cli/main.ts'
+import { main } from '../src/node/cli/main.ts'
 import { advance, members, put } from './hands.ts'
 import { expect, test } from './site.ts'
 

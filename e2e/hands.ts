@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { traceHashOf, type test } from './site.ts'
 
 /** What a reader's hand does and what their eye reads, by role and name only. */

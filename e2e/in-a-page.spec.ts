@@ -3,8 +3,8 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { makeOffline } from '../scripts/offline.mjs'
-import { serve } from '../scripts/serve.mjs'
+import { makeOffline } from '../tools/release/offline.mjs'
+import { serve } from '../tools/serve.mjs'
 import { DIST, docsOf, expect, test } from './site.ts'
 import { layoutShift } from './layout-shift.ts'
 

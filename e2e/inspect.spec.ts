@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
 import { bytesSource } from '../src/base/byte-source.ts'
-import { filesIn } from '../src/engine/datadir/inspect.ts'
+import { filesIn } from '../src/etcd/datadir/inspect.ts'
 import { DIST, expect, test } from './site.ts'
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/datadir/', import.meta.url))

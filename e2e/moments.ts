@@ -1,5 +1,5 @@
-import { pageConfig } from '../src/run/recording/config.ts'
-import { encodeRecording } from '../src/run/recording/encode-recording.ts'
+import { pageConfig } from '../src/model/recording/config.ts'
+import { encodeRecording } from '../src/model/recording/encode-recording.ts'
 import { longLog } from './long-log.ts'
 
 /** One fixed moment of one fixed run: how to get there, by what a reader or `window.etcdscope` can do. */

@@ -1,6 +1,6 @@
 import type { Browser, CDPSession, Page } from '@playwright/test'
 
-import { recordingJson } from '../src/run/recording/recording-json.ts'
+import { recordingJson } from '../src/model/recording/recording-json.ts'
 import type { MomentAddress } from './moment-address.ts'
 import type { PictureMoment } from './moments.ts'
 

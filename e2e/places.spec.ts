@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
-import { makeOffline } from '../scripts/offline.mjs'
-import { serve } from '../scripts/serve.mjs'
+import { makeOffline } from '../tools/release/offline.mjs'
+import { serve } from '../tools/serve.mjs'
 import { DIST, docsOf, expect, test } from './site.ts'
 
 const STRICT_CSP =

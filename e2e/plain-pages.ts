@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
 
-import { readGuide } from '../src/cli/our-pages.ts'
-import { loadGlossary } from '../src/i18n/story-texts.ts'
-import { filesOf } from '../src/pages/guide-files.ts'
+import { readGuide } from '../src/node/cli/our-pages.ts'
+import { loadGlossary } from '../src/web/i18n/story-texts.ts'
+import { filesOf } from '../src/node/prerender/guide-files.ts'
 
 /** The tests' build has no plain pages and posters: this serves the English ones of one story, as the whole build writes them. */
 export async function servePlainPages(page: Page, site: string, story: string): Promise<void> {

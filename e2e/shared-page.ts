@@ -1,6 +1,6 @@
 import { test as base, type Browser, type Page } from '@playwright/test'
 
-import { serve } from '../scripts/serve.mjs'
+import { serve } from '../tools/serve.mjs'
 import { openPicturePage } from './picture-page.ts'
 import { DIST, expect } from './site.ts'
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { serve } from '../scripts/serve.mjs'
+import { serve } from '../tools/serve.mjs'
 
 export const DIST = fileURLToPath(new URL('../dist/', import.meta.url))
 

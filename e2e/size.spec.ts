@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
-import { serve } from '../scripts/serve.mjs'
+import { serve } from '../tools/serve.mjs'
 import { DIST, expect, test } from './site.ts'
 
 /** Scripts, workers and styles that a first visit loads, gzipped. 1 kB is 1000 bytes. It includes lazy chunks and the painter worker (19 kB). */

@@ -1,9 +1,9 @@
 import type { BrowserContext, Locator, Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
-import { encodeRecording } from '../src/run/recording/encode-recording.ts'
-import { pageConfig } from '../src/run/recording/config.ts'
-import { decodeText, encodeText } from '../src/run/recording/text-link.ts'
+import { encodeRecording } from '../src/model/recording/encode-recording.ts'
+import { pageConfig } from '../src/model/recording/config.ts'
+import { decodeText, encodeText } from '../src/model/recording/text-link.ts'
 import { brokenAndMended, classLinks, classTask, randomTask } from '../tests/random-tasks.ts'
 import { expect, test, traceHashOf } from './site.ts'
 

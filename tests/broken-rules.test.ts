@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 
 import { askWhy } from './support/why-fuzz/why-run.ts'
-import { Player } from '../src/engine/sim/player.ts'
-import { CHECKERS } from '../src/engine/sim/checkers/index.ts'
-import { RULE_NAMES, type RuleName } from '../src/run/recording/config.ts'
-import type { Recording } from '../src/run/recording/recording.ts'
-import { endOf, type Pos } from '../src/run/position.ts'
+import { Player } from '../src/sim/cluster/player.ts'
+import { CHECKERS } from '../src/sim/cluster/checkers/index.ts'
+import { RULE_NAMES, type RuleName } from '../src/model/recording/config.ts'
+import type { Recording } from '../src/model/recording/recording.ts'
+import { endOf, type Pos } from '../src/model/position.ts'
 import { firstRun, played } from './played.ts'
 import { seeds } from './support/seeds.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { PageSession } from '../src/engine/docs/page-session.ts'
-import type { Release } from '../src/run/releases/releases.ts'
+import { PageSession } from '../src/sim/code-blocks/page-session.ts'
+import type { Release } from '../src/model/releases/releases.ts'
 import { blocksOfPage, differenceOf, DOCS_PAGES, TYPED } from './docs-pages.ts'
 
 test.each(Object.entries(DOCS_PAGES))('the blocks of %s are answered as real servers did', (name, page) => {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 
 import type { EtcdctlCase } from './support/etcdctl-transcript/etcdctl-case.ts'
 import { normalise } from './support/etcdctl-transcript/etcdctl-normal.ts'
-import { commandOf } from '../src/docs-run/page-blocks.ts'
-import { JOINS, type PageBlock } from '../src/run/blocks.ts'
+import { commandOf } from '../src/embed/code-blocks/page-blocks.ts'
+import { JOINS, type PageBlock } from '../src/model/blocks.ts'
 
 /**
  * The commands of 18 pages of etcd's documentation, with what real servers answered to them from top to bottom. Three answers are of a later

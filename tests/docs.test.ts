@@ -5,12 +5,12 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { main } from '../src/cli/main.ts'
-import { parseHash } from '../src/embed/url-state.ts'
-import { readGuide } from '../src/cli/our-pages.ts'
-import { LAB_VERBS } from '../src/run/script/lab-script.ts'
-import { plainText, splitWords } from '../src/run/script/lab-words.ts'
-import { SETTING_KEYS } from '../src/run/recording/settings.ts'
+import { main } from '../src/node/cli/main.ts'
+import { parseHash } from '../src/web/api/url-state.ts'
+import { readGuide } from '../src/node/cli/our-pages.ts'
+import { LAB_VERBS } from '../src/model/script/lab-script.ts'
+import { plainText, splitWords } from '../src/model/script/lab-words.ts'
+import { SETTING_KEYS } from '../src/model/recording/settings.ts'
 import { devtool } from './support/devtool.ts'
 
 /** What the documentation says is there, works. */

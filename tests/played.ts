@@ -1,8 +1,8 @@
 import { defined } from '../src/base/assert.ts'
-import { readGuide } from '../src/cli/our-pages.ts'
-import { playStory, type HowPlayed } from '../src/engine/story/play-story.ts'
-import { faultText } from '../src/story/page.ts'
-import type { PlayedRun, PlayedStory } from '../src/story/story.ts'
+import { readGuide } from '../src/node/cli/our-pages.ts'
+import { playStory, type HowPlayed } from '../src/sim/story/play-story.ts'
+import { faultText } from '../src/model/story/page.ts'
+import type { PlayedRun, PlayedStory } from '../src/model/story/story.ts'
 
 const PLAYED = new Map<string, PlayedStory>()
 

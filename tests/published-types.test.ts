@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
-import { makePackage } from '../scripts/npm-package.mjs'
+import { makePackage } from '../tools/release/npm-package.mjs'
 
 /** Somebody else's project, with the package as a release makes it. */
 

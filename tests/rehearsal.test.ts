@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 import { bytesSource } from '../src/base/byte-source.ts'
-import { Player } from '../src/engine/sim/player.ts'
-import { endOf } from '../src/run/position.ts'
-import { RECORDING_VERSION } from '../src/run/recording/recording.ts'
-import { rehearsalState, type RehearsalState } from '../src/ui/lens/inspect/rehearsal.ts'
-import { Outcomes } from '../src/why/outcomes.ts'
+import { Player } from '../src/sim/cluster/player.ts'
+import { endOf } from '../src/model/position.ts'
+import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
+import { rehearsalState, type RehearsalState } from '../src/web/ui/panels/inspect/rehearsal.ts'
+import { Outcomes } from '../src/model/explain/outcomes.ts'
 import { Inspector } from '../src/worker/inspect/inspector.ts'
-import { projectWorld } from '../src/worker/project/world.ts'
+import { projectWorld } from '../src/worker/views/world.ts'
 
 /** What the page would say of an upgrade of these files to 3.7, so long after the first member was replaced. */
 function toldOf(snapshotFirst: boolean, ...after: readonly number[]): readonly RehearsalState[] {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { main } from '../src/cli/main.ts'
+import { main } from '../src/node/cli/main.ts'
 import { play, type Played, told } from './support/play.ts'
 
 /** What operators reported, played or read as it came, and held against what real servers did. `fixtures/reports/README.md` lists all. */

@@ -1,13 +1,13 @@
 import { AppendList } from '../src/base/append-list.ts'
 import { crc32c } from '../src/base/crc32c.ts'
 import { Heap } from '../src/base/heap.ts'
-import { BoltDb } from '../src/engine/backend/bolt-db.ts'
-import { ContentFile } from '../src/engine/disk/content-file.ts'
-import { DiskFile } from '../src/engine/disk/disk-file.ts'
-import { OrderedMap } from '../src/engine/mvcc/ordered-map.ts'
-import { EntrySeq } from '../src/engine/raft/entry-seq.ts'
-import { Cluster } from '../src/engine/sim/cluster.ts'
-import { TraceLog } from '../src/engine/sim/trace-log.ts'
+import { BoltDb } from '../src/etcd/backend/bolt-db.ts'
+import { ContentFile } from '../src/etcd/disk/content-file.ts'
+import { DiskFile } from '../src/etcd/disk/disk-file.ts'
+import { OrderedMap } from '../src/etcd/mvcc/ordered-map.ts'
+import { EntrySeq } from '../src/etcd/raft/entry-seq.ts'
+import { Cluster } from '../src/sim/cluster/cluster.ts'
+import { TraceLog } from '../src/sim/cluster/trace-log.ts'
 
 /** `of`: a class, whose things mean what `state` says of them. */
 function means<T>(

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
-import { readGuide } from '../src/cli/our-pages.ts'
-import { checkStory } from '../src/engine/story/check-story.ts'
-import { parseRelease, type Release } from '../src/run/releases/release-name.ts'
+import { readGuide } from '../src/node/cli/our-pages.ts'
+import { checkStory } from '../src/sim/story/check-story.ts'
+import { parseRelease, type Release } from '../src/model/releases/release-name.ts'
 import { FIRST_SEED, seeds } from './support/seeds.ts'
 
 const OLDER = ['3.4', '3.5', '3.6'].map((minor): Release => {

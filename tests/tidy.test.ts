@@ -23,7 +23,7 @@ const read = (file: string): string => readFileSync(root + file, 'utf8')
 const KNOWN_LONG: Readonly<Record<string, number>> = {}
 
 /** Tables of texts and geometry may be long. */
-const FREE = /(^src\/i18n\/|tokens\.css$)/
+const FREE = /(^src\/web\/i18n\/|tokens\.css$)/
 
 test('the tidy test sees the source', () => {
   expect(source.length).toBeGreaterThan(20)
@@ -51,7 +51,7 @@ test('nothing is switched off, put off or silenced in a comment', () => {
 
 test('a file is named after its concept', () => {
   const vague = /^(utils?|helpers?|common|types|misc|index)\.tsx?$/
-  const lists = /^src\/(ui\/lens|engine\/sim\/(faults|checkers|rules))\/index\.ts$/
+  const lists = /^src\/(web\/ui\/panels|sim\/cluster\/(faults|checkers))\/index\.ts$/
   expect(source.filter((file) => vague.test(basename(file)) && !lists.test(file))).toEqual([])
 })
 
@@ -63,17 +63,15 @@ test('files are kebab-case, components are named as the component', () => {
 })
 
 test('every folder of the engine says what it models', () => {
-  const folders = readdirSync(`${root}src/engine`, { withFileTypes: true }).filter((entry) =>
-    entry.isDirectory(),
+  const folders = ['src/etcd', 'src/sim'].flatMap((top) =>
+    readdirSync(root + top).map((name) => `${top}/${name}`),
   )
-  expect(
-    folders.map(({ name }) => name).filter((name) => !existsSync(`${root}src/engine/${name}/README.md`)),
-  ).toEqual([])
+  expect(folders.filter((folder) => !existsSync(`${root}${folder}/README.md`))).toEqual([])
 })
 
 test.each([
-  ['src/engine/sim/faults', /satisfies Partial<Faults>/],
-  ['src/engine/sim/checkers', /: CheckerKind = /],
+  ['src/sim/cluster/faults', /satisfies Partial<Faults>/],
+  ['src/sim/cluster/checkers', /: CheckerKind = /],
 ])('every file of %s that holds one is on the list', (folder, one) => {
   const list = read(`${folder}/index.ts`)
   const entries = source
@@ -85,7 +83,7 @@ test.each([
 
 test('both languages have a catalogue for the same areas', () => {
   const areas = (lang: string): string[] =>
-    source.filter((file) => dirname(file) === `src/i18n/${lang}`).map((file) => basename(file))
+    source.filter((file) => dirname(file) === `src/web/i18n/${lang}`).map((file) => basename(file))
   expect(areas('en').length).toBeGreaterThan(0)
   expect(areas('zh')).toEqual(areas('en'))
 })
@@ -117,7 +115,7 @@ test('stripes are mixed in srgb: between colours of oklch Firefox knows no hard 
 })
 
 test('links name the version that is released', async () => {
-  const { ETCDSCOPE_VERSION } = await import('../src/run/recording/expected.ts')
+  const { ETCDSCOPE_VERSION } = await import('../src/model/recording/expected.ts')
   expect(JSON.parse(read('package.json'))).toMatchObject({ version: ETCDSCOPE_VERSION })
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
 })

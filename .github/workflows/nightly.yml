@@ -52,8 +52,8 @@ jobs:
         with: { node-version: 20, cache: npm }
       - run: npm ci
       - run: npx playwright install --with-deps ${{ matrix.browser }}
-      - run: node scripts/test.mjs build
-      - run: node scripts/test.mjs e2e
+      - run: node tests/runner/run.mjs build
+      - run: node tests/runner/run.mjs e2e
         env:
           E2E_BROWSER: ${{ matrix.browser }}
       - uses: actions/upload-artifact@v4

@@ -14,8 +14,8 @@ import {
   META_PAGE,
   NO_FREELIST,
   PAGE_HEADER_BYTES,
-} from '../../src/engine/backend/bolt-format.ts'
-import { encodeKeyValue } from '../../src/pb/mvccpb.ts'
+} from '../../src/etcd/backend/bolt-format.ts'
+import { encodeKeyValue } from '../../src/model/pb/mvccpb.ts'
 
 const PAGE = 4096
 const KEY_BYTES = 17

@@ -1,7 +1,7 @@
-import type { Act } from '../protocol/messages.ts'
-import type { Input } from '../run/input/input.ts'
-import { comparePos, type Pos, type SimMicros } from '../run/position.ts'
-import type { Recording } from '../run/recording/recording.ts'
+import type { Act } from '../model/protocol/messages.ts'
+import type { Input } from '../model/input/input.ts'
+import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
+import type { Recording } from '../model/recording/recording.ts'
 
 interface Undone {
   readonly recording: Recording

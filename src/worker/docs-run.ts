@@ -1,8 +1,8 @@
-import { PageSession } from '../engine/docs/page-session.ts'
-import type { FromBlocksWorker, ToBlocksWorker } from '../run/blocks.ts'
-import { printPos } from '../run/position-text.ts'
-import { encodeRecording } from '../run/recording/encode-recording.ts'
-import { NEWEST, parseRelease, type Release } from '../run/releases/release-name.ts'
+import { PageSession } from '../sim/code-blocks/page-session.ts'
+import type { FromBlocksWorker, ToBlocksWorker } from '../model/blocks.ts'
+import { printPos } from '../model/position-text.ts'
+import { encodeRecording } from '../model/recording/encode-recording.ts'
+import { NEWEST, parseRelease, type Release } from '../model/releases/release-name.ts'
 
 /**
  * The cluster behind `etcd-run.js`. It is a worker where it can be. Where the browser allows none (another origin, a file, a policy) it is a

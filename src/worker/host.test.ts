@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 
-import { CHECKERS } from '../engine/sim/checkers/index.ts'
-import type { WorkerAnswer, Frames, WorkerReport, ToWorker, Window } from '../protocol/messages.ts'
-import { patchWorld } from '../session/store/patch-world.ts'
-import { defaultConfig } from '../run/recording/config.ts'
-import type { Input } from '../run/input/input.ts'
-import { OPENING } from '../run/recording/opening.ts'
-import { endOf, START, type Pos } from '../run/position.ts'
-import type { Recording } from '../run/recording/recording.ts'
+import { CHECKERS } from '../sim/cluster/checkers/index.ts'
+import type { WorkerAnswer, Frames, WorkerReport, ToWorker, Window } from '../model/protocol/messages.ts'
+import { patchWorld } from '../web/session/store/patch-world.ts'
+import { defaultConfig } from '../model/recording/config.ts'
+import type { Input } from '../model/input/input.ts'
+import { OPENING } from '../model/recording/opening.ts'
+import { endOf, START, type Pos } from '../model/position.ts'
+import type { Recording } from '../model/recording/recording.ts'
 import { Host, type HostOptions } from './host.ts'
 import { answerGuide } from './guide/answer-guide.ts'
 import { inspectFiles, refusesDataDirs } from './inspect/inspect-part.ts'
 import * as runLine from './line.ts'
-import { answerLens } from './lens/answer-lens.ts'
+import { answerLens } from './panels/answer-lens.ts'
 
 type Ask = ToWorker extends infer T
   ? T extends { readonly request: number }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { endOf } from '../run/position.ts'
-import { pageConfig } from '../run/recording/config.ts'
-import { RECORDING_VERSION, type RecordedInput } from '../run/recording/recording.ts'
+import { endOf } from '../model/position.ts'
+import { pageConfig } from '../model/recording/config.ts'
+import { RECORDING_VERSION, type RecordedInput } from '../model/recording/recording.ts'
 import { reachesWithinBudget } from './load-budget.ts'
 import { SeekableRun } from './seekable-run.ts'
 

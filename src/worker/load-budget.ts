@@ -1,5 +1,5 @@
-import { Budget, BudgetSpent, STORY_COSTS } from '../engine/story/budget.ts'
-import type { Pos, SimMicros } from '../run/position.ts'
+import { Budget, BudgetSpent, STORY_COSTS } from '../sim/story/budget.ts'
+import type { Pos, SimMicros } from '../model/position.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
 /** In the steps of `Budget`: a whole hour of nine members and their app fits. */

@@ -1,4 +1,4 @@
-import type { ToWorker } from '../protocol/messages.ts'
+import type { ToWorker } from '../model/protocol/messages.ts'
 import { Host } from './host.ts'
 
 /** The worker's own thread: mail in, reports out. Slices wait in a channel of their own, behind the mail. */
@@ -14,8 +14,8 @@ const host = new Host({
   },
   parts: {
     line: () => import('./line.ts'),
-    lens: async () => (await import('./lens/answer-lens.ts')).answerLens,
-    promises: async () => (await import('../engine/sim/checkers/index.ts')).CHECKERS,
+    lens: async () => (await import('./panels/answer-lens.ts')).answerLens,
+    promises: async () => (await import('../sim/cluster/checkers/index.ts')).CHECKERS,
     inspect: async () => (await import('./inspect/inspect-part.ts')).inspectFiles,
     guide: async () => (await import('./guide/answer-guide.ts')).answerGuide,
     dirs: async () => (await import('./inspect/inspect-part.ts')).refusesDataDirs,

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 
-import { firing } from '../metrics/alerts.ts'
-import { defaultConfig } from '../run/recording/config.ts'
-import { endOf, type SimMicros } from '../run/position.ts'
-import type { Recording } from '../run/recording/recording.ts'
+import { firing } from '../model/metrics/alerts.ts'
+import { defaultConfig } from '../model/recording/config.ts'
+import { endOf, type SimMicros } from '../model/position.ts'
+import type { Recording } from '../model/recording/recording.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { MetricsTape } from './metrics-tape.ts'
 

@@ -1,8 +1,8 @@
-import { Alerts } from '../metrics/alerts.ts'
-import { Scrapes } from '../metrics/scrapes.ts'
-import { comparePos, endOf, type Pos, type SimMicros } from '../run/position.ts'
-import { partsAt } from '../run/recording/recording-parts.ts'
-import type { Recording } from '../run/recording/recording.ts'
+import { Alerts } from '../model/metrics/alerts.ts'
+import { Scrapes } from '../model/metrics/scrapes.ts'
+import { comparePos, endOf, type Pos, type SimMicros } from '../model/position.ts'
+import { partsAt } from '../model/recording/recording-parts.ts'
+import type { Recording } from '../model/recording/recording.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
 /** Virtual time between two copies, to go on from when the run becomes another. */

@@ -1,7 +1,7 @@
-import type { Simulation } from '../engine/sim/simulation.ts'
-import type { Landmark } from '../protocol/messages.ts'
-import { comparePos, endOf, type Pos, type SimMicros } from '../run/position.ts'
-import type { TraceEvent } from '../run/events/trace.ts'
+import type { Simulation } from '../sim/cluster/simulation.ts'
+import type { Landmark } from '../model/protocol/messages.ts'
+import { comparePos, endOf, type Pos, type SimMicros } from '../model/position.ts'
+import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
 /** How far ahead a place is looked for. */

@@ -1,9 +1,9 @@
-import { CheckerSet } from '../engine/sim/checkers/checker-set.ts'
-import type { CheckerKind, Violation } from '../engine/sim/checkers/checker.ts'
-import type { Simulation } from '../engine/sim/simulation.ts'
-import { EpisodeBuilder } from '../run/pacing/episodes.ts'
-import { START, type Pos } from '../run/position.ts'
-import type { Recording } from '../run/recording/recording.ts'
+import { CheckerSet } from '../sim/cluster/checkers/checker-set.ts'
+import type { CheckerKind, Violation } from '../sim/cluster/checkers/checker.ts'
+import type { Simulation } from '../sim/cluster/simulation.ts'
+import { EpisodeBuilder } from '../model/pacing/episodes.ts'
+import { START, type Pos } from '../model/position.ts'
+import type { Recording } from '../model/recording/recording.ts'
 
 /**
  * What looks at every step of a run exactly once, in order: the checkers and the finder of episodes.

@@ -1,13 +1,13 @@
-import type { Window } from '../protocol/messages.ts'
-import { comparePos } from '../run/position.ts'
-import { isTelling } from '../run/events/telling.ts'
-import type { TraceEvent } from '../run/events/trace.ts'
+import type { Window } from '../model/protocol/messages.ts'
+import { comparePos } from '../model/position.ts'
+import { isTelling } from '../model/events/telling.ts'
+import type { TraceEvent } from '../model/events/trace.ts'
 import type { Branches } from './branches.ts'
 import type { SeekableRun } from './seekable-run.ts'
-import { brokenEvents } from './project/broken-events.ts'
-import { chronicleUpTo } from './project/chronicle.ts'
-import { flightsOfWindow } from './project/flight.ts'
-import { projectWorld } from './project/world.ts'
+import { brokenEvents } from './views/broken-events.ts'
+import { chronicleUpTo } from './views/chronicle.ts'
+import { flightsOfWindow } from './views/flight.ts'
+import { projectWorld } from './views/world.ts'
 
 const RECENT = 200
 

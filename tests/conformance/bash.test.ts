@@ -5,7 +5,7 @@ import { SHELL_SCRIPTS } from '../support/shell-scripts.ts'
 import { need } from './install.ts'
 import { system } from './programs.ts'
 
-// `src/shell/shell.test.ts` checks the simulated shell against the same outputs.
+// `src/sim/shell/shell.test.ts` checks the simulated shell against the same outputs.
 test.for(SHELL_SCRIPTS)('bash prints the recorded output: %s', async ([script, output], context) => {
   await need(context, system('bash'))
   expect(spawnSync('bash', ['--norc', '-c', script], { encoding: 'utf8' }).stdout).toBe(output)

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 
-import { MINORS } from '../../src/run/releases/releases.ts'
+import { MINORS } from '../../src/model/releases/releases.ts'
 import { etcdscope, parseWithIds } from './cli.ts'
 import { bothSay } from './independent-readers.mjs'
 import { ownHost, portOf } from './real-cluster.mjs'

@@ -1,7 +1,7 @@
 import { test } from 'vitest'
 
-import { BUGS, isAmong } from '../../src/run/releases/bugs.ts'
-import { compareReleases, type Release } from '../../src/run/releases/releases.ts'
+import { BUGS, isAmong } from '../../src/model/releases/bugs.ts'
+import { compareReleases, type Release } from '../../src/model/releases/releases.ts'
 import { FUZZ_SCALE } from '../support/seeds.ts'
 import { need } from './install.ts'
 import { etcd, RELEASES, strace } from './programs.ts'

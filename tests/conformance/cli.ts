@@ -1,4 +1,4 @@
-import { main } from '../../src/cli/main.ts'
+import { main } from '../../src/node/cli/main.ts'
 
 /** Runs the `etcdscope` command in this process and returns its stdout. Throws if the exit code is not 0. */
 export async function etcdscope(...argv: string[]): Promise<string> {

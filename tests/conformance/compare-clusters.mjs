@@ -1,9 +1,9 @@
-import { LabRunner } from '../../src/engine/lab/lab-runner.ts'
-import { Simulation } from '../../src/engine/sim/simulation.ts'
-import { Scrapes } from '../../src/metrics/scrapes.ts'
-import { defaultConfig } from '../../src/run/recording/config.ts'
-import { parseLabScript } from '../../src/run/script/lab-script.ts'
-import { openingOf } from '../../src/run/script/script-opening.ts'
+import { LabRunner } from '../../src/sim/script/lab-runner.ts'
+import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import { Scrapes } from '../../src/model/metrics/scrapes.ts'
+import { defaultConfig } from '../../src/model/recording/config.ts'
+import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { openingOf } from '../../src/model/script/script-opening.ts'
 import { portOf, RealCluster } from './real-cluster.mjs'
 
 const SEEDS = [1, 2, 3]

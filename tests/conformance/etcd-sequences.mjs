@@ -4,17 +4,17 @@ import { isDeepStrictEqual } from 'node:util'
 import { Rng } from '../../src/base/rng.ts'
 import { utf8 } from '../../src/base/bytes.ts'
 import { id64, bigintOf } from '../../src/base/id64.ts'
-import { KvStore } from '../../src/engine/mvcc/kv-store.ts'
-import { bytesOfKey } from '../../src/engine/mvcc/key-range.ts'
-import { Lessor } from '../../src/engine/lease/lessor.ts'
-import { checkDelete, checkPut, checkRange, checkTxn } from '../../src/engine/etcdserver/rpc/check.ts'
-import { applyDelete, applyPut, applyTxn, refusesRange } from '../../src/engine/etcdserver/rpc/kv-apply.ts'
-import { leaseError, mvccError } from '../../src/engine/etcdserver/rpc/errors.ts'
-import { rangeResponse } from '../../src/engine/etcdserver/rpc/range.ts'
-import { WatchHub } from '../../src/engine/etcdserver/rpc/watch.ts'
-import { revisionHeader } from '../../src/pb/rpcpb.ts'
-import { factsOf } from '../../src/run/releases/releases.ts'
-import { deleteRangeRequest, putRequest, rangeRequest } from '../../src/pb/etcdserverpb.ts'
+import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
+import { bytesOfKey } from '../../src/etcd/mvcc/key-range.ts'
+import { Lessor } from '../../src/etcd/lease/lessor.ts'
+import { checkDelete, checkPut, checkRange, checkTxn } from '../../src/etcd/server/rpc/check.ts'
+import { applyDelete, applyPut, applyTxn, refusesRange } from '../../src/etcd/server/rpc/kv-apply.ts'
+import { leaseError, mvccError } from '../../src/etcd/server/rpc/errors.ts'
+import { rangeResponse } from '../../src/etcd/server/rpc/range.ts'
+import { WatchHub } from '../../src/etcd/server/rpc/watch.ts'
+import { revisionHeader } from '../../src/model/pb/rpcpb.ts'
+import { factsOf } from '../../src/model/releases/releases.ts'
+import { deleteRangeRequest, putRequest, rangeRequest } from '../../src/model/pb/etcdserverpb.ts'
 import { runTool } from './real-server.mjs'
 
 /**
@@ -386,7 +386,7 @@ async function compareWatch(endpoint, sequence, rng, kv) {
   const what = drawWatch(rng, kv)
   const news = [hub.add(1, what, kv, revisionHeader, 0)]
   if (!news[0].last) news.push(...hub.catchUp(kv, revisionHeader))
-  /** @type {(news: import('../../src/engine/etcdserver/rpc/watch.ts').WatchNews) => unknown[]} */
+  /** @type {(news: import('../../src/etcd/server/rpc/watch.ts').WatchNews) => unknown[]} */
   const plain = ({ response, last }) => {
     if (last) return [{ compacted: response.compactRevision, reason: response.cancelReason }]
     return response.events.map(({ type, kv: one, prevKv }) => [
@@ -399,7 +399,7 @@ async function compareWatch(endpoint, sequence, rng, kv) {
   same(sequence, { kind: 'watch', what }, ours, await watchOnce(endpoint, what, ours.length))
 }
 
-/** @returns {import('../../src/run/input/client-request.ts').WatchRequest} */
+/** @returns {import('../../src/model/input/client-request.ts').WatchRequest} */
 function drawWatch(rng, kv) {
   const end = rng.pick([null, '\0', 'b', 'c', 'z'])
   return {
@@ -415,7 +415,7 @@ function drawWatch(rng, kv) {
 
 /**
  * The first `count` events, with all that comes in their answers; none: as long as etcd needs for the history twice.
- * @param {import('../../src/run/input/client-request.ts').WatchRequest} request
+ * @param {import('../../src/model/input/client-request.ts').WatchRequest} request
  */
 async function watchOnce(endpoint, request, count) {
   const { key, span, revision, prevKv, filters } = request

@@ -3,7 +3,13 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { type Minor, minorNameOf, MINORS, type Release, usualPatch } from '../../src/run/releases/releases.ts'
+import {
+  type Minor,
+  minorNameOf,
+  MINORS,
+  type Release,
+  usualPatch,
+} from '../../src/model/releases/releases.ts'
 import { cached, digest, type Program, run } from './install.ts'
 import { attach } from './real-disk.mjs'
 

@@ -6,7 +6,7 @@ import { RealCluster } from './real-cluster.mjs'
 const MAX_ABORTED = 10
 
 /**
- * How the bugs of `src/run/releases/bugs.ts` are forced on real servers. `force` gets a cluster that runs, in which n1 leads, and gives
+ * How the bugs of `src/model/releases/bugs.ts` are forced on real servers. `force` gets a cluster that runs, in which n1 leads, and gives
  * `[whether the bug was seen, what was seen]`; it throws when the try did not come to its question. `disks`: it needs strace.
  */
 export const RECIPES = {

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 
-import { readGuide } from '../../src/cli/our-pages.ts'
-import { playStory } from '../../src/engine/story/play-story.ts'
-import { sourceOf } from '../../src/story/source.ts'
-import { defaultConfig } from '../../src/run/recording/config.ts'
-import { NEWEST } from '../../src/run/releases/releases.ts'
-import { parseLabScript } from '../../src/run/script/lab-script.ts'
-import { openingOf } from '../../src/run/script/script-opening.ts'
+import { readGuide } from '../../src/node/cli/our-pages.ts'
+import { playStory } from '../../src/sim/story/play-story.ts'
+import { sourceOf } from '../../src/model/story/source.ts'
+import { defaultConfig } from '../../src/model/recording/config.ts'
+import { NEWEST } from '../../src/model/releases/releases.ts'
+import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { openingOf } from '../../src/model/script/script-opening.ts'
 import { played } from './compare-clusters.mjs'
 
 const { cards } = readGuide('en')
@@ -20,7 +20,7 @@ const FOR_REAL =
 
 /** The guide's scenes that real clusters of `releases` can play, as `{ release, scene }`. */
 export function playableScenes(
-  /** @type {readonly import('../../src/run/releases/releases.ts').Release[]} */ releases,
+  /** @type {readonly import('../../src/model/releases/releases.ts').Release[]} */ releases,
 ) {
   // Playing a story is slow, and only one that sets a release can be playable on some releases alone.
   const candidates = NAMES.filter(
@@ -55,7 +55,7 @@ function sceneOf(name, release) {
   const parsed = parseLabScript(script)
   if (!parsed.ok) throw new Error(parsed.error)
   const actions = parsed.value.map(({ action }) => action)
-  /** @type {(action: import('../../src/run/script/lab-script.ts').LabAction, place: number) => boolean} */
+  /** @type {(action: import('../../src/model/script/lab-script.ts').LabAction, place: number) => boolean} */
   const isOurs = (action, place) =>
     action.kind === 'input'
       ? !FOR_REAL.includes(action.input.kind) && !(action.input.kind === 'campaign' && place === 0)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { PLAYED_FOR_REAL } from '../../src/story/played-for-real.ts'
+import { PLAYED_FOR_REAL } from '../../src/model/story/played-for-real.ts'
 import { compareClusters, simulate } from './compare-clusters.mjs'
 import { need } from './install.ts'
 import { etcd, RELEASES } from './programs.ts'

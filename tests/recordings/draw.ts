@@ -1,11 +1,11 @@
 import { Rng } from '../../src/base/rng.ts'
-import { swarmRun } from '../../src/swarm/swarm-run.ts'
-import { LabRunner } from '../../src/engine/lab/lab-runner.ts'
-import { Player } from '../../src/engine/sim/player.ts'
-import { defaultConfig } from '../../src/run/recording/config.ts'
-import { parseLabScript } from '../../src/run/script/lab-script.ts'
-import { endOf } from '../../src/run/position.ts'
-import { RECORDING_VERSION, type Recording } from '../../src/run/recording/recording.ts'
+import { swarmRun } from '../../src/sim/fuzz/swarm-run.ts'
+import { LabRunner } from '../../src/sim/script/lab-runner.ts'
+import { Player } from '../../src/sim/cluster/player.ts'
+import { defaultConfig } from '../../src/model/recording/config.ts'
+import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { endOf } from '../../src/model/position.ts'
+import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 
 const SWARM_RUNS = 120
 const SCRIPTS = 80

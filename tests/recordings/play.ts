@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 import { defined } from '../../src/base/assert.ts'
-import { Player } from '../../src/engine/sim/player.ts'
-import { parseRecording } from '../../src/run/recording/recording-parse.ts'
-import type { Pos } from '../../src/run/position.ts'
-import { recordingJson } from '../../src/run/recording/recording-json.ts'
-import { RECORDING_VERSION, type Recording } from '../../src/run/recording/recording.ts'
+import { Player } from '../../src/sim/cluster/player.ts'
+import { parseRecording } from '../../src/model/recording/recording-parse.ts'
+import type { Pos } from '../../src/model/position.ts'
+import { recordingJson } from '../../src/model/recording/recording-json.ts'
+import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 
 /** 200 recordings, a line each, with the hash that each has at its end. */
 export const FILE = fileURLToPath(new URL('recordings.jsonl', import.meta.url))

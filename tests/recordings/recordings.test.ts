@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
-import { Player } from '../../src/engine/sim/player.ts'
-import { RECORDING_VERSION } from '../../src/run/recording/recording.ts'
+import { Player } from '../../src/sim/cluster/player.ts'
+import { RECORDING_VERSION } from '../../src/model/recording/recording.ts'
 import { openedOf, played, recorded } from './play.ts'
 
 /**

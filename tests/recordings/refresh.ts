@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 
-import { RECORDING_VERSION } from '../../src/run/recording/recording.ts'
+import { RECORDING_VERSION } from '../../src/model/recording/recording.ts'
 import { drawn } from './draw.ts'
 import { FILE, played, recorded } from './play.ts'
 
@@ -8,7 +8,7 @@ import { FILE, played, recorded } from './play.ts'
  * `npx tsx tests/recordings/refresh.ts`: plays the recordings and writes down the hashes that they have now.
  *
  * Allowed when a run is *meant* to take another course, and then only with a new version of recordings: raise
- * `RECORDING_VERSION` in `src/run/recording/recording.ts` first. Without that it refuses.
+ * `RECORDING_VERSION` in `src/model/recording/recording.ts` first. Without that it refuses.
  *
  * `--draw` draws the recordings themselves anew, for a version with new kinds of Inputs. `--same-runs` is for a change of the
  * hash function alone: say in the commit how you know that the runs are the same.
@@ -21,7 +21,7 @@ const raised = before.every(({ recording }) => recording.version < RECORDING_VER
 if (changed > 0 && !raised && flag !== '--same-runs') {
   console.error(
     `${changed} recordings play otherwise than they did, and are of version ${RECORDING_VERSION} already: ` +
-      'raise RECORDING_VERSION in src/run/recording/recording.ts, or mend the change.',
+      'raise RECORDING_VERSION in src/model/recording/recording.ts, or mend the change.',
   )
   process.exitCode = 1
 } else {

@@ -1,5 +1,5 @@
-import { type Command, dispatch, runAsProcess } from '../../src/cli/dispatch.ts'
-import type { Io } from '../../src/cli/io.ts'
+import { type Command, dispatch, runAsProcess } from '../../src/node/cli/dispatch.ts'
+import type { Io } from '../../src/node/cli/io.ts'
 import { etcdctlTranscript } from './etcdctl-transcript/etcdctl-transcript.ts'
 import { raftTranscript } from './raft-transcript/raft-transcript.ts'
 import { whyFuzzCommand } from './why-fuzz/why-fuzz.ts'

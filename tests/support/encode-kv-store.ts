@@ -1,5 +1,5 @@
 import type { ByteWriter } from '../../src/base/byte-writer.ts'
-import type { KvStore } from '../../src/engine/mvcc/kv-store.ts'
+import type { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 
 /** Canonical bytes of a store, for tests: equal bytes are equal stores. */
 export function encodeKvStore(store: KvStore, out: ByteWriter): void {

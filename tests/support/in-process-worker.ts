@@ -1,4 +1,4 @@
-import type { WorkerReport, ToWorker } from '../../src/protocol/messages.ts'
+import type { WorkerReport, ToWorker } from '../../src/model/protocol/messages.ts'
 import { Host } from '../../src/worker/host.ts'
 
 type Listener = (event: { readonly data: unknown; preventDefault(): void; readonly message: string }) => void
@@ -31,8 +31,8 @@ export function inProcessWorker(): InProcessWorker {
     later: soon,
     parts: {
       line: () => import('../../src/worker/line.ts'),
-      lens: async () => (await import('../../src/worker/lens/answer-lens.ts')).answerLens,
-      promises: async () => (await import('../../src/engine/sim/checkers/index.ts')).CHECKERS,
+      lens: async () => (await import('../../src/worker/panels/answer-lens.ts')).answerLens,
+      promises: async () => (await import('../../src/sim/cluster/checkers/index.ts')).CHECKERS,
       inspect: async () => (await import('../../src/worker/inspect/inspect-part.ts')).inspectFiles,
       guide: async () => (await import('../../src/worker/guide/answer-guide.ts')).answerGuide,
       dirs: async () => (await import('../../src/worker/inspect/inspect-part.ts')).refusesDataDirs,

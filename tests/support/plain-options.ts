@@ -1,4 +1,4 @@
-import type { RaftConfig } from '../../src/engine/raft/config.ts'
+import type { RaftConfig } from '../../src/etcd/raft/config.ts'
 
 /** A node as the library's own tests make it: nothing optional is on. */
 export const PLAIN_OPTIONS: Omit<RaftConfig, 'id' | 'storage' | 'rng' | 'applied'> = {

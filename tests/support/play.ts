@@ -1,11 +1,11 @@
-import type { TraceKind, TraceOf } from '../../src/run/events/trace.ts'
-import { defaultConfig } from '../../src/run/recording/config.ts'
-import { parseLabScript } from '../../src/run/script/lab-script.ts'
-import { openingOf } from '../../src/run/script/script-opening.ts'
-import { CheckerSet } from '../../src/engine/sim/checkers/checker-set.ts'
-import { CHECKERS } from '../../src/engine/sim/checkers/index.ts'
-import { Simulation } from '../../src/engine/sim/simulation.ts'
-import { LabRunner, type LineResult } from '../../src/engine/lab/lab-runner.ts'
+import type { TraceKind, TraceOf } from '../../src/model/events/trace.ts'
+import { defaultConfig } from '../../src/model/recording/config.ts'
+import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { openingOf } from '../../src/model/script/script-opening.ts'
+import { CheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
+import { CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
+import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import { LabRunner, type LineResult } from '../../src/sim/script/lab-runner.ts'
 
 export interface Played {
   readonly sim: Simulation

@@ -10,16 +10,16 @@ import {
   type Message,
   message,
   type MessageType,
-} from '../../src/pb/raftpb.ts'
-import { confChangeIn } from '../../src/engine/raft/confchange/conf-change-v2.ts'
+} from '../../src/model/pb/raftpb.ts'
+import { confChangeIn } from '../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { PLAIN_OPTIONS } from './plain-options.ts'
 import {
   type ProposeResult,
   type RaftConfig,
   type RaftStatus,
   RawNode,
-} from '../../src/engine/raft/raw-node.ts'
-import { EMPTY_CONF_STATE, MemoryStorage } from '../../src/engine/raft/storage.ts'
+} from '../../src/etcd/raft/raw-node.ts'
+import { EMPTY_CONF_STATE, MemoryStorage } from '../../src/etcd/raft/storage.ts'
 
 /** For tests: nodes 1, 2, 3, … and a network between them that does what it is told. */
 

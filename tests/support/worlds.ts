@@ -1,10 +1,10 @@
 import { quorumOf } from '../../src/base/quorum.ts'
-import type { Flight, MemberView, World } from '../../src/protocol/view/world.ts'
-import { isKeyRequest } from '../../src/run/input/client-request.ts'
-import type { SceneTexts } from '../../src/scene/scene-texts.ts'
-import { NO_ENTRIES } from '../../src/scene/entry-at.ts'
-import { EVERYTHING } from '../../src/protocol/view/signs.ts'
-import type { StageInput } from '../../src/scene/stage-scene.ts'
+import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
+import { isKeyRequest } from '../../src/model/input/client-request.ts'
+import type { SceneTexts } from '../../src/web/scene/scene-texts.ts'
+import { NO_ENTRIES } from '../../src/web/scene/entry-at.ts'
+import { EVERYTHING } from '../../src/model/protocol/view/signs.ts'
+import type { StageInput } from '../../src/web/scene/stage-scene.ts'
 
 /** Hand-made moments for the scene's tests. */
 export const AT = 12_462_000

@@ -1,21 +1,21 @@
 import { ok, refuse, type Result } from '../../base/result.ts'
-import { Comparison } from '../../engine/compare/compare-runs.ts'
-import { Budget } from '../../engine/story/budget.ts'
-import { GoalWatch } from '../../engine/story/goal-watch.ts'
-import { gradeRun } from '../../engine/story/grade-run.ts'
-import { withinBudget } from '../../engine/story/make-task.ts'
-import { outages } from '../../engine/story/outages.ts'
-import { openStory, playStory } from '../../engine/story/play-story.ts'
+import { Comparison } from '../../sim/compare/compare-runs.ts'
+import { Budget } from '../../sim/story/budget.ts'
+import { GoalWatch } from '../../sim/story/goal-watch.ts'
+import { gradeRun } from '../../sim/story/grade-run.ts'
+import { withinBudget } from '../../sim/story/make-task.ts'
+import { outages } from '../../sim/story/outages.ts'
+import { openStory, playStory } from '../../sim/story/play-story.ts'
 import type {
   CompareQuestion,
   GoalQuestion,
   GuideQuestion,
   GuideView,
   StoryQuestion,
-} from '../../protocol/view/guide.ts'
-import type { TwoRuns } from '../../run/claims/two-runs.ts'
-import { Goals } from '../../story/goals.ts'
-import { faultText } from '../../story/page.ts'
+} from '../../model/protocol/view/guide.ts'
+import type { TwoRuns } from '../../model/claims/two-runs.ts'
+import { Goals } from '../../model/story/goals.ts'
+import { faultText } from '../../model/story/page.ts'
 import { answerTask } from './answer-task.ts'
 import { stillsOf } from './stills.ts'
 

@@ -1,12 +1,12 @@
 import { ok, refuse, type Result } from '../../base/result.ts'
-import { gradeAttempt } from '../../engine/story/grade-run.ts'
-import { makeTask, sensible, solutionOf, withinBudget } from '../../engine/story/make-task.ts'
-import { openStory, playStory } from '../../engine/story/play-story.ts'
-import { wayOf } from '../../engine/story/way-of.ts'
-import type { TaskQuestion, TaskView } from '../../protocol/view/task.ts'
-import type { Way } from '../../story/own-task.ts'
-import { faultText } from '../../story/page.ts'
-import { captionedPage } from '../../story/write-page.ts'
+import { gradeAttempt } from '../../sim/story/grade-run.ts'
+import { makeTask, sensible, solutionOf, withinBudget } from '../../sim/story/make-task.ts'
+import { openStory, playStory } from '../../sim/story/play-story.ts'
+import { wayOf } from '../../sim/story/way-of.ts'
+import type { TaskQuestion, TaskView } from '../../model/protocol/view/task.ts'
+import type { Way } from '../../model/story/own-task.ts'
+import { faultText } from '../../model/story/page.ts'
+import { captionedPage } from '../../model/story/write-page.ts'
 
 type Asked<About> = Extract<TaskQuestion, { readonly about: About }>
 

@@ -1,11 +1,11 @@
-import { Player } from '../../engine/sim/player.ts'
-import type { Still } from '../../protocol/view/guide.ts'
-import { comparePos, type Pos } from '../../run/position.ts'
-import type { Recording } from '../../run/recording/recording.ts'
-import { Outcomes } from '../../why/outcomes.ts'
-import { EntriesTold } from '../project/entries-told.ts'
-import { flightsOfWindow } from '../project/flight.ts'
-import { projectWorld } from '../project/world.ts'
+import { Player } from '../../sim/cluster/player.ts'
+import type { Still } from '../../model/protocol/view/guide.ts'
+import { comparePos, type Pos } from '../../model/position.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { Outcomes } from '../../model/explain/outcomes.ts'
+import { EntriesTold } from '../views/entries-told.ts'
+import { flightsOfWindow } from '../views/flight.ts'
+import { projectWorld } from '../views/world.ts'
 
 interface Moments {
   readonly runs: readonly { readonly recording: Recording }[]

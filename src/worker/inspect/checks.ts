@@ -1,6 +1,6 @@
-import type { MemberRead } from '../../engine/datadir/facts.ts'
-import type { WalLog } from '../../engine/wal/wal-log.ts'
-import type { CheckView } from '../../protocol/view/inspect.ts'
+import type { MemberRead } from '../../etcd/datadir/facts.ts'
+import type { WalLog } from '../../etcd/wal/wal-log.ts'
+import type { CheckView } from '../../model/protocol/view/inspect.ts'
 
 /** What must fit together in one member's files, each thing that does not and the main ones that do. */
 export function checksOf(member: MemberRead): CheckView[] {

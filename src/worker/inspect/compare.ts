@@ -1,7 +1,7 @@
 import { quorumOf } from '../../base/quorum.ts'
-import type { MemberRead } from '../../engine/datadir/facts.ts'
-import type { WalLog } from '../../engine/wal/wal-log.ts'
-import type { ComparedView } from '../../protocol/view/inspect.ts'
+import type { MemberRead } from '../../etcd/datadir/facts.ts'
+import type { WalLog } from '../../etcd/wal/wal-log.ts'
+import type { ComparedView } from '../../model/protocol/view/inspect.ts'
 
 /**
  * Members side by side, by the terms of their entries: equal index and term are the same entry (log matching). What lies below a log's

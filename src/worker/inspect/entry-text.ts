@@ -1,11 +1,11 @@
 import { NO_BYTES, textOf } from '../../base/bytes.ts'
 import { hexOf, ID_NONE } from '../../base/id64.ts'
-import { shownBytes } from '../../engine/datadir/shown-bytes.ts'
-import { shownValue } from '../../engine/datadir/shown-value.ts'
-import { decodePayload } from '../../pb/etcdserverpb-codec.ts'
-import type { InternalRaftRequest, PutRequest, RequestOp } from '../../pb/etcdserverpb.ts'
-import { decodeConfChange } from '../../pb/raftpb-codec.ts'
-import type { Entry } from '../../pb/raftpb.ts'
+import { shownBytes } from '../../etcd/datadir/shown-bytes.ts'
+import { shownValue } from '../../etcd/datadir/shown-value.ts'
+import { decodePayload } from '../../model/pb/etcdserverpb-codec.ts'
+import type { InternalRaftRequest, PutRequest, RequestOp } from '../../model/pb/etcdserverpb.ts'
+import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
+import type { Entry } from '../../model/pb/raftpb.ts'
 
 /** What an entry asks for, in one line of etcd's own words. */
 export function entryText(entry: Entry): string {

@@ -1,6 +1,6 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { refuse, type Result } from '../../base/result.ts'
-import type { InspectQuestion, InspectView } from '../../protocol/view/inspect.ts'
+import type { InspectQuestion, InspectView } from '../../model/protocol/view/inspect.ts'
 import { Inspector } from './inspector.ts'
 
 /** One worker holds one set of files; it ends with them. */
@@ -20,7 +20,7 @@ export function inspectFiles(question: InspectQuestion): Result<InspectView> {
 }
 
 /** In this part because both unpack: what two late parts share would be in the first. */
-export { refusesDataDirs } from '../../run/data-dirs/parse-data-dirs.ts'
+export { refusesDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
 
 /** Of a worker's global scope: reads while the thread waits. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer }

@@ -1,16 +1,21 @@
 import { AssertionError } from '../../base/assert.ts'
 import type { ByteSource } from '../../base/byte-source.ts'
 import { ok, refuse, type Result } from '../../base/result.ts'
-import type { DataFile } from '../../engine/datadir/data-file.ts'
-import type { MemberRead } from '../../engine/datadir/facts.ts'
-import { filesIn, openDirs, type Opened } from '../../engine/datadir/inspect.ts'
-import { labConfig } from '../../engine/datadir/lab-run.ts'
-import { Simulation } from '../../engine/sim/simulation.ts'
-import type { InspectQuestion, InspectView, RecoveryView, ReplayPlan } from '../../protocol/view/inspect.ts'
-import { refusesDataDirs } from '../../run/data-dirs/parse-data-dirs.ts'
-import type { SimMicros } from '../../run/position.ts'
-import { type ClusterConfig, withRelease } from '../../run/recording/config.ts'
-import type { RecordedInput } from '../../run/recording/recording.ts'
+import type { DataFile } from '../../etcd/datadir/data-file.ts'
+import type { MemberRead } from '../../etcd/datadir/facts.ts'
+import { filesIn, openDirs, type Opened } from '../../etcd/datadir/inspect.ts'
+import { labConfig } from '../../etcd/datadir/lab-run.ts'
+import { Simulation } from '../../sim/cluster/simulation.ts'
+import type {
+  InspectQuestion,
+  InspectView,
+  RecoveryView,
+  ReplayPlan,
+} from '../../model/protocol/view/inspect.ts'
+import { refusesDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
+import type { SimMicros } from '../../model/position.ts'
+import { type ClusterConfig, withRelease } from '../../model/recording/config.ts'
+import type { RecordedInput } from '../../model/recording/recording.ts'
 import { keyHistory, valueAt } from './key-history.ts'
 import { openedView } from './opened-view.ts'
 import { RecordList } from './record-list.ts'

@@ -1,9 +1,9 @@
 import { compareBytes, equalBytes, utf8 } from '../../base/bytes.ts'
 import { hexOf } from '../../base/id64.ts'
-import type { MemberRead } from '../../engine/datadir/facts.ts'
-import { shownBytes } from '../../engine/datadir/shown-bytes.ts'
-import { shownValue, wholeValue } from '../../engine/datadir/shown-value.ts'
-import type { KeyEntry, KeyHistoryView, KeyRevision } from '../../protocol/view/inspect.ts'
+import type { MemberRead } from '../../etcd/datadir/facts.ts'
+import { shownBytes } from '../../etcd/datadir/shown-bytes.ts'
+import { shownValue, wholeValue } from '../../etcd/datadir/shown-value.ts'
+import type { KeyEntry, KeyHistoryView, KeyRevision } from '../../model/protocol/view/inspect.ts'
 import { entryText, namesKey } from './entry-text.ts'
 
 const LIST_MOST = 500

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { FIRST_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 import { bytesSource } from '../../base/byte-source.ts'
 import { Rng } from '../../base/rng.ts'
-import { filesIn } from '../../engine/datadir/inspect.ts'
+import { filesIn } from '../../etcd/datadir/inspect.ts'
 import { Inspector } from './inspector.ts'
 
 type Files = readonly (readonly [path: string, bytes: Uint8Array])[]

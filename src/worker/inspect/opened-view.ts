@@ -1,14 +1,14 @@
 import { textOf } from '../../base/bytes.ts'
 import { hexOf, ID_NONE } from '../../base/id64.ts'
-import { type DbFile, rowsOf } from '../../engine/datadir/db-file.ts'
-import { type MemberRead, ownName } from '../../engine/datadir/facts.ts'
-import type { Opened } from '../../engine/datadir/inspect.ts'
-import type { Verdicts } from '../../engine/datadir/verdicts.ts'
-import type { WalLog } from '../../engine/wal/wal-log.ts'
-import { isSnapName } from '../../engine/snap/snap-file.ts'
-import { decodeMember } from '../../pb/membership.ts'
-import { decodeConfChange } from '../../pb/raftpb-codec.ts'
-import { EMPTY_HARD_STATE } from '../../pb/raftpb.ts'
+import { type DbFile, rowsOf } from '../../etcd/datadir/db-file.ts'
+import { type MemberRead, ownName } from '../../etcd/datadir/facts.ts'
+import type { Opened } from '../../etcd/datadir/inspect.ts'
+import type { Verdicts } from '../../etcd/datadir/verdicts.ts'
+import type { WalLog } from '../../etcd/wal/wal-log.ts'
+import { isSnapName } from '../../etcd/snap/snap-file.ts'
+import { decodeMember } from '../../model/pb/membership.ts'
+import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
+import { EMPTY_HARD_STATE } from '../../model/pb/raftpb.ts'
 import type {
   ClusterMemberView,
   DbView,
@@ -17,7 +17,7 @@ import type {
   SnapView,
   VerdictView,
   WalView,
-} from '../../protocol/view/inspect.ts'
+} from '../../model/protocol/view/inspect.ts'
 import { checksOf } from './checks.ts'
 import { comparedView } from './compare.ts'
 

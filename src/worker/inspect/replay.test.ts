@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 import { bytesSource } from '../../base/byte-source.ts'
-import { Player } from '../../engine/sim/player.ts'
-import type { Simulation } from '../../engine/sim/simulation.ts'
-import type { ReplayPlan } from '../../protocol/view/inspect.ts'
-import { endOf } from '../../run/position.ts'
-import { RECORDING_VERSION } from '../../run/recording/recording.ts'
+import { Player } from '../../sim/cluster/player.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { ReplayPlan } from '../../model/protocol/view/inspect.ts'
+import { endOf } from '../../model/position.ts'
+import { RECORDING_VERSION } from '../../model/recording/recording.ts'
 import { Inspector } from './inspector.ts'
 
 const AS_IT_IS: ReplayPlan = { member: null, release: null, upgradeTo: null, snapshotFirst: false }

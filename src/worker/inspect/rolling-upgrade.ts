@@ -1,9 +1,9 @@
-import { leaderIsFollowed } from '../../engine/lab/wait-goals.ts'
-import type { Simulation } from '../../engine/sim/simulation.ts'
-import { READER } from '../../run/input/client-name.ts'
-import type { Input } from '../../run/input/input.ts'
-import type { SimMicros } from '../../run/position.ts'
-import type { RecordedInput } from '../../run/recording/recording.ts'
+import { leaderIsFollowed } from '../../sim/script/wait-goals.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { READER } from '../../model/input/client-name.ts'
+import type { Input } from '../../model/input/input.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { RecordedInput } from '../../model/recording/recording.ts'
 import {
   clusterVersionOf,
   minorNameOf,
@@ -11,7 +11,7 @@ import {
   type Release,
   releaseNamed,
   type ReleaseName,
-} from '../../run/releases/releases.ts'
+} from '../../model/releases/releases.ts'
 
 /** A process that ends a second after its start has said all that it had to say. */
 const LOOKED_AT: SimMicros = 2_000_000

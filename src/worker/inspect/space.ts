@@ -1,7 +1,7 @@
 import { textOf, utf8 } from '../../base/bytes.ts'
-import type { MemberRead } from '../../engine/datadir/facts.ts'
-import { shownBytes } from '../../engine/datadir/shown-bytes.ts'
-import type { SpaceView } from '../../protocol/view/inspect.ts'
+import type { MemberRead } from '../../etcd/datadir/facts.ts'
+import { shownBytes } from '../../etcd/datadir/shown-bytes.ts'
+import type { SpaceView } from '../../model/protocol/view/inspect.ts'
 
 const PREFIXES_MOST = 100
 const KEYS_MOST = 10

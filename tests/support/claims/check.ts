@@ -1,5 +1,5 @@
-import type { ClaimedKind } from '../../../src/run/claims/claim.ts'
-import type { TraceEvent, TraceOf } from '../../../src/run/events/trace.ts'
+import type { ClaimedKind } from '../../../src/model/claims/claim.ts'
+import type { TraceEvent, TraceOf } from '../../../src/model/events/trace.ts'
 import type { Seen } from './witness.ts'
 
 /** Whether what the sentences about an event say is true of the run, right after the event's step. */

@@ -1,4 +1,4 @@
-import type { Claim } from '../../../src/run/claims/claim.ts'
+import type { Claim } from '../../../src/model/claims/claim.ts'
 import type { Holds } from './check.ts'
 import { ofClients } from './of-clients.ts'
 import { ofDisks } from './of-disks.ts'

@@ -1,8 +1,8 @@
 import { parseId64, ID_NONE } from '../../../src/base/id64.ts'
-import { alarmOf } from '../../../src/engine/etcdserver/payload.ts'
-import { snapDbPath } from '../../../src/engine/etcdserver/storage/snap-dir.ts'
-import { snapName } from '../../../src/engine/snap/snap-file.ts'
-import type { SimFlight } from '../../../src/engine/sim/flight.ts'
+import { alarmOf } from '../../../src/etcd/server/payload.ts'
+import { snapDbPath } from '../../../src/etcd/server/storage/snap-dir.ts'
+import { snapName } from '../../../src/etcd/snap/snap-file.ts'
+import type { SimFlight } from '../../../src/sim/cluster/flight.ts'
 import type { Holds } from './check.ts'
 import { hasEntry, isCovered, isDbReplaced, messageBehind, stepOf, termAt } from './raft-of.ts'
 

@@ -1,8 +1,8 @@
-import { isBehind } from '../../../src/run/events/is-behind.ts'
+import { isBehind } from '../../../src/model/events/is-behind.ts'
 import type { Id64 } from '../../../src/base/id64.ts'
-import type { Name } from '../../../src/run/input/input.ts'
-import type { SimMicros } from '../../../src/run/position.ts'
-import type { Simulation } from '../../../src/engine/sim/simulation.ts'
+import type { Name } from '../../../src/model/input/input.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { Holds } from './check.ts'
 import { hasEntry, messageBehind, nameOf, raftOf } from './raft-of.ts'
 

@@ -1,5 +1,5 @@
-import type { Input, InputKind, InputOf } from '../../../src/run/input/input.ts'
-import type { Simulation } from '../../../src/engine/sim/simulation.ts'
+import type { Input, InputKind, InputOf } from '../../../src/model/input/input.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { Holds } from './check.ts'
 
 type Acts = { readonly [K in InputKind]?: (input: InputOf<K>, sim: Simulation) => boolean }

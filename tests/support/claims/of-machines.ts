@@ -1,7 +1,7 @@
-import type { TraceOf } from '../../../src/run/events/trace.ts'
+import type { TraceOf } from '../../../src/model/events/trace.ts'
 import type { Holds } from './check.ts'
-import { hasWal } from '../../../src/engine/etcdserver/start/recover.ts'
-import { storedLast } from '../../../src/engine/sim/checkers/log-terms.ts'
+import { hasWal } from '../../../src/etcd/server/start/recover.ts'
+import { storedLast } from '../../../src/sim/cluster/checkers/log-terms.ts'
 import { hasEntry, stepOf } from './raft-of.ts'
 import { filesOf } from './witness.ts'
 

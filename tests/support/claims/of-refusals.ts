@@ -1,7 +1,7 @@
-import type { ActionRefusal } from '../../../src/run/recording/refusal.ts'
-import { hasWal } from '../../../src/engine/etcdserver/start/recover.ts'
-import { leaderAmong } from '../../../src/engine/sim/leader.ts'
-import type { Simulation } from '../../../src/engine/sim/simulation.ts'
+import type { ActionRefusal } from '../../../src/model/recording/refusal.ts'
+import { hasWal } from '../../../src/etcd/server/start/recover.ts'
+import { leaderAmong } from '../../../src/sim/cluster/leader.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { raftOf } from './raft-of.ts'
 
 type Why = ActionRefusal['why']

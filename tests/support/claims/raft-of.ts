@@ -1,11 +1,11 @@
-import type { LogPoint } from '../../../src/pb/raft-state.ts'
+import type { LogPoint } from '../../../src/model/pb/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../../src/base/id64.ts'
-import type { Name } from '../../../src/run/input/input.ts'
-import type { Pos } from '../../../src/run/position.ts'
-import type { TraceEvent, TraceKind, TraceOf } from '../../../src/run/events/trace.ts'
-import type { RaftStatus } from '../../../src/engine/raft/status.ts'
-import { isCovered as isStoredInSnapshot, storedTerm } from '../../../src/engine/sim/checkers/log-terms.ts'
-import type { Simulation } from '../../../src/engine/sim/simulation.ts'
+import type { Name } from '../../../src/model/input/input.ts'
+import type { Pos } from '../../../src/model/position.ts'
+import type { TraceEvent, TraceKind, TraceOf } from '../../../src/model/events/trace.ts'
+import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
+import { isCovered as isStoredInSnapshot, storedTerm } from '../../../src/sim/cluster/checkers/log-terms.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { Seen } from './witness.ts'
 
 /** What a member's raft is now; null for one that does not run. */

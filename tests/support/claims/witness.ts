@@ -1,13 +1,13 @@
 import type { Id64 } from '../../../src/base/id64.ts'
-import type { LogPoint } from '../../../src/pb/raft-state.ts'
-import type { Name } from '../../../src/run/input/input.ts'
-import type { SimMicros } from '../../../src/run/position.ts'
-import type { EntryFacts, TraceEvent, TraceOf } from '../../../src/run/events/trace.ts'
-import { Disk } from '../../../src/engine/disk/disk.ts'
-import type { RaftStatus } from '../../../src/engine/raft/status.ts'
-import { CommittedLog } from '../../../src/engine/sim/checkers/committed-log.ts'
-import type { MemberStatus } from '../../../src/engine/sim/member.ts'
-import type { Simulation } from '../../../src/engine/sim/simulation.ts'
+import type { LogPoint } from '../../../src/model/pb/raft-state.ts'
+import type { Name } from '../../../src/model/input/input.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
+import type { EntryFacts, TraceEvent, TraceOf } from '../../../src/model/events/trace.ts'
+import { Disk } from '../../../src/etcd/disk/disk.ts'
+import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
+import { CommittedLog } from '../../../src/sim/cluster/checkers/committed-log.ts'
+import type { MemberStatus } from '../../../src/sim/cluster/member.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 
 /** A run right after one of its steps: what a claim about that step is held against. */
 export interface Seen {

@@ -3,10 +3,10 @@ import {
   defaultConfig,
   type ClusterConfig,
   type ConfiguredMember,
-} from '../../../src/run/recording/config.ts'
-import { FieldReader } from '../../../src/run/input/field-reader.ts'
-import { readRelease } from '../../../src/run/input/input-fields.ts'
-import type { Release } from '../../../src/run/releases/releases.ts'
+} from '../../../src/model/recording/config.ts'
+import { FieldReader } from '../../../src/model/input/field-reader.ts'
+import { readRelease } from '../../../src/model/input/input-fields.ts'
+import type { Release } from '../../../src/model/releases/releases.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 
 /** What a session tells of its cluster. */

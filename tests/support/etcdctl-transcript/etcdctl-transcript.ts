@@ -1,9 +1,9 @@
-import { parseArgs } from '../../../src/cli/args.ts'
+import { parseArgs } from '../../../src/node/cli/args.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 import { boundIds, normalise, ownArgv, type Ids, type Normal } from './etcdctl-normal.ts'
 import { EtcdctlSession, type SessionOutput } from './etcdctl-session.ts'
 import { readSession } from './read-session.ts'
-import { badUsage, type Io } from '../../../src/cli/io.ts'
+import { badUsage, type Io } from '../../../src/node/cli/io.ts'
 
 interface Ran extends SessionOutput {
   readonly case: string

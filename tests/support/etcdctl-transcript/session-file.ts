@@ -1,6 +1,6 @@
 import { ok, refuse, type Result } from '../../../src/base/result.ts'
 import { shellWord } from '../../../src/base/shell-word.ts'
-import { plainText, splitWords } from '../../../src/run/script/lab-words.ts'
+import { plainText, splitWords } from '../../../src/model/script/lab-words.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 
 /** A captured session as one text. `tests/fixtures/etcdctl/README.md` explains its lines. */

@@ -1,7 +1,7 @@
 import { utf8 } from '../../../src/base/bytes.ts'
 import { decimalOf } from '../../../src/base/id64.ts'
 import { ok, refuse, type Result } from '../../../src/base/result.ts'
-import type { ConfChangeSingle, ConfChangeType } from '../../../src/pb/raftpb.ts'
+import type { ConfChangeSingle, ConfChangeType } from '../../../src/model/pb/raftpb.ts'
 import { idArgument } from './arguments.ts'
 import { quoted } from '../../../src/base/go-quoted.ts'
 

@@ -2,12 +2,19 @@ import { assert } from '../../../src/base/assert.ts'
 import { concatBytes } from '../../../src/base/bytes.ts'
 import { bigintOf, id64, type Id64 } from '../../../src/base/id64.ts'
 import { Rng } from '../../../src/base/rng.ts'
-import type { ConfState, Entry, HardState, Message, MessageType, Snapshot } from '../../../src/pb/raftpb.ts'
-import type { RaftConfig } from '../../../src/engine/raft/config.ts'
-import { confChangeIn } from '../../../src/engine/raft/confchange/conf-change-v2.ts'
-import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/engine/raft/make-ready.ts'
-import { RawNode, type StepResult } from '../../../src/engine/raft/raw-node.ts'
-import { EMPTY_SNAPSHOT, MemoryStorage } from '../../../src/engine/raft/storage.ts'
+import type {
+  ConfState,
+  Entry,
+  HardState,
+  Message,
+  MessageType,
+  Snapshot,
+} from '../../../src/model/pb/raftpb.ts'
+import type { RaftConfig } from '../../../src/etcd/raft/config.ts'
+import { confChangeIn } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
+import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/make-ready.ts'
+import { RawNode, type StepResult } from '../../../src/etcd/raft/raw-node.ts'
+import { EMPTY_SNAPSHOT, MemoryStorage } from '../../../src/etcd/raft/storage.ts'
 import { describeMessage, describeReady } from './describe.ts'
 import { TranscriptOutput } from './transcript-output.ts'
 

@@ -1,7 +1,7 @@
 import { decimalOf, hexOf, type Id64 } from '../../../src/base/id64.ts'
 import { ok, refuse, type Result } from '../../../src/base/result.ts'
-import { jointCommittedIndex, jointVoters, jointVoteResult } from '../../../src/engine/raft/quorum/joint.ts'
-import type { AckedIndexer, MajorityConfig } from '../../../src/engine/raft/quorum/majority.ts'
+import { jointCommittedIndex, jointVoters, jointVoteResult } from '../../../src/etcd/raft/quorum/joint.ts'
+import type { AckedIndexer, MajorityConfig } from '../../../src/etcd/raft/quorum/majority.ts'
 import { all, argument, idArgument, wholeNumber } from './arguments.ts'
 import type { Directive } from './transcript-file.ts'
 

@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { basename, dirname, join, relative } from 'node:path'
 import { runTranscript } from './run-transcript.ts'
 import { refuse, ok, type Result } from '../../../src/base/result.ts'
-import { flagOf, parseArgs } from '../../../src/cli/args.ts'
-import { badUsage, type Io } from '../../../src/cli/io.ts'
+import { flagOf, parseArgs } from '../../../src/node/cli/args.ts'
+import { badUsage, type Io } from '../../../src/node/cli/io.ts'
 
 interface Options {
   readonly paths: readonly string[]

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decimalOf, ID_NONE } from '../../../src/base/id64.ts'
-import type { RaftStatus } from '../../../src/engine/raft/raw-node.ts'
+import type { RaftStatus } from '../../../src/etcd/raft/raw-node.ts'
 import { runInteractionDirective } from './interaction-directives.ts'
 import { InteractionEnv } from './interaction-env.ts'
 import { parseTranscript } from './transcript-file.ts'

@@ -1,4 +1,4 @@
-import type { RaftEvent } from '../../../src/engine/raft/raft-event.ts'
+import type { RaftEvent } from '../../../src/etcd/raft/raft-event.ts'
 
 /** From the chattiest to the one that silences everything, the harness included. */
 export const LEVEL_NAMES = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE'] as const

@@ -1,9 +1,9 @@
-import { LANGS } from '../../../src/i18n/catalogue.ts'
-import { carry, plain } from '../../../src/i18n/part.ts'
-import { committedAgain } from '../../../src/i18n/say/log.ts'
-import { sentence } from '../../../src/i18n/say/sentence.ts'
-import { sayCard, sayFact } from '../../../src/i18n/why/say.ts'
-import type { Claim } from '../../../src/run/claims/claim.ts'
+import { LANGS } from '../../../src/web/i18n/catalogue.ts'
+import { carry, plain } from '../../../src/web/i18n/part.ts'
+import { committedAgain } from '../../../src/web/i18n/captions/log.ts'
+import { sentence } from '../../../src/web/i18n/captions/sentence.ts'
+import { sayCard, sayFact } from '../../../src/web/i18n/explain/say.ts'
+import type { Claim } from '../../../src/model/claims/claim.ts'
 
 type Path = readonly string[]
 type Data = Readonly<Record<string, unknown>>

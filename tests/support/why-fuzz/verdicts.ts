@@ -1,6 +1,6 @@
-import type { Card } from '../../../src/run/claims/card.ts'
-import type { Claim, EntryFate } from '../../../src/run/claims/claim.ts'
-import type { SimMicros } from '../../../src/run/position.ts'
+import type { Card } from '../../../src/model/claims/card.ts'
+import type { Claim, EntryFate } from '../../../src/model/claims/claim.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
 
 /** What an explanation says of an entry's end: settled for ever, open at that moment, or only that it was not committed by then. */
 type Verdict = 'committed' | 'struck' | 'open' | 'uncommitted'

@@ -1,0 +1,39 @@
+import { decodePayload } from '../../model/pb/etcdserverpb-codec.ts'
+import type { InternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
+import type { Entry } from '../../model/pb/raftpb.ts'
+
+/** `empty`, `v3:put`, `v2:PUT`, `conf_change`… */
+export function kindOf(entry: Entry): string {
+  if (entry.type === 'EntryConfChange') return 'conf_change'
+  if (entry.type === 'EntryConfChangeV2') return 'conf_change_v2'
+  const payload = decodePayload(entry.data)
+  if (!payload.ok) return 'unknown'
+  if (payload.value.kind === 'empty') return 'empty'
+  if (payload.value.kind === 'v2') return `v2:${payload.value.request.method}`
+  return requestKind(payload.value.request)
+}
+
+const REQUEST_NAMES = [
+  ['range', 'range'],
+  ['put', 'put'],
+  ['deleteRange', 'delete_range'],
+  ['txn', 'txn'],
+  ['compaction', 'compaction'],
+  ['leaseGrant', 'lease_grant'],
+  ['leaseRevoke', 'lease_revoke'],
+  ['alarm', 'alarm'],
+  ['leaseCheckpoint', 'lease_checkpoint'],
+  ['clusterVersionSet', 'cluster_version_set'],
+  ['clusterMemberAttrSet', 'cluster_member_attr_set'],
+  ['downgradeInfoSet', 'downgrade_info_set'],
+] as const
+
+/** Of etcd's own tests. */
+const DOWNGRADE_VERSION_TEST = 9900
+
+function requestKind(request: InternalRaftRequest): string {
+  for (const [field, name] of REQUEST_NAMES) if (request[field] !== undefined) return `v3:${name}`
+  if (request.v2 !== undefined) return 'v3:v2'
+  if (request.auth !== undefined) return `v3:${request.auth.call}`
+  return request.other?.field === DOWNGRADE_VERSION_TEST ? 'v3:downgrade_version_test' : 'unknown'
+}

@@ -1,0 +1,113 @@
+import fc from 'fast-check'
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+
+import { bytesSource } from '../../base/byte-source.ts'
+import { utf8 } from '../../base/bytes.ts'
+import { ID_NONE, id64 } from '../../base/id64.ts'
+import {
+  deleteRangeRequest,
+  internalRaftRequest,
+  type InternalRaftRequest,
+  putRequest,
+  type RequestOp,
+} from '../../model/pb/etcdserverpb.ts'
+import { revisionHeader } from '../../model/pb/rpcpb.ts'
+import { applyRequest, type AppliedState } from '../server/apply-request.ts'
+import { ApiState } from '../server/rpc/api-state.ts'
+import { readBackend } from '../server/storage/backend-image.ts'
+import { factsOf } from '../../model/releases/releases.ts'
+import { Lessor } from '../lease/lessor.ts'
+import { readDb } from './db-file.ts'
+import { FileKeySpace } from './file-key-space.ts'
+import { filesIn } from './inspect.ts'
+import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+
+/** The db of a real etcd: 19 revisions, some keys deleted, one on a lease. */
+const DB = sampleDb()
+
+const keys = fc.constantFrom('app/name', 'app/version', 'new', 'sess/1', 'sess/2').map(utf8)
+const leases = fc.constantFrom(ID_NONE, ID_NONE, id64(7), id64(8))
+const puts = fc
+  .record({
+    key: keys,
+    value: fc.constantFrom('x', 'yy').map(utf8),
+    lease: leases,
+    ignoreValue: fc.boolean(),
+  })
+  .map(({ key, value, lease, ignoreValue }) => ({ ...putRequest(key, value), lease, ignoreValue }))
+const deletes = fc
+  .tuple(keys, fc.constantFrom('', '\0', 'b', 't').map(utf8))
+  .map(([key, rangeEnd]) => ({ ...deleteRangeRequest(key), rangeEnd }))
+const ops = fc.array(
+  fc.oneof(
+    puts.map((request): RequestOp => ({ kind: 'put', request })),
+    deletes.map((request): RequestOp => ({ kind: 'deleteRange', request })),
+  ),
+  { maxLength: 3 },
+)
+const compares = fc.record({
+  key: keys,
+  rangeEnd: fc.constantFrom('', '\0').map(utf8),
+  result: fc.constantFrom('EQUAL', 'GREATER', 'NOT_EQUAL'),
+  target: fc.nat(3).map((value) => ({ kind: 'VERSION' as const, value })),
+})
+const requests: fc.Arbitrary<Partial<InternalRaftRequest>> = fc.oneof(
+  { weight: 4, arbitrary: puts.map((put) => ({ put })) },
+  { weight: 2, arbitrary: deletes.map((deleteRange) => ({ deleteRange })) },
+  fc
+    .record({ compare: fc.array(compares, { maxLength: 2 }), success: ops, failure: ops })
+    .map((txn) => ({ txn })),
+  fc.integer({ min: 1, max: 40 }).map((revision) => ({ compaction: { revision, physical: false } })),
+  fc.constantFrom(id64(7), id64(8)).map((id) => ({ leaseGrant: { id, ttl: 60 } })),
+  fc.constantFrom(id64(7), id64(8)).map((id) => ({ leaseRevoke: { id } })),
+)
+
+it('answers requests as the key space of a server that runs does, and ends with the same keys, leases and hash', () => {
+  fc.assert(
+    fc.property(fc.array(requests, { maxLength: 30 }), (list) => {
+      const [there, here] = [served(), inFile()]
+      for (const [i, fields] of list.entries()) {
+        const request = internalRaftRequest(id64(i + 1), fields)
+        const answers = [there, here].map((one) => applyRequest(one, request, revisionHeader, 0))
+        expect(answers[1]).toEqual(answers[0])
+      }
+      expect(here.kv.hashKv()).toBe(there.kv.hashKv())
+      expect(here.lessor).toEqual(there.lessor)
+      const all = there.kv.range(Uint8Array.of(0), Uint8Array.of(0))
+      expect(here.kv.keys).toBe(all.count)
+      expect([...here.kv.living()].map(({ key, value }) => [key, value])).toEqual(
+        all.kvs.map(({ key, value }) => [key, value]),
+      )
+    }),
+    { numRuns: 150 * FUZZ_SCALE },
+  )
+})
+
+function served() {
+  const read = readBackend(DB)
+  if (!read.ok) throw new Error(read.error)
+  const api = new ApiState(1000)
+  api.restore(read.value)
+  const { kv } = read.value
+  const { lessor, alarms, auth } = api
+  return { kv, lessor, alarms, auth, etcd: factsOf('3.4'), isAwaited: true } satisfies AppliedState
+}
+
+function inFile() {
+  const db = readDb(bytesSource(DB))
+  if (!db.ok) throw new Error(db.error)
+  const kv = new FileKeySpace(db.value)
+  const lessor = new Lessor(2)
+  lessor.restore(db.value.leases, kv.leased())
+  const { alarms, auth } = db.value
+  return { kv, lessor, alarms, auth, etcd: factsOf('3.4'), isAwaited: true } satisfies AppliedState
+}
+
+function sampleDb(): Uint8Array {
+  const archive = new URL('../../../tests/fixtures/datadir/a-single.tar.gz', import.meta.url)
+  const files = filesIn('a', bytesSource(readFileSync(archive)))
+  const db = files.ok ? files.value.find(({ path }) => path.endsWith('/db'))?.source : undefined
+  if (db === undefined) throw new Error('the sample has a db')
+  return db.read(0, db.size)
+}

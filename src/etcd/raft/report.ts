@@ -1,0 +1,80 @@
+import type { LogPoint } from '../../model/pb/raft-state.ts'
+import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { Raft } from './raft.ts'
+
+/** Reports what a call has changed in the leader known, the commit index and the progress of the members. */
+export function reportChanges(r: Raft): void {
+  if (r.lead !== r.reportedLead) {
+    r.reportedLead = r.lead
+    r.journal.emit({ kind: 'lead', lead: r.lead === ID_NONE ? null : r.lead, term: r.term })
+  }
+  if (r.log.committed > r.reportedCommit) {
+    const from = r.reportedCommit + 1
+    const to = r.log.committed
+    r.reportedCommit = to
+    const leads = r.role === 'leader'
+    r.journal.emit({
+      kind: 'committed',
+      from,
+      to,
+      term: r.term,
+      leads,
+      runs: leads ? termRuns(r, from, to) : [],
+      ...(leads ? storedBy(r, to) : NOBODY),
+    })
+  }
+  if (r.leadTransferee !== r.reportedTransferee) reportTransfer(r)
+  if (r.role === 'leader') reportProgress(r)
+}
+
+const NOBODY = { stored: [], voters: 0 } as const
+
+function storedBy({ trk }: Raft, to: number): { readonly stored: readonly Id64[]; readonly voters: number } {
+  const [voters, outgoing] = trk.config.voters
+  if (outgoing.length > 0) return NOBODY
+  return { stored: voters.filter((id) => (trk.progress.get(id)?.match ?? 0) >= to), voters: voters.length }
+}
+
+function termRuns({ log }: Raft, from: number, to: number): readonly LogPoint[] {
+  const runs: LogPoint[] = []
+  for (let index = from; index <= to; index++) {
+    const term = log.termOrZero(index)
+    if (runs.at(-1)?.term !== term) runs.push({ index, term })
+  }
+  return runs
+}
+
+/** A leader that stepped down has handed over, or lost its office otherwise: both are told by others. */
+function reportTransfer(r: Raft): void {
+  const former = r.reportedTransferee
+  r.reportedTransferee = r.leadTransferee
+  if (r.leadTransferee !== ID_NONE) r.journal.emit({ kind: 'transfer', to: r.leadTransferee, stage: 'begun' })
+  else if (r.role === 'leader') r.journal.emit({ kind: 'transfer', to: former, stage: 'aborted' })
+}
+
+function reportProgress(r: Raft): void {
+  for (const [peer, pr] of r.trk.progress) {
+    if (peer === r.id) continue
+    const { state, match, next, reported } = pr
+    const paused = pr.isPaused()
+    const same =
+      reported !== null &&
+      reported.match === match &&
+      reported.next === next &&
+      reported.state === state &&
+      reported.paused === paused
+    if (same) continue
+    const event = {
+      kind: 'progress',
+      peer,
+      before: reported?.state ?? null,
+      state,
+      match,
+      next,
+      paused,
+      inflight: pr.inflights.count,
+    } as const
+    pr.reported = event
+    r.journal.emit(event)
+  }
+}

@@ -1,0 +1,147 @@
+import type { ClientRequest } from '../input/client-request.ts'
+
+/** A call of etcd's API, as gRPC's own metrics name it. */
+export interface GrpcCall {
+  readonly service: string
+  readonly type: 'unary' | 'server_stream' | 'bidi_stream'
+}
+
+const unary = (service: string): GrpcCall => ({ service: `etcdserverpb.${service}`, type: 'unary' })
+
+export const CALLS = {
+  Put: unary('KV'),
+  Range: unary('KV'),
+  RangeStream: { service: 'etcdserverpb.KV', type: 'server_stream' },
+  DeleteRange: unary('KV'),
+  Txn: unary('KV'),
+  Compact: unary('KV'),
+  Watch: { service: 'etcdserverpb.Watch', type: 'bidi_stream' },
+  LeaseGrant: unary('Lease'),
+  LeaseRevoke: unary('Lease'),
+  LeaseKeepAlive: { service: 'etcdserverpb.Lease', type: 'bidi_stream' },
+  LeaseTimeToLive: unary('Lease'),
+  LeaseLeases: unary('Lease'),
+  MemberAdd: unary('Cluster'),
+  MemberRemove: unary('Cluster'),
+  MemberUpdate: unary('Cluster'),
+  MemberPromote: unary('Cluster'),
+  MemberList: unary('Cluster'),
+  Alarm: unary('Maintenance'),
+  Status: unary('Maintenance'),
+  Defragment: unary('Maintenance'),
+  HashKV: unary('Maintenance'),
+  Snapshot: { service: 'etcdserverpb.Maintenance', type: 'server_stream' },
+  MoveLeader: unary('Maintenance'),
+  Downgrade: unary('Maintenance'),
+  AuthStatus: unary('Auth'),
+  AuthEnable: unary('Auth'),
+  AuthDisable: unary('Auth'),
+  Authenticate: unary('Auth'),
+  UserList: unary('Auth'),
+  UserAdd: unary('Auth'),
+  UserGet: unary('Auth'),
+  UserDelete: unary('Auth'),
+  UserChangePassword: unary('Auth'),
+  UserGrantRole: unary('Auth'),
+  UserRevokeRole: unary('Auth'),
+  RoleList: unary('Auth'),
+  RoleAdd: unary('Auth'),
+  RoleGet: unary('Auth'),
+  RoleDelete: unary('Auth'),
+  RoleGrantPermission: unary('Auth'),
+  RoleRevokePermission: unary('Auth'),
+} as const satisfies Readonly<Record<string, GrpcCall>>
+
+export type Method = keyof typeof CALLS
+
+const METHODS: Readonly<Record<ClientRequest['verb'], Method>> = {
+  put: 'Put',
+  get: 'Range',
+  del: 'DeleteRange',
+  txn: 'Txn',
+  compaction: 'Compact',
+  watch: 'Watch',
+  'watch-progress': 'Watch',
+  'lease-grant': 'LeaseGrant',
+  'lease-revoke': 'LeaseRevoke',
+  'lease-keep-alive': 'LeaseKeepAlive',
+  'lease-timetolive': 'LeaseTimeToLive',
+  'lease-list': 'LeaseLeases',
+  'member-add': 'MemberAdd',
+  'member-remove': 'MemberRemove',
+  'member-update': 'MemberUpdate',
+  'member-promote': 'MemberPromote',
+  'member-list': 'MemberList',
+  'alarm-list': 'Alarm',
+  'alarm-disarm': 'Alarm',
+  status: 'Status',
+  defragment: 'Defragment',
+  'hash-kv': 'HashKV',
+  snapshot: 'Snapshot',
+  'move-leader': 'MoveLeader',
+  downgrade: 'Downgrade',
+  'auth-status': 'AuthStatus',
+  'auth-enable': 'AuthEnable',
+  'auth-disable': 'AuthDisable',
+  authenticate: 'Authenticate',
+  'user-list': 'UserList',
+  'user-add': 'UserAdd',
+  'user-get': 'UserGet',
+  'user-delete': 'UserDelete',
+  'user-passwd': 'UserChangePassword',
+  'user-grant-role': 'UserGrantRole',
+  'user-revoke-role': 'UserRevokeRole',
+  'role-list': 'RoleList',
+  'role-add': 'RoleAdd',
+  'role-get': 'RoleGet',
+  'role-delete': 'RoleDelete',
+  'role-grant-permission': 'RoleGrantPermission',
+  'role-revoke-permission': 'RoleRevokePermission',
+}
+
+export function methodOf(what: ClientRequest): Method {
+  return what.verb === 'get' && what.streamed === true ? 'RangeStream' : METHODS[what.verb]
+}
+
+export type Code =
+  | 'OK'
+  | 'Canceled'
+  | 'Unknown'
+  | 'InvalidArgument'
+  | 'DeadlineExceeded'
+  | 'NotFound'
+  | 'FailedPrecondition'
+  | 'ResourceExhausted'
+  | 'OutOfRange'
+  | 'Unimplemented'
+  | 'Unavailable'
+  | 'DataLoss'
+  | 'PermissionDenied'
+  | 'Unauthenticated'
+
+/** The code that etcd gives an error (rpctypes), by a part of its words; the first that fits. */
+const CODES: readonly (readonly [Code, RegExp])[] = [
+  ['Canceled', /^interrupted$|downgrade canceled/],
+  ['ResourceExhausted', /database space exceeded|too many requests/],
+  ['OutOfRange', /required revision|too large lease TTL/],
+  ['NotFound', /lease not found|member not found/],
+  ['DataLoss', /corrupt cluster/],
+  ['PermissionDenied', /permission denied/],
+  ['Unauthenticated', /invalid auth token/],
+  ['Unavailable', /no leader|leader changed|timed out|unhealthy cluster|server stopped/],
+  [
+    'FailedPrecondition',
+    /already exist|not leader|bad leader transferee|not enough started|learner|cluster version not found|downgrade job|root user|(user|role) name not found|not granted|not enabled/,
+  ],
+  [
+    'InvalidArgument',
+    /not provided|is provided|key not found|too many operations|duplicate key|too large|URLs are invalid|downgrade target|name is empty|authentication failed|auth management|auth store is old/,
+  ],
+]
+
+/** `text`: of the error, without what etcdctl puts before it. */
+export function codeOf(text: string): Code {
+  const told = /^rpc error: code = (\w+) /.exec(text)?.[1]
+  if (told !== undefined) return told as Code
+  return CODES.find(([, words]) => words.test(text))?.[0] ?? 'Unknown'
+}

@@ -1,0 +1,210 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+
+import { findCommand } from '../../node/cli/find.ts'
+import { readGuide } from '../../node/cli/our-pages.ts'
+import { LANGS } from '../../web/i18n/catalogue.ts'
+import { terms as termsEn } from '../../web/i18n/en/terms.ts'
+import { terms as termsZh } from '../../web/i18n/zh/terms.ts'
+import { readPasted } from '../diagnose/read-pasted.ts'
+import { SAYINGS, sayingIn } from '../diagnose/sayings.ts'
+import { sourceOf, storyName } from '../story/source.ts'
+import { find, type Findings } from './find.ts'
+import { SAME_WORDS } from './same-words.ts'
+import { langOf, wordsOf } from './words.ts'
+
+const ask = (typed: string): Findings => find(typed, readGuide(langOf(typed)))
+const linesOf = (fixture: string): readonly string[] =>
+  readFileSync(new URL(`../../../tests/fixtures/${fixture}`, import.meta.url), 'utf8')
+    .split('\n')
+    .filter((line) => line !== '' && !line.startsWith('#'))
+
+test('of what people ask, nineteen in twenty find their story first, and all among the first five', () => {
+  const places = linesOf('questions.txt').map((line) => {
+    const [typed = '', answers = ''] = line.split(' => ')
+    const { stories } = ask(typed)
+    return { typed, stories, place: stories.findIndex((name) => answers.split(' ').includes(name)) }
+  })
+  expect(places.length).toBeGreaterThanOrEqual(200)
+  expect(places.filter(({ place }) => place < 0 || place > 4)).toEqual([])
+  const later = places.filter(({ place }) => place > 0).map(({ typed }) => typed)
+  expect(later.length, later.join('\n')).toBeLessThanOrEqual(places.length / 20)
+})
+
+test.each([
+  ['Error: etcdserver: mvcc: database space exceeded', 'no-space'],
+  ['Error: etcdserver: unhealthy cluster', 'one-to-two'],
+  ['Error: context deadline exceeded', 'timed-out'],
+  ['member 9b35f1c2d4e6a807 has already been bootstrapped', 'yesterdays-disk'],
+  ['two clients hold the same lock', 'two-holders'],
+  ['isolated node returns stale value', 'old-answer'],
+  ['network heals', 'healed'],
+  ['my lease does not expire on time since the leader changed', 'lease-refilled'],
+  ['distribted lock', 'two-holders'],
+  ['connection refused on the learner', 'learner'],
+  [
+    '各位大佬好，小弟刚接手公司祖传系统，昨天半夜发现租约到期了键还在，求指点迷津，万分感谢',
+    'lease-refilled',
+  ],
+  ['fenc', 'two-holders'],
+  ['n3 the leader', 'exercise-n3-leads'],
+  ['raft', 'one-lecture'],
+  ['竞选', 'first-election'],
+  ['删除节点', 'one-of-three'],
+  ['先删除再创建', 'one-of-three'],
+  ['领导者挂了，写入会不会丢？', 'leader-dies'],
+])('“%s” finds %s first', (typed, first) => {
+  expect(ask(typed).stories[0]).toBe(first)
+})
+
+test.each(LANGS)('%s: every page but the nights on call is found by its title', (lang) => {
+  const cards = [...readGuide(lang).cards.values()].filter(({ name }) => sourceOf(name).kind !== 'drill')
+  const lost = cards.filter(({ name, title }) => !ask(title).stories.slice(0, 2).includes(name))
+  expect(lost.map(({ title }) => title)).toEqual([])
+})
+
+test('every error that etcd sends to a client is known to the search and to Inspect, however it is wrapped', () => {
+  const errors = linesOf('client-errors.txt')
+  expect(errors).toHaveLength(63)
+  for (const error of errors) {
+    const id = sayingIn(error)
+    if (id === null) throw new Error(`"${error}" is not known`)
+    const wrapped = `rpc error: code = Unknown desc = ${error}`
+    const logged = { ts: '2026-01-02T03:04:05.1Z', msg: 'retrying of unary invoker failed', error: wrapped }
+    for (const text of [
+      `Error: ${error}`,
+      `E0102 03:04:05.1 1 status.go:71] ${wrapped}`,
+      JSON.stringify(logged),
+    ]) {
+      expect(readPasted(text), text).toMatchObject({ value: { sayings: [{ id }] } })
+      const { sayings, stories } = ask(text)
+      expect([sayings[0], stories[0] ?? null], text).toEqual([id, SAYINGS[id].scene])
+    }
+  }
+})
+
+test('an error is known in any capitals, and by most of its words', () => {
+  expect(ask('Database Space Exceeded').sayings).toEqual(['no-space'])
+  expect(ask('too many operations').sayings).toEqual(['too-many-operations'])
+  expect(ask('new leader').sayings).toEqual([])
+})
+
+test('ids, times, addresses and everyday words are not read; other names are read as one', () => {
+  const line =
+    '2026-01-02T03:04:05.1Z raft.go:12 why has the 8e9e05c52164694d at https://10.0.0.1:2380 crashed in 1.5s?'
+  expect(wordsOf(line)).toEqual(['crash'])
+  expect(wordsOf('为什么主节点挂了')).toEqual(wordsOf('the master died'))
+})
+
+test('no word of the dictionary is read in two ways', () => {
+  const lines = SAME_WORDS.trim()
+    .split('\n')
+    .map((line) => line.split(': '))
+  const twice = lines.flatMap(([, others = '']) => {
+    const words = others.split(', ').map((word) => ({ word, read: wordsOf(word).join(' ') }))
+    const { read } = words.find((one) => one.read !== '') ?? {}
+    return words.filter((one) => one.read !== '' && one.read !== read).map(({ word }) => word)
+  })
+  expect(twice).toEqual([])
+})
+
+test('a term is found by its name in either language, by other names, and not by a sentence that uses it', () => {
+  for (const terms of [termsEn, termsZh])
+    for (const [id, { forms }] of Object.entries(terms))
+      expect(
+        forms.flatMap((form) => ask(form).terms),
+        id,
+      ).toContain(id)
+  const asked = ['从节点', '仲裁', 'What is a lease?', '任期是什么意思', 'tombs']
+  expect(asked.map((typed) => ask(typed).terms[0])).toEqual([
+    'follower',
+    'quorum',
+    'lease',
+    'term',
+    'tombstone',
+  ])
+  expect(ask('a member was away too long').terms).toEqual([])
+})
+
+test('what Chinese readers type finds a story', () => {
+  const typed = `选举流程 节点竞选 仲裁 强一致 一致性 从节点 主从 崩溃 容灾 数据同步 广播 状态机 逻辑删除 生命周期 不可变 数据模型 读写流程 命名规则 新增节点 缩容 网络延迟 k8s MVCC`
+  expect(typed.split(' ').filter((word) => ask(word).stories.length === 0)).toEqual([])
+})
+
+test('whoever has files or words of a real etcd finds the way to Inspect, and nobody else does', () => {
+  const finds = (typed: string): boolean => ask(typed).inspect !== null
+  const asked = [
+    'data dir',
+    'backup',
+    'upgrade',
+    'corrupt',
+    'panic',
+    'does not start',
+    'restore',
+    'disk full',
+  ]
+  const askedZh = ['数据目录', '备份', '升级', '起不来', '恢复', '磁盘满了', '断电']
+  expect([...asked, ...askedZh].filter((typed) => !finds(typed))).toEqual([])
+  expect(['quorum', 'leader election', 'pre-vote', '法定人数', '选举过程', '墓碑'].filter(finds)).toEqual([])
+  const status = '10.0.0.1:2379, 8e9e05c52164691d, 3.5.33, 25 kB, true, false, 4, 90, 90,'
+  expect(ask(status)).toMatchObject({ inspect: 'text', stories: [] })
+})
+
+/**
+ * What a common introduction to etcd says, as somebody asks for it who has just read it, and where the guide shows it.
+ */
+const READ_ELSEWHERE: readonly (readonly [en: string, zh: string, ...places: string[]])[] = [
+  ['leader election', '选举过程', 'scene:first-election', 'lesson:who-may-lead'],
+  ['old leader comes back', '旧领导者', 'lesson:the-leader-dies', 'scene:two-leaders', 'scene:leader-dies'],
+  ['stale log', '日志新旧', 'scene:later-term', 'lesson:who-may-lead'],
+  ['n/2+1', '法定人数', 'scene:two-majorities', 'term:quorum'],
+  ['remove first', '先删', 'scene:one-of-three', 'lesson:changing-members'],
+  ['unhealthy cluster', '集群不健康', 'scene:one-of-three', 'scene:one-to-two'],
+  ['which member', '问哪', 'scene:same-answer', 'lesson:what-a-client-may-believe'],
+  ['when is a write committed', '写入流程', 'scene:write-path'],
+  ['time travel', '昨天是什么值', 'scene:time-travel'],
+  ['nothing is overwritten', '旧值还在', 'lesson:keys-have-a-history'],
+  ['compaction', '压缩历史', 'scene:still-as-large', 'term:compaction'],
+  ['revision', '修订号', 'term:revision', 'scene:three-numbers'],
+  ['tombstone', '墓碑', 'term:tombstone', 'lesson:keys-have-a-history'],
+  ['has been compacted', '被取消', 'scene:watch-behind'],
+  ['delta', '增量', 'term:delta'],
+  ['treeIndex', 'treeIndex', 'term:tree-index', 'scene:two-trees'],
+  ['write-ahead log', '预写日志', 'term:write-ahead-log'],
+  ['data dir', '数据目录', 'term:data-dir', 'scene:yesterdays-disk'],
+  ['--snapshot-count', '快照', 'term:snapshot', 'scene:away-too-long', 'scene:file-names'],
+  ['.wal', '.wal', 'scene:file-names'],
+  ['read without quorum', '只剩一台还能读吗', 'scene:old-answer', 'scene:too-many'],
+  ['minority read', '少数派', 'scene:old-answer', 'scene:too-many'],
+  ['serializable', '还能读吗', 'scene:old-answer'],
+  ['.snap', '.snap', 'scene:file-names'],
+]
+
+test.each(LANGS)('%s: what an introduction says is found by its words, among the first three', (lang) => {
+  const lost = READ_ELSEWHERE.flatMap(([en, zh, ...places]) => {
+    const typed = lang === 'zh' ? zh : en
+    const { terms, stories } = ask(typed)
+    const shown = [...terms.map((id) => `term:${id}`), ...stories.map(sourceOf).map(storyName)].slice(0, 3)
+    return shown.some((place) => places.includes(place)) ? [] : [{ typed, shown }]
+  })
+  expect(lost).toEqual([])
+})
+
+test.each(['qwertyuiop', 'how do I bake sourdough bread', '今天天气怎么样', '((', 'constructor'])(
+  'nothing is found for “%s”',
+  (typed) => expect(ask(typed)).toEqual({ sayings: [], terms: [], stories: [], inspect: null }),
+)
+
+test('the command answers as the page does, also for a flag, and fails when there is nothing', () => {
+  const run = (...argv: readonly string[]): readonly [number, unknown] => {
+    let out = ''
+    const code = findCommand([...argv, '--json'], {
+      out: (text) => (out += text),
+      err: () => undefined,
+    })
+    return [code, (JSON.parse(out) as readonly unknown[])[0]]
+  }
+  const title = readGuide('zh').cards.get('file-names')?.title
+  expect(run('--max-wals', '--lang', 'zh')).toEqual([0, { id: 'file-names', kind: 'scene', title }])
+  expect(run('qwertyuiop')).toEqual([1, undefined])
+})

@@ -1,0 +1,378 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, expect, test } from 'vitest'
+
+import { defaultConfig, RULE_NAMES } from '../../model/recording/config.ts'
+import { encodeRecording } from '../../model/recording/encode-recording.ts'
+import { parseRecording } from '../../model/recording/recording-parse.ts'
+import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
+import { main } from './main.ts'
+import type { RunReport } from './run-report.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'etcdscope-cli-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+function file(name: string, text: string): string {
+  const path = join(folder, name)
+  writeFileSync(path, text)
+  return path
+}
+
+async function etcdscope(...argv: string[]): Promise<{ out: string; err: string; exit: number }> {
+  let out = ''
+  let err = ''
+  const exit = await main(argv, { out: (text) => (out += text), err: (text) => (err += text) })
+  return { out, err, exit }
+}
+
+async function report(...argv: string[]): Promise<RunReport> {
+  const { out, err } = await etcdscope(...argv, '--json')
+  expect(err).toBe('')
+  expect(out.trim().split('\n')).toHaveLength(1)
+  return JSON.parse(out) as RunReport
+}
+
+const SCRIPT = `set workload=2
+wait until leader
+etcdctl put k v
+crash leader
+wait until leader
+etcdctl get k   # still there
+restart n1
+restart n2
+restart n3
+etcdctl get nothing --consistency=q
+`
+
+test('run plays a seed for 30 s and prints every field that programs read', async () => {
+  const result = await report('run', '--seed', '7', '--members', '5')
+  expect(result).toMatchObject({ seed: 7, at: '30.000s', violations: [], client: [], revision: 1 })
+  expect(result.traceHash).toMatch(/^[0-9a-f]{16}$/)
+  expect(result.members.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5'])
+  expect(result.members.find(({ name }) => name === result.leader)).toMatchObject({
+    role: 'leader',
+    alive: true,
+    term: result.term,
+  })
+  for (const member of result.members) {
+    expect(Object.keys(member)).toEqual([
+      'name',
+      'id',
+      'role',
+      'alive',
+      'term',
+      'commit',
+      'applied',
+      'lastIndex',
+      'revision',
+    ])
+    expect(member.id).toMatch(/^[1-9a-f][0-9a-f]{0,15}$/)
+  }
+  expect(result.events).toBeGreaterThan(1000)
+})
+
+test('run tells who ended by itself, with the last line of its log', async () => {
+  const script = file('forgets.lab', 'wait until leader\nwait 1s\ncrash n1\nwipe n1\nrestart n1\n')
+  const line = expect.stringContaining('already been bootstrapped') as string
+  expect((await report('run', '--script', script)).died).toMatchObject([{ member: 'n1', line }])
+  expect((await etcdscope('run', '--script', script)).out).toMatch(
+    /n1 ended by itself at .+: member \w+ has already been bootstrapped/,
+  )
+})
+
+test('a script’s run, saved, replays to the same hash at the same moment', async () => {
+  const script = file('story.lab', SCRIPT)
+  const saved = join(folder, 'story.json')
+  const run = await report('run', '--script', script, '--seed', '5', '--save', saved)
+  expect(run.client.map(({ stdout, exit }) => [stdout, exit])).toContainEqual(['k\nv\n', 0])
+  expect(run.client.at(-1)).toEqual({
+    line: 'etcdctl get nothing --consistency=q',
+    stdout: '',
+    stderr: 'Error: unknown consistency flag "q"\n',
+    exit: 4,
+  })
+  const again = await report('run', saved, '--until', run.at)
+  expect(again).toEqual({ ...run, client: [] })
+  const recording = parseRecording(JSON.parse(readFileSync(saved, 'utf8')))
+  if (!recording.ok) throw new Error(recording.error)
+  expect(recording.value.config.workload).toBe(2)
+  const link = `https://example.org/etcdscope/#v=1&r=${encodeRecording(recording.value)}&t=${run.at}`
+  expect(await report('run', link)).toEqual(again)
+})
+
+test('a recording is played until 5 s after its last Input', async () => {
+  const recording: Recording = {
+    version: RECORDING_VERSION,
+    seed: 1,
+    config: defaultConfig(3),
+    inputs: [{ pos: { at: 4_000_000, seq: 0 }, input: { kind: 'crash', member: 'n2' } }],
+  }
+  const path = file('one.json', JSON.stringify(recording))
+  const result = await report('run', path)
+  expect(result.at).toBe('9.000s')
+  expect(result.members[1]).toMatchObject({ name: 'n2', alive: false, role: 'down' })
+  const until = await report('run', path, '--until', '3s')
+  expect(until.members[1]).toMatchObject({ alive: true })
+})
+
+test('without --json it speaks to people', async () => {
+  const { out, exit } = await etcdscope('run', '--until', '5s')
+  expect(exit).toBe(0)
+  expect(out).toMatch(
+    /^seed 1, at 5\.000s: \d+ events, trace hash [0-9a-f]{16}\nleader n\d, term 2, revision 1\n/,
+  )
+})
+
+test('swarm finds nothing when every rule is on, and what breaks when one is off', async () => {
+  const fine = await etcdscope('swarm', '--seeds', '1..4', '--time', '10s', '--json')
+  expect(fine.exit).toBe(0)
+  expect(JSON.parse(fine.out)).toMatchObject({ runs: 4, violations: [], unconverged: [] })
+  const broken = await etcdscope(
+    'swarm',
+    '--seeds',
+    '1..50',
+    '--time',
+    '30s',
+    '--off',
+    'persist-vote',
+    '--json',
+  )
+  expect(broken.exit).toBe(0)
+  const { runs, violations } = JSON.parse(broken.out) as { runs: number; violations: { seed: number }[] }
+  expect(violations[0]?.seed).toBe(runs)
+})
+
+test('swarm --off list prints the rules, a name first on each line', async () => {
+  const { out, exit } = await etcdscope('swarm', '--off', 'list')
+  expect(exit).toBe(0)
+  expect(
+    out
+      .trim()
+      .split('\n')
+      .map((line) => line.split(' ')[0]),
+  ).toEqual([...RULE_NAMES])
+})
+
+test('swarm takes a file of settings', async () => {
+  const config = file('swarm.json', '{"members": 4, "fsyncMs": 20}')
+  expect((await etcdscope('swarm', '--seeds', '1', '--time', '5s', '--config', config)).exit).toBe(0)
+  const wrong = file('wrong.json', '{"fsyncMs": "slow"}')
+  expect((await etcdscope('swarm', '--config', wrong)).err).toContain('config.fsyncMs is not a whole number')
+})
+
+const bad: readonly (readonly [string, readonly string[], string])[] = [
+  ['no command', [], 'a command is missing'],
+  ['an unknown command', ['dance'], 'there is no command "dance"'],
+  ['an unknown flag', ['run', '--colour'], 'unknown flag --colour'],
+  ['a flag without its value', ['run', '--seed'], '--seed needs a value'],
+  ['a seed that is none', ['run', '--seed', 'x'], '--seed is a whole number'],
+  ['too many members', ['run', '--members', '10'], '--members is a whole number from 1 to 9'],
+  ['a time without a unit', ['run', '--until', '30'], '"30" is not a time'],
+  ['an unknown setting', ['run', '--set', 'colour=red'], 'there is no setting "colour"'],
+  ['a setting that is none', ['run', '--set', 'preVote'], '"preVote" is not key=value'],
+  ['a file that is not there', ['run', 'nowhere.json'], 'nowhere.json cannot be read (ENOENT)'],
+  ['a link that was cut short', ['run', 'https://example.org/#v=1&r=abcd'], 'This link is broken'],
+  ['a recording with its own seed', ['run', 'x.json', '--seed', '1'], 'leave --seed out'],
+  ['seeds that are none', ['swarm', '--seeds', '9..1'], '--seeds is written 1..1000'],
+  ['an unknown rule', ['swarm', '--off', 'gravity'], 'there is no rule "gravity"'],
+  ['a swarm of something', ['swarm', 'bees'], 'swarm takes no "bees"'],
+]
+
+test.each(bad)('%s is one sentence on stderr and exit 2', async (_what, argv, words) => {
+  const { out, err, exit } = await etcdscope(...argv)
+  expect([out, exit]).toEqual(['', 2])
+  expect(err).toContain(words)
+  expect(err.trim().split('\n')).toHaveLength(1)
+})
+
+test('bad files are one sentence, too', async () => {
+  const wrong: readonly (readonly [string, string, string])[] = [
+    ['text.json', 'hello', 'is not JSON'],
+    ['other.json', '{"a":1}', 'it has no version'],
+    ['later.json', '{"version":9}', 'version 9'],
+  ]
+  for (const [name, text, words] of wrong) {
+    const { err, exit } = await etcdscope('run', file(name, text))
+    expect(exit).toBe(2)
+    expect(err).toContain(words)
+  }
+  const { err, exit } = await etcdscope('run', '--script', file('bad.lab', 'wait 1s\nfly'))
+  expect(exit).toBe(2)
+  expect(err).toContain('line 2: there is no verb "fly"')
+})
+
+test('a saved run ends where it ended, without being told where', async () => {
+  const saved = join(folder, 'ends.json')
+  const run = await report('run', '--script', file('ends.lab', SCRIPT), '--seed', '5', '--save', saved)
+  expect(await report('run', saved)).toEqual({ ...run, client: [] })
+})
+
+test('a script that is stopped in the middle of a line leaves the run as it is there', async () => {
+  const script = file(
+    'stopped.lab',
+    'wait until leader\nwait 1s\netcdctl watch k &\netcdctl put k v\nwait 1s\n',
+  )
+  const whole = join(folder, 'whole.json')
+  const run = await report('run', '--script', script, '--save', whole)
+  const recording = parseRecording(JSON.parse(readFileSync(whole, 'utf8')))
+  if (!recording.ok) throw new Error(recording.error)
+  const put = recording.value.inputs.find(
+    ({ input }) => input.kind === 'client' && input.request.verb === 'put',
+  )
+  if (put === undefined) throw new Error('nothing was put')
+  expect(run.client.at(2)).toMatchObject({ stdout: 'PUT\nk\nv\n' })
+  for (const until of [
+    `${put.pos.at + 10_000}us`,
+    `${put.pos.at}us+${put.pos.seq + 1}`,
+    `${put.pos.at}us+${put.pos.seq}`,
+  ]) {
+    const cut = join(folder, 'cut.json')
+    const part = await report('run', '--script', script, '--until', until, '--save', cut)
+    expect(part.traceHash).toBe((await report('run', whole, '--until', until)).traceHash)
+    expect(part.at).toBe((await report('run', cut)).at)
+    expect(readFileSync(cut, 'utf8')).not.toContain('"interrupt"')
+  }
+})
+
+test('a script may begin with the mark that some editors write', async () => {
+  const { client } = await report('run', '--script', file('bom.lab', '\uFEFFwait until leader\n'))
+  expect(client).toMatchObject([{ line: 'wait until leader', exit: 0 }])
+})
+
+test('what a link says beside its run is passed over, what nobody knows is named', async () => {
+  const { err, exit } = await etcdscope(
+    'run',
+    '#v=1&seed=3&members=3&lens=console&colour=red',
+    '--until',
+    '1s',
+  )
+  expect([err, exit]).toEqual(['etcdscope: "colour" in the link is unknown and was ignored\n', 0])
+})
+
+test('the address of a scene, a lesson or an exercise plays its run, up to the step that it names', async () => {
+  const opening = await report('run', '#scene=two-majorities')
+  const answer = await report('run', '#scene=two-majorities&step=2')
+  expect(answer.seed).toBe(opening.seed)
+  expect(answer.events).toBeGreaterThan(opening.events)
+  expect(await etcdscope('run', '#scene=two-majorities&step=5')).toMatchObject({
+    err: expect.stringContaining('step is a number from 1 to 4') as string,
+    exit: 2,
+  })
+  expect(await etcdscope('run', '#lesson=why-a-majority&step=2')).toMatchObject({ err: '', exit: 0 })
+  expect(await etcdscope('run', '#exercise=undisturbed')).toMatchObject({ err: '', exit: 0 })
+})
+
+test('a link says what its moment shows, and is found out when that is no longer so', async () => {
+  const script = file(
+    'link.lab',
+    'set members=5\nwait until leader\netcdctl put color red\ncrash leader\nwait until leader\n',
+  )
+  const { out, exit } = await etcdscope(
+    'link',
+    '--script',
+    script,
+    '--at',
+    'after line 4',
+    '--embed',
+    'stage+tape',
+  )
+  expect(exit).toBe(0)
+  expect(out).toMatch(/^#v=1&.*&embed=stage\+tape&.*&expect=-,2,13&r=/)
+  const link = out.trim()
+  const papers = file(
+    'papers.html',
+    `[as it was](https://a.b/${link})\n\n<iframe src="${link.replace('-,2,13', 'n3,2,13').replaceAll('&', '&amp;')}">\n<etcd-scope scene="two-leadres">`,
+  )
+  const checked = await etcdscope('check-links', papers, '--json')
+  const { links } = JSON.parse(checked.out) as {
+    links: readonly { line: number; ok: boolean; expected: string }[]
+  }
+  expect(links.map(({ line, ok }) => [line, ok])).toEqual([
+    [1, true],
+    [3, false],
+    [4, false],
+  ])
+  expect(links[1]?.expected).toContain('n3 led in term 2')
+  expect(checked.exit).toBe(1)
+})
+
+test('check-links reads minified pages, shortcodes and the stories that they name, and says when it found nothing', async () => {
+  file('outage.md', '# One\n\n```lab\nwait until n9 leads\n```\n\nNever.\n')
+  const papers = file(
+    'minified.html',
+    `<etcd-scope scene=two-leaders step=2></etcd-scope><etcd-scope scene='two-leadres'>
+    {{< etcdscope scene="two-leaders" step=9 />}} {{< etcdscope src="outage.md" />}} <etcd-scope src=/gone/outage.md>`,
+  )
+  const rows = (await etcdscope('check-links', papers)).out.split('\n')
+  expect(rows).toEqual(
+    [
+      /^ok /,
+      /Do you mean "two-leaders"\?$/,
+      /step is a number/,
+      /^CHANGED.*line 4/,
+      /there is no story/,
+      /^5 links, 4 changed/,
+      /^$/,
+    ].map((row) => expect.stringMatching(row) as string),
+  )
+  expect(await etcdscope('check-links', file('none.txt', 'Words.'))).toMatchObject({
+    exit: 2,
+    err: expect.stringContaining('found no link') as string,
+  })
+})
+
+test('what link --html writes holds a still picture of that very moment, in the shape of the frame', async () => {
+  const own = await etcdscope(
+    'link',
+    '--seed',
+    '7',
+    '--at',
+    '3s',
+    '--select',
+    'member:n2',
+    '--ratio',
+    '1/1',
+    '--html',
+  )
+  expect(own.out).toMatch(
+    /select="member:n2">\n {2}<img width="720" height="618" .*leads in term 2. n2 is marked." src="data:image\/svg\+xml,.*\n {2}<p>.*3.0 seconds/,
+  )
+  const named = await etcdscope('link', '--scene', 'two-leaders', '--step', '2', '--base', '/e/', '--html')
+  expect(named.out).toMatch(
+    /<etcd-scope scene="two-leaders" step="2">\n.*A partition separates.* src="\/e\/guide\/en\/two-leaders-2.svg"/,
+  )
+})
+
+test('a link that cannot be made is refused with one sentence', async () => {
+  for (const [argv, why] of [
+    [['--scene', 'nothing'], 'there is no scene "nothing"'],
+    [['--seed', '1', '--at', 'after line 2'], 'the run has no line 2'],
+    [['--scene', 'figure-8', '--embed', 'stage+foo'], 'The address says embed=stage+foo'],
+    [[], 'link needs --script FILE'],
+  ] as const) {
+    const { err, exit } = await etcdscope('link', ...argv)
+    expect([err.includes(why), err.trim().split('\n').length, exit]).toEqual([true, 1, 2])
+  }
+})
+
+test('a rescue does not start on a db that is ahead of its log, since 3.5.36', async () => {
+  const dir = fileURLToPath(new URL('../../../tests/fixtures/started/log-zeroed-35.tar.gz', import.meta.url))
+  const rescued = async (release: string): Promise<string> =>
+    (
+      await etcdscope(
+        'run',
+        '--data-dir',
+        dir,
+        '--force-new-cluster',
+        'm1',
+        '--release',
+        release,
+        '--until',
+        '3s',
+      )
+    ).out
+  expect(await rescued('3.5.35')).toContain('leader m1')
+  expect(await rescued('3.5.36')).toContain('adjusted commit index 16 exceeds the last WAL entry index 3')
+})

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest'
+
+import { defaultConfig } from '../../model/recording/config.ts'
+import { parseLabScript } from '../../model/script/lab-script.ts'
+import { LabRunner } from '../script/lab-runner.ts'
+import { Simulation } from './simulation.ts'
+
+const HOLDS_A_LOCK = `wait until leader
+etcdctl lease grant 3
+etcdctl put lock A --lease=$lease
+etcdctl lease keep-alive $lease &
+wait 5s
+`
+
+test('a client that stalls loses what hangs on its lease, and hears of it when it goes on', () => {
+  const lines = parseLabScript(`${HOLDS_A_LOCK}as c2 etcdctl get lock --print-value-only
+stall c1
+wait 5s
+as c2 etcdctl get lock --print-value-only
+stall c1 off
+wait 2s
+`)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabRunner(Simulation.create(1, defaultConfig(3)))
+  runner.runScript(lines.value)
+  const said = runner.results().map(({ stdout }) => stdout)
+  expect(said.filter((text) => text === 'A\n')).toHaveLength(1)
+  expect(said.find((text) => text.includes('keepalived'))).toMatch(/expired or revoked\.\n$/)
+})
+
+test('a client that stalls past its own limit gives up when it goes on, and does not ask again', () => {
+  const lines = parseLabScript(`wait until leader
+crash n2
+crash n3
+wait 5s
+etcdctl put a 1 --command-timeout=10s &
+wait 1s
+stall c1
+wait 20s
+stall c1 off
+wait 1s
+`)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabRunner(Simulation.create(1, defaultConfig(3, '3.7')))
+  runner.runScript(lines.value)
+  expect(
+    runner
+      .results()
+      .map(({ stderr }) => stderr)
+      .join(''),
+  ).toContain('context deadline exceeded')
+})

@@ -1,0 +1,112 @@
+import { assertNever } from '../../base/assert.ts'
+import { EVENTS } from '../../model/events/events.ts'
+import type { TraceEvent, TraceKind } from '../../model/events/trace.ts'
+
+/** What `EVENTS` counts of each kind. A kind goes in as its name's hash, so that the order of the table means nothing. */
+const FIELDS: ReadonlyMap<TraceKind, { readonly word: number; readonly fields: readonly string[] }> = new Map(
+  Object.entries(EVENTS).flatMap(([kind, { hashed }]) =>
+    hashed === null ? [] : [[kind as TraceKind, { word: fnv(kind), fields: hashed }]],
+  ),
+)
+
+/** What text is mixed in as, by text: a memo of a pure function. Short texts recur (names, types); others are not kept. */
+const TEXT_WORDS = new Map<string, number>()
+
+/**
+ * Running 64-bit hash of what a run does, in two 32-bit lanes. Numbers go in as two 32-bit words (low, high), text as
+ * its FNV-1a over UTF-16 units and its length, lists and records with their sizes, null as a word of its own.
+ */
+export class TraceHash {
+  private a = 0x243f6a88
+  private b = 0x85a308d3 | 0
+
+  add(event: TraceEvent): void {
+    const act = FIELDS.get(event.kind)
+    if (act === undefined) return
+    this.word(act.word)
+    this.number(event.at)
+    this.word(event.seq)
+    const facts = event as unknown as Record<string, unknown>
+    for (const field of act.fields) this.value(facts[field])
+  }
+
+  /** 16 hex digits. */
+  digest(): string {
+    return hex32(scramble(this.a ^ (this.b >>> 7))) + hex32(scramble(this.b ^ Math.imul(this.a, 0x2c1b3c6d)))
+  }
+
+  clone(): TraceHash {
+    const copy = new TraceHash()
+    copy.a = this.a
+    copy.b = this.b
+    return copy
+  }
+
+  private word(word: number): void {
+    const a = Math.imul(this.a ^ word, 0x9e3779b1)
+    const b = Math.imul(this.b + word + 0x165667b1, 0x85ebca6b)
+    this.a = ((a << 13) | (a >>> 19)) ^ b
+    this.b = ((b << 17) | (b >>> 15)) + a
+  }
+
+  private number(value: number): void {
+    this.word(value | 0)
+    if (value > 0x7fff_ffff || value < 0) this.word(Math.floor(value / 0x1_0000_0000) | 0)
+  }
+
+  private text(text: string): void {
+    let word = TEXT_WORDS.get(text)
+    if (word === undefined) {
+      word = fnv(text)
+      if (text.length <= 24 && TEXT_WORDS.size < 4096) TEXT_WORDS.set(text, word)
+    }
+    this.word(word)
+    this.word(text.length)
+  }
+
+  private value(value: unknown): void {
+    switch (typeof value) {
+      case 'number':
+        return this.number(value)
+      case 'string':
+        return this.text(value)
+      case 'boolean':
+        return this.word(value ? 1 : 0)
+      case 'object':
+        if (value === null) return this.word(0x0badf00d)
+        return Array.isArray(value) ? this.list(value) : this.record(value as Record<string, unknown>)
+      default:
+        return assertNever(value as never)
+    }
+  }
+
+  private list(values: readonly unknown[]): void {
+    this.word(values.length)
+    for (const value of values) this.value(value)
+  }
+
+  private record(record: Record<string, unknown>): void {
+    const names = Object.keys(record).sort()
+    this.word(names.length)
+    for (const name of names) {
+      this.text(name)
+      this.value(record[name])
+    }
+  }
+}
+
+function fnv(text: string): number {
+  let hash = 0x811c9dc5 | 0
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
+  return hash
+}
+
+function scramble(word: number): number {
+  const once = Math.imul(word ^ (word >>> 16), 0x7feb352d)
+  const twice = Math.imul(once ^ (once >>> 15), 0x846ca68b)
+  return twice ^ (twice >>> 16)
+}
+
+function hex32(word: number): string {
+  return (word >>> 0).toString(16).padStart(8, '0')
+}

@@ -1,0 +1,93 @@
+import { hexOf } from '../../base/id64.ts'
+import { Rng } from '../../base/rng.ts'
+import { Simulation } from '../cluster/simulation.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
+import { type ClusterConfig, type RuleName, withRelease } from '../../model/recording/config.ts'
+import type { Input } from '../../model/input/input.ts'
+import type { SimMicros } from '../../model/position.ts'
+import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
+import type { Release } from '../../model/releases/releases.ts'
+import { Chaos, CHAOS_WEIGHTS, healingInputs, MEMBER_WEIGHTS } from './chaos.ts'
+import { drawConfig } from './swarm-run.ts'
+
+/** What takes from a disk what it was trusted with: no promise holds from then on. */
+const DAMAGE = { 'flip-byte': 2, 'bit-rot': 2, wipe: 4, 'copy-dir': 6, 'put-back': 6 } as const
+const GAP_MOST: SimMicros = 400_000
+
+/** A random run with all faults and all kinds of requests; everything is mended at `micros`. One in four loses data on the way. */
+export function randomRun(
+  seed: number,
+  micros: SimMicros,
+  rulesOff: readonly RuleName[] = [],
+  release: Release | null = null,
+): Recording {
+  const rng = Rng.fromSeed(seed).fork('why')
+  const drawn = { ...drawConfig(rng), ...(rng.chance(1, 6) && { quotaBytes: 28_000 }) }
+  const config: ClusterConfig = { ...(release === null ? drawn : withRelease(drawn, release)), rulesOff }
+  const sim = Simulation.create(seed, config)
+  const weights = {
+    ...CHAOS_WEIGHTS,
+    // `rareInput` has others.
+    txn: 0,
+    ...(rng.chance(1, 2) ? MEMBER_WEIGHTS : {}),
+    ...(rng.chance(1, 4) ? DAMAGE : {}),
+  }
+  const chaos = new Chaos(rng, weights, GAP_MOST)
+  const inputs: RecordedInput[] = []
+  const runTo = (at: SimMicros): void => {
+    while ((sim.nextAt() ?? Infinity) <= at) sim.step()
+    sim.advanceTo(at)
+  }
+  const act = (input: Input): void => {
+    if (sim.refuses(input) !== null) return
+    inputs.push({ pos: sim.pos, input })
+    sim.apply(input)
+  }
+  for (let at = chaos.nextGap(); at < micros; at += chaos.nextGap()) {
+    runTo(at)
+    const input = rng.chance(1, 4) ? rareInput(rng, sim) : chaos.next(sim)
+    if (input !== null) act(input)
+  }
+  runTo(micros)
+  for (const input of healingInputs(sim)) act(input)
+  return { version: RECORDING_VERSION, seed, config, inputs }
+}
+
+/** A leader cut off with a minority, who still appends what it is asked; or what clients ask beside puts, gets and deletions. */
+function rareInput(rng: Rng, sim: Simulation): Input | null {
+  const leaders = sim.members.filter(({ server }) => server?.isLeader === true)
+  const to = rng.pick(leaders.length > 0 && rng.chance(1, 2) ? leaders : sim.members).name
+  if (sim.members.length > 1 && rng.chance(1, 5)) {
+    const others = sim.members.map(({ name }) => name).filter((name) => name !== to)
+    const near = rng.below(Math.ceil(others.length / 2))
+    return { kind: 'partition', groups: [[to, ...others.slice(0, near)], others.slice(near)] }
+  }
+  const revision = Math.max(1, sim.leader()?.server?.kv.rev ?? 1)
+  const lease = sim.lastLease === null ? null : hexOf(sim.lastLease)
+  const put = { verb: 'put', key: 'd', value: String(revision) } as const
+  const requests: readonly (ClientRequest | null)[] = [
+    { verb: 'lease-grant', ttl: rng.between(1, 3), id: '0' },
+    put,
+    lease === null ? null : { ...put, lease },
+    lease === null ? null : { verb: 'lease-keep-alive', id: lease, once: rng.chance(1, 2) },
+    {
+      verb: 'txn',
+      compare: [],
+      success: [put, { verb: 'put', key: 'e', value: 'x'.repeat(rng.below(9000)) }],
+      failure: [],
+    },
+    { verb: 'compaction', revision: rng.between(1, revision), physical: rng.chance(1, 2) },
+    { verb: 'defragment' },
+    {
+      verb: 'watch',
+      key: 'a',
+      revision: rng.below(revision + 1),
+      prevKv: false,
+      filters: [],
+      progressNotify: false,
+    },
+    { verb: 'alarm-disarm', id: '0', alarm: 'NOSPACE' },
+  ]
+  const request = rng.pick(requests)
+  return request === null ? null : { kind: 'client', client: 'c9', request, to: [to] }
+}

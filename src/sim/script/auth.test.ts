@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest'
+
+import { defaultConfig } from '../../model/recording/config.ts'
+import { parseLabScript } from '../../model/script/lab-script.ts'
+import type { ReleaseName } from '../../model/releases/releases.ts'
+import { Simulation } from '../cluster/simulation.ts'
+import { LabRunner } from './lab-runner.ts'
+
+const SETUP = `wait until leader
+etcdctl user add root:rt
+etcdctl user add alice:pw
+etcdctl role add r
+etcdctl role grant-permission r readwrite app/ --prefix
+etcdctl user grant-role alice r
+etcdctl auth enable
+`
+
+/** What each line after the setup printed, and its exit code. */
+function play(script: string, release: ReleaseName, config = {}): readonly string[] {
+  const lines = parseLabScript(SETUP + script)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabRunner(Simulation.create(1, { ...defaultConfig(3, release), fsyncMs: 1, ...config }))
+  return runner
+    .runScript(lines.value)
+    .filter((_, place) => lines.value[place]?.action.kind === 'etcdctl')
+    .slice(SETUP.split('\n').length - 2)
+    .map(({ stdout, stderr, exit }) => `${stdout}${stderr}${exit}`)
+}
+
+test.each(['3.4', '3.7'] as const)(
+  '%s: who may do what survives the power, and reaches a member whose log begins behind it',
+  (release) => {
+    const small = { snapshotCount: 10, snapshotCatchUpEntries: 2 }
+    const puts = 'etcdctl --user=alice:pw put app/1 1\n'.repeat(12)
+    const said = play(
+      `crash n3
+${puts}crash n1
+crash n2
+restart n1
+restart n2
+restart n3
+wait until healthy
+etcdctl --endpoints=127.0.0.1:32379 --user=alice:pw get app/1 --consistency=s
+etcdctl --endpoints=127.0.0.1:32379 --user=alice:pw get b
+etcdctl --endpoints=127.0.0.1:32379 get b`,
+      release,
+      small,
+    )
+    expect(said.slice(-3)).toEqual([
+      'app/1\n1\n0',
+      'Error: etcdserver: permission denied\n1',
+      'Error: etcdserver: user name is empty\n1',
+    ])
+  },
+)
+
+test('a lease runs out though nobody may revoke it', () => {
+  const said = play(
+    `etcdctl --user=root:rt lease grant 2
+etcdctl --user=root:rt put other 1 --lease=$lease
+wait 6s
+etcdctl --user=root:rt get other`,
+    '3.7',
+  )
+  expect(said.slice(1)).toEqual(['OK\n0', '0'])
+})
+
+test('every use of --user is an entry of the log, and one more before a stream', () => {
+  const lines = parseLabScript(`${SETUP}etcdctl --user=root:rt get a
+etcdctl --user=root:rt watch a &
+wait 1s`)
+  if (!lines.ok) throw new Error(lines.error)
+  const sim = Simulation.create(1, defaultConfig(1, '3.7'))
+  new LabRunner(sim).runScript(lines.value)
+  const entries = sim.trace.since(0).flatMap((event) => (event.kind === 'appended' ? event.entries : []))
+  expect(entries.filter(({ kind }) => kind === 'auth').map(({ value }) => value)).toEqual([
+    'user add root',
+    'user add alice',
+    'role add r',
+    'role grant permission r',
+    'user grant role alice r',
+    'auth enable',
+    'role add root',
+    'user grant role root root',
+    'auth enable',
+    ...Array.from({ length: 3 }, () => 'authenticate root'),
+  ])
+})
+
+test.each(['3.4', '3.7'] as const)('%s: a member that was never asked took no time to answer', (release) => {
+  const [line = ''] = play(
+    'etcdctl --endpoints=127.0.0.1:2379 --user=root:no endpoint health -w json',
+    release,
+  )
+  const error = 'etcdserver: authentication failed, invalid user ID or password'
+  const endpoint = '127.0.0.1:2379'
+  expect(JSON.parse(line.split('\n')[0] ?? '')).toEqual([{ endpoint, health: false, took: '', error }])
+})

@@ -1,0 +1,286 @@
+import { expect, it } from 'vitest'
+import { serverFlag, serverFlags } from '../../etcd/etcdctl/server-flags.ts'
+import { defaultConfig } from '../../model/recording/config.ts'
+import { MINORS, type ReleaseName } from '../../model/releases/releases.ts'
+import { parseLabScript } from '../../model/script/lab-script.ts'
+import { openingOf } from '../../model/script/script-opening.ts'
+import { Simulation } from '../cluster/simulation.ts'
+import { LabRunner } from './lab-runner.ts'
+import { serverStart } from './server-start.ts'
+import { play } from '../../../tests/support/play.ts'
+
+/** A flag of `etcd` does what it says, and here is what shows it; or it is refused in one sentence. */
+
+interface Shown {
+  readonly release?: ReleaseName
+  readonly members?: number
+  readonly before?: string
+  /** How n1 starts, with the flag. */
+  readonly line: string
+  readonly after?: string
+  /** In what is said, written and done from there on; without the flag it does not stand there. */
+  readonly shows: RegExp
+}
+
+const PUTS = Array.from({ length: 12 }, (_, i) => `etcdctl put k${i} ${'v'.repeat(300)}`).join('\n')
+const ADDRESS = 'http://127.0.0.1:7000'
+const OTHERS = 'etcd --name n2\netcd --name n3'
+const WRITTEN = 'wait until healthy\netcdctl put a QQQQQQQQQQQQQQQQQQQQ\nwait 1s'
+const DAMAGE = 'flip-byte MEMBER db 8712\nflip-byte MEMBER db 12808'
+const LEFT_ALONE = `etcd --name n1 --initial-cluster=n1=http://127.0.0.1:2380,n2=http://127.0.0.1:22380
+wait 1s
+crash n1`
+
+const SHOWN: Readonly<Record<string, Shown>> = {
+  name: {
+    line: '--name=blue --data-dir=n1.etcd --initial-cluster=blue=http://127.0.0.1:2380',
+    after: 'etcdctl member list',
+    shows: /started, blue/,
+  },
+  'data-dir': {
+    line: '--name=n1 --data-dir=other',
+    after: 'stop n1\netcdutl snapshot status other/member/snap/db',
+    shows: /^[\da-f]+, \d+, /m,
+  },
+  'initial-cluster': {
+    line: `--name=n1 --initial-cluster=n1=${ADDRESS} --initial-advertise-peer-urls=${ADDRESS}`,
+    after: 'etcdctl member list',
+    shows: /started, n1, \S+:7000/,
+  },
+  'initial-advertise-peer-urls': {
+    line: `--name=n1 --initial-cluster=n1=${ADDRESS} --initial-advertise-peer-urls=${ADDRESS}`,
+    after: 'etcdctl member list',
+    shows: /started, n1, \S+:7000/,
+  },
+  'initial-cluster-state': {
+    line: '--name=n1 --initial-cluster-state=existing',
+    shows: /could not retrieve cluster information/,
+  },
+  'initial-cluster-token': {
+    line: '--name=n1 --initial-cluster-token=blue',
+    after: 'etcdctl endpoint status',
+    shows: /, 68d1b60c/,
+  },
+  'advertise-client-urls': {
+    line: '--name=n1 --advertise-client-urls=http://127.0.0.1:7001',
+    after: 'etcdctl member list',
+    shows: /:7001/,
+  },
+  'listen-client-urls': {
+    line: '--name=n1 --listen-client-urls=http://127.0.0.1:7001',
+    shows: /--advertise-client-urls is required/,
+  },
+  'listen-peer-urls': {
+    line: '--name=n1 --initial-advertise-peer-urls=http://127.0.0.1:2380 --listen-peer-urls=http://127.0.0.1:1',
+    shows: /needs the ports/,
+  },
+  'force-new-cluster': {
+    members: 2,
+    before: LEFT_ALONE,
+    line: '--name=n1 --force-new-cluster',
+    after: 'wait 3s\netcdctl member list',
+    shows: /started, n1/,
+  },
+  'quota-backend-bytes': {
+    line: '--name=n1 --quota-backend-bytes=100000',
+    after: 'etcdctl endpoint status',
+    shows: /, 100 kB, /,
+  },
+  'snapshot-count': { line: '--name=n1 --snapshot-count=5', after: PUTS, shows: /snapshot at \d+/ },
+  'snapshot-catchup-entries': {
+    line: '--name=n1 --snapshot-count=5 --snapshot-catchup-entries=2',
+    after: PUTS,
+    shows: /log from 1\d/,
+  },
+  'max-snapshots': {
+    release: '3.5',
+    line: '--name=n1 --snapshot-count=2 --max-snapshots=1',
+    after: `${PUTS}\nwait 31s`,
+    shows: /^1 snap files/m,
+  },
+  'max-wals': {
+    line: '--name=n1 --snapshot-count=2 --snapshot-catchup-entries=1 --max-wals=1',
+    after: `${PUTS}\nwait 31s`,
+    shows: /^[12] wal files/m,
+  },
+  'pre-vote': { line: '--name=n1 --pre-vote=false', shows: /files\ncampaigns: election/ },
+  'strict-reconfig-check': {
+    line: '--name=n1 --strict-reconfig-check=false',
+    after: `etcdctl member add n2 --peer-urls=http://127.0.0.1:22380
+etcdctl member add n3 --peer-urls=http://127.0.0.1:32380`,
+    shows: /deadline exceeded|timed out/,
+  },
+  'auto-compaction-mode': {
+    line: '--name=n1 --auto-compaction-mode=revision --auto-compaction-retention=1',
+    after: `${PUTS}\nwait 301s\netcdctl get k0 --rev=2`,
+    shows: /has been compacted/,
+  },
+  'auto-compaction-retention': {
+    line: '--name=n1 --auto-compaction-mode=revision --auto-compaction-retention=1',
+    after: `${PUTS}\nwait 301s\netcdctl get k0 --rev=2`,
+    shows: /has been compacted/,
+  },
+  'max-request-bytes': {
+    line: '--name=n1 --max-request-bytes=100',
+    after: PUTS,
+    shows: /request is too large/,
+  },
+  'max-txn-ops': {
+    line: '--name=n1 --max-txn-ops=1',
+    after: String.raw`printf '\n\nput a 1\nput b 2\n\n' | etcdctl txn`,
+    shows: /too many operations in txn request/,
+  },
+  'unsafe-no-fsync': {
+    line: '--name=n1 --unsafe-no-fsync',
+    after: 'etcdctl put a 1\nwait 1s\ncrash n1\nrestart n1\nwait 3s\netcdctl get a -w json',
+    shows: /"revision":1,/,
+  },
+  'corrupt-check-time': {
+    members: 3,
+    before: OTHERS,
+    line: '--name=n1 --corrupt-check-time=3s',
+    after: `${WRITTEN}
+transfer n1
+wait 1s
+stop n2
+${DAMAGE.replaceAll('MEMBER', 'n2')}
+restart n2
+wait 5s
+etcdctl alarm list
+etcdctl put b 1`,
+    shows: /alarm:CORRUPT\s+Error: etcdserver: corrupt cluster/,
+  },
+  'feature-gates': {
+    members: 3,
+    before: `etcd --name n1\n${OTHERS}\n${WRITTEN}\nstop n1\n${DAMAGE.replaceAll('MEMBER', 'n1')}`,
+    line: '--name=n1 --feature-gates=InitialCorruptCheck=true',
+    shows: /found data inconsistency with peers/,
+  },
+  'experimental-initial-corrupt-check': {
+    members: 3,
+    release: '3.6',
+    before: `etcd --name n1\n${OTHERS}\n${WRITTEN}\nstop n1\n${DAMAGE.replaceAll('MEMBER', 'n1')}`,
+    line: '--name=n1 --experimental-initial-corrupt-check',
+    shows: /found data inconsistency with peers/,
+  },
+}
+
+/** All that can be seen from the start of n1 on. */
+function seen({ release = '3.7', members = 1, before = '', line, after = '' }: Shown): string {
+  const script = `set members=${members}
+set release=${release}
+set autoStart=false
+set walSegmentBytes=${members === 1 ? 1000 : 64000000}
+${before}
+etcd ${line}
+wait 2s
+${after}`
+  const lines = parseLabScript(script)
+  const opening = openingOf(script, defaultConfig(members, release))
+  if (!lines.ok || !opening.ok) throw new Error(`the script can be read: ${lines.ok ? '' : lines.error}`)
+  const sim = Simulation.create(1, opening.value.config)
+  const results = new LabRunner(sim).runScript(lines.value)
+  const from = results.findIndex((one) => one.line === `etcd ${line}`)
+  const member = sim.member('n1')
+  const files = (end: string): number => member.disk.paths().filter((path) => path.endsWith(end)).length
+  const told = sim.trace.since(0).flatMap((event) => {
+    if (event.kind === 'snapshot-saved') return [`snapshot at ${event.index}`]
+    return event.kind === 'campaign' ? [`campaigns: ${event.type}`] : []
+  })
+  return [
+    ...results.slice(from).map(({ stdout, stderr }) => stdout + stderr),
+    `log from ${member.server?.node.storage.firstIndex() ?? 0}`,
+    `${files('.snap')} snap files`,
+    `${files('.wal')} wal files`,
+    ...told,
+  ].join('\n')
+}
+
+it.each(Object.entries(SHOWN))('--%s does what it says', (flag, shown) => {
+  expect(seen(shown)).toMatch(shown.shows)
+  const without = shown.line.replace(new RegExp(` ?--${flag}(=\\S+)?`), '')
+  expect(seen({ ...shown, line: without.trim() })).not.toMatch(shown.shows)
+})
+
+it.each(MINORS)('every other flag of etcd %s says in one sentence that it does nothing', (release) => {
+  const sim = Simulation.create(1, { ...defaultConfig(1, release), autoStart: false })
+  const present = (flag: string): string => flag.replace('experimental-', '')
+  const others = serverFlags(release).filter((flag) => !(flag in SHOWN) && !(present(flag) in SHOWN))
+  const start = (flag: string, value: string) =>
+    serverStart(sim, 'you', ['--name=n1', `--${flag}=${value}`], new Map())
+  expect(others.length).toBeGreaterThan(60)
+  for (const flag of others) {
+    const values =
+      serverFlag(flag, release) === 'truth'
+        ? ['true', 'false']
+        : [flag === 'election-timeout' ? '1700' : '17']
+    const refused = values.flatMap((value) => {
+      const started = start(flag, value)
+      return started.does === 'refused' ? [started.why.split(':')[0]] : []
+    })
+    expect(refused).toEqual([`--${flag} does nothing here`])
+  }
+})
+
+it('the alarm CORRUPT comes back while the damaged member stays, and ends when it is removed', () => {
+  const { out } = play(`set release=3.7
+set autoStart=false
+${['n1', 'n2', 'n3'].map((name) => `etcd --name ${name} --corrupt-check-time=3s`).join('\n')}
+${WRITTEN}
+transfer n1
+wait 1s
+stop n2
+${DAMAGE.replaceAll('MEMBER', 'n2')}
+restart n2
+wait 6s
+etcdctl alarm disarm
+wait 4s
+etcdctl put b 1
+etcdctl member remove $n2
+etcdctl alarm disarm
+wait 4s
+etcdctl put b 1`)
+  expect(out.at(-5)).toContain('corrupt cluster')
+  expect(out.at(-1)).toBe('OK\n')
+})
+
+it.each([
+  ['--election-timeout=false', /parse error/],
+  ['--enable-pprof=T', /does nothing here/],
+  ['--listen-peer-urls=http://127.0.0.1:9999', /nobody finds the member/],
+  ['--feature-gates=InitialCorruptCheck=yes', /invalid value of InitialCorruptCheck=yes/],
+])('%s starts nobody', (flag, said) => {
+  expect(play(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(said)
+})
+
+it('a machine takes the flags of the release that it runs, and truths as Go spells them', () => {
+  const { sim } = play(`set release=3.5
+wait until leader
+upgrade n2 3.6
+wait 3s
+stop n2
+etcd --name n2 --corrupt-check-time=3s --feature-gates=InitialCorruptCheck=True`)
+  expect(sim.member('n2').server?.options.config).toMatchObject({
+    checkMicros: 3_000_000,
+    checksAtStart: true,
+  })
+})
+
+it('with --unsafe-no-fsync a slow disk holds nobody up, and the next start without it writes for good', () => {
+  const { out } = play(`set members=1
+set autoStart=false
+etcd --name n1 --unsafe-no-fsync
+wait until leader
+slow-disk n1 20s
+etcdctl put a 1
+slow-disk n1 4ms
+stop n1
+etcd --name n1
+wait until leader
+etcdctl put b 2
+crash n1
+restart n1
+wait until leader
+etcdctl get b`)
+  expect([out[5], out.at(-1)]).toEqual(['OK\n', 'b\n2\n'])
+})

@@ -1,0 +1,166 @@
+import { expect, test } from 'vitest'
+
+import { proseText } from '../../model/story/page.ts'
+import { checkStory } from './check-story.ts'
+import { playStory } from './play-story.ts'
+
+/** Little, so that nobody waits for what takes too much. */
+const COSTS = { steps: 100_000, bytes: 50_000_000 }
+
+const STORY = `# The leader dies
+
+\`\`\`lab
+set members=3
+campaign n1
+wait until n1 leads and everybody is up
+etcdctl put color red
+\`\`\`
+
+n1 leads, and {red} has its ok.
+
+\`\`\`lab
+crash n1                # decides
+\`\`\`
+
+n1 fails.
+
+**Is red lost?**
+
+- [ ] Yes
+
+  \`\`\`lab
+  set rulesOff=stale-log-vote-check
+  wait until somebody leads
+  \`\`\`
+
+  {leader} leads.
+- [x] No
+
+\`\`\`lab
+wait until the leader has color=red
+\`\`\`
+
+{leader} leads after {seconds without a leader} seconds.
+`
+
+function faultOf(...changes: readonly (readonly [string, string])[]): string {
+  const text = changes.reduce((all, [from, to]) => {
+    expect(all).toContain(from)
+    return all.replace(from, to)
+  }, STORY)
+  const { fault } = checkStory(text, { seed: 1, costs: COSTS })
+  return fault === null ? '' : `line ${fault.line}: ${fault.text}`
+}
+
+test('a story is told with the words of its run', () => {
+  const { title, fault, told } = checkStory(STORY, { seed: 1 })
+  expect({ title, fault }).toEqual({ title: 'The leader dies', fault: null })
+  expect(told.map(({ line }) => line)).toEqual([10, 16, 27, 34])
+  expect(told.at(-1)?.facts).toMatchObject({
+    leader: { kind: 'member' },
+    'seconds without a leader': { kind: 'number' },
+  })
+})
+
+test.each([
+  ['no title', [['# The', 'The']], 'line 1: a story begins with its title: # The leader dies'],
+  [
+    'a block without an end',
+    [['color red\n```', 'color red']],
+    'line 3: this block has no end: a line with ``` is missing',
+  ],
+  [
+    'a mark',
+    [['```lab\nwait', '```lab agian\nwait']],
+    'line 30: "lab" may be followed by again, anew, beside, solution or near-miss, not by "agian"',
+  ],
+  [
+    'two questions at one stop',
+    [['\n```lab\nwait until the leader', '\nAnd?\n\n- [x] Yes\n\n```lab\nwait until the leader']],
+    /a stop has one question/,
+  ],
+  ['no right answer', [['[x]', '[ ]']], 'line 20: no answer is right: mark one - [x]'],
+  [
+    'a condition',
+    [['somebody leads', 'n2 is leading']],
+    'line 24: no condition reads "n2 is leading". Do you mean "n2 leads"?',
+  ],
+  [
+    'a place',
+    [['{leader} leads.', '{laeder} leads.']],
+    'line 27: there is no {laeder}. Do you mean {leader}?',
+  ],
+  [
+    'set too late',
+    [['crash n1 ', 'set members=5\ncrash n1 ']],
+    'line 13: "set" stands where a run begins: in its first block, under an answer, or behind "lab again"',
+  ],
+  ['a refused line', [['crash n1 ', 'restart n2\ncrash n1 ']], 'line 13: n2 is running already'],
+  [
+    'true before',
+    [['the leader has color=red', 'n1 is down']],
+    'line 31: "n1 is down" has been true since line 13: nothing happened that this line waits for',
+  ],
+  [
+    'never true',
+    [
+      ['crash n1 ', 'partition n1 | n2 | n3\ncrash n1 '],
+      ['the leader has color=red', 'somebody leads'],
+    ],
+    'line 25: a minute went by, and nobody led',
+  ],
+  [
+    'a false check',
+    [['crash n1 ', 'check n2 leads\ncrash n1 ']],
+    'line 13: "n2 leads" is not true here: n1 leads',
+  ],
+  [
+    'a line that decides nothing',
+    [['put color red', 'put color red # decides\nheal # decides']],
+    'line 8: this line decides nothing: the story is as true without it',
+  ],
+  [
+    'too much work',
+    [
+      ['set members=3', 'set members=7\nset workload=1000'],
+      ['crash n1 ', 'wait 3600s\ncrash n1 '],
+    ],
+    /^line \d+: this \w+ more .* than a story may/,
+  ],
+] as const)('it is said what is wrong: %s', (_, changes, said) => {
+  expect(faultOf(...changes)).toEqual(typeof said === 'string' ? said : expect.stringMatching(said))
+})
+
+test('an exercise needs a goal that is false at first, and a solution that reaches it', () => {
+  const exercise = (goal: string, solution: string): string =>
+    `# Make n2 lead\n\n\`\`\`lab\ncampaign n1\nwait until n1 leads and everybody is up\ngoal ${goal}\n\`\`\`\n\nMake n2 the leader.\n\n\`\`\`lab solution\n${solution}\n\`\`\`\n`
+  const fault = (goal: string, solution: string): string | undefined =>
+    checkStory(exercise(goal, solution), { seed: 1 }).fault?.text
+  expect(fault('n2 leads', 'transfer n2')).toBeUndefined()
+  expect(fault('n2 leads', 'transfer n3')).toBe('the solution does not reach "n2 leads"')
+  expect(fault('n1 leads', 'transfer n2')).toBe('"n1 leads" is true before anybody has done anything')
+})
+
+const BEGUN = '# A stranger\n\n~~~lab\nwait until everybody is up\n~~~\n\n'
+
+test.each([
+  ['a megabyte of text', 'word '.repeat(210_000), 'letters at most'],
+  ['quotes in quotes', `${'> '.repeat(40_000)}x`, 'too deep'],
+  ['a condition without an end', `~~~lab\ncheck ${'not '.repeat(30_000)}n1 leads\n~~~`, 'letters at most'],
+  ['thousands of stops', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'stops and answers at most'],
+  ['thousands of clusters', '~~~lab anew\nset members=9\n~~~\n\n'.repeat(3000), 'more work'],
+  ['thousands of starts', `~~~lab\n${'crash n1\nrestart n1\n'.repeat(5000)}~~~`, 'more work'],
+])('a stranger’s page with %s ends with one sentence', (_, rest, said) => {
+  const { fault } = checkStory(BEGUN + rest, { seed: 1, costs: { ...COSTS, steps: 15_000 } })
+  expect(fault?.text).toContain(said)
+})
+
+test('in a stranger’s page HTML is text, nothing is loaded, and a link leads nowhere', () => {
+  const said = 'See <img src=x onerror=alert(1)> ![a](https://example.org/a.png) [this](javascript:alert(1)).'
+  const played = playStory(BEGUN + said, { seed: 1, stranger: true })
+  const say = played.ok ? (played.value.stops[0]?.say ?? []) : []
+  expect(proseText(say)).toBe(
+    'See <img src=x onerror=alert(1)> ![a](https://example.org/a.png) this (javascript:alert(1)).',
+  )
+  expect(say.filter(({ href }) => href !== null)).toEqual([])
+})

@@ -1,0 +1,78 @@
+import { ok, refuse, type Result } from '../../base/result.ts'
+import { isByHand } from '../../model/input/by-hand.ts'
+import { START, type Pos } from '../../model/position.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { settingText } from '../../model/recording/settings.ts'
+import { Goals } from '../../model/story/goals.ts'
+import { faultText } from '../../model/story/page.ts'
+import { actsEarly, beginsWith, type Grade } from '../../model/story/story.ts'
+import { BudgetSpent } from './budget.ts'
+import { GoalWatch } from './goal-watch.ts'
+import { openStory, playOutline, playStory } from './play-story.ts'
+
+/** Grades the run in a submitted link. If `run` is null, grades the untouched start of the exercise. */
+export function gradeAttempt(
+  text: string,
+  run: { readonly recording: Recording; readonly until: Pos } | null,
+): Result<Grade> {
+  if (run !== null) return gradeRun(text, run.recording, run.until)
+  const played = playStory(text, { seed: 1 })
+  if (!played.ok) return refuse(faultText(played.error))
+  const [start] = played.value.runs
+  return start === undefined ? refuse('this story has no goal') : gradeRun(text, start.recording, START)
+}
+
+/**
+ * Grades a run, up to `until`, against the exercise in `text`. Any seed counts unless the page sets one. Returns an
+ * error if the page is invalid or has no goal, or if the run exceeds the step budget.
+ */
+export function gradeRun(text: string, recording: Recording, until: Pos): Result<Grade> {
+  const opened = openStory(text)
+  if (!opened.ok) return refuse(faultText(opened.error))
+  const { page, outline } = opened.value
+  const { seed, config, inputs } = recording
+  const settings = Object.fromEntries(outline.free.map((key) => [key, settingText(config, key)]))
+  const played = playOutline(page, outline, { seed, settings })
+  if (!played.ok) return refuse(faultText(played.error.fault))
+  const { task, runs, title } = played.value
+  const start = runs[0]?.recording
+  if (task === null || start === undefined) return refuse('this story has no goal')
+  const differs = differences(config, start.config)
+  if (!beginsWith(recording, start)) differs.push('start')
+  if (outline.seed !== null && seed !== outline.seed) differs.push('seed')
+  const { goals, begins } = task
+  if (differs.length === 0 && actsEarly(recording, start, begins)) differs.push('start')
+  try {
+    const watch = differs.length > 0 ? null : new GoalWatch(recording, begins, new Goals(outline), outline)
+    const solvedAt = watch?.solvedAt(until) ?? null
+    const own = inputs
+      .slice(0, solvedAt === null ? undefined : watch?.inputsDone)
+      .filter((_, place) => place >= start.inputs.length && watch?.others.done.has(place) !== true)
+    if (watch !== null && task.covered && !own.every(({ input }) => isByHand(input))) differs.push('cover')
+    if (own.some(({ pos }) => pos.at > (watch?.missing?.pos.at ?? Infinity))) differs.push('after')
+    const at = differs.length > 0 ? null : solvedAt
+    const actions = own.length
+    const { parts = [], closest = null } = (differs.length > 0 ? null : watch) ?? {}
+    return ok({
+      title,
+      goals,
+      begins,
+      given: start.inputs.length,
+      solved: at !== null,
+      at,
+      actions,
+      differs,
+      parts,
+      closest,
+    })
+  } catch (error) {
+    if (error instanceof BudgetSpent) return refuse('this run is too long to be judged')
+    throw error
+  }
+}
+
+function differences(one: ClusterConfig, other: ClusterConfig): string[] {
+  const keys = new Set([...Object.keys(one), ...Object.keys(other)]) as ReadonlySet<keyof ClusterConfig>
+  return [...keys].filter((key) => JSON.stringify(one[key]) !== JSON.stringify(other[key]))
+}

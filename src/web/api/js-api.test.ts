@@ -1,0 +1,133 @@
+import { afterEach, expect, test, vi } from 'vitest'
+
+import { createSession } from '../session/create-session.ts'
+import type { Session } from '../session/session.ts'
+import type { SessionOptions } from '../session/session-options.ts'
+import { OPENING } from '../../model/recording/opening.ts'
+import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
+import { createApi } from './js-api.ts'
+import type { Etcdscope } from '../../embed/element/api.d.ts'
+
+let session: Session | null = null
+afterEach(() => session?.dispose())
+
+async function api(view: SessionOptions['view'] = {}): Promise<Etcdscope> {
+  session = createSession({
+    spawn: spawnInProcess,
+    recording: OPENING,
+    at: null,
+    view,
+    play: false,
+    page: 'https://example.org/',
+  })
+  const made = createApi(session)
+  await made.ready()
+  return made
+}
+
+test('its state is plain data of the moment shown', async () => {
+  const page = await api()
+  await page.seek('2.5s')
+  const state = page.state()
+  expect(state).toMatchObject({ seed: 12, leader: 'n3', playing: false, speed: 'director', violations: [] })
+  expect(state.members.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5'])
+  expect(state.traceHash).toBe(page.traceHash())
+  expect(state.narration).toMatch(/\w/)
+  expect(JSON.parse(JSON.stringify(state))).toEqual(state)
+})
+
+test('a line ends in virtual time, and lines queue', async () => {
+  const page = await api()
+  const [leader, put, get] = await Promise.all([
+    page.act('wait until leader'),
+    page.act('etcdctl put a 1'),
+    page.act('etcdctl get a'),
+  ])
+  expect([leader.exit, put.stdout, get.stdout]).toEqual([0, 'OK\n', 'a\n1\n'])
+  expect(page.state().client.map(({ line }) => line)).toEqual([
+    'wait until leader',
+    'etcdctl put a 1',
+    'etcdctl get a',
+  ])
+  expect((await page.act('frobnicate')).exit).toBe(2)
+})
+
+test('it tells elections, commits and steps, until it is asked to stop', async () => {
+  const page = await api()
+  const elections = vi.fn()
+  const steps = vi.fn()
+  page.on('election', elections)
+  const stop = page.on('step', steps)
+  await page.seek('next election')
+  expect(elections).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ leader: 'n3' }))
+  expect(steps).toHaveBeenCalled()
+  stop()
+  const before = steps.mock.calls.length
+  await page.seek('0.2s')
+  expect(elections).toHaveBeenCalledTimes(1)
+  expect(steps).toHaveBeenCalledTimes(before)
+})
+
+test.each([
+  ['seek', (page: Etcdscope) => page.seek('soon')],
+  ['load', (page: Etcdscope) => page.load({})],
+  ['a broken recording', (page: Etcdscope) => page.load({ recording: { seed: 1 } })],
+  ['a lesson', (page: Etcdscope) => page.load({ lesson: 'x' })],
+  ['a step', (page: Etcdscope) => page.load({ scene: 'two-majorities', step: 0 })],
+  ['step', (page: Etcdscope) => page.step(0.5)],
+  ['undo', (page: Etcdscope) => page.undo()],
+])('%s rejects with a sentence what it cannot do', async (_what, call) => {
+  const page = await api()
+  const hash = page.traceHash()
+  await expect(call(page)).rejects.toThrow(/\w+/)
+  expect(page.traceHash()).toBe(hash)
+})
+
+test('a recording that was taken is loaded again, and its link is one address', async () => {
+  const page = await api()
+  await page.act('wait 2s')
+  await page.act('crash leader')
+  await page.act('wait 3s')
+  const [hash, at] = [page.traceHash(), page.state().at]
+  const recording = page.recording()
+  expect(page.link()).toMatch(/^https:\/\/example\.org\/#v=1&t=/)
+  await page.load({ seed: 3 })
+  await page.load({ recording })
+  await page.seek(at)
+  expect(page.traceHash()).toBe(hash)
+})
+
+test.each([
+  [{ scene: 'two-majorities' }, '#scene=two-majorities'],
+  [{ scene: 'two-majorities', step: 2 }, '#scene=two-majorities&step=2'],
+  [{ lesson: 'why-a-majority', step: 2 }, '#lesson=why-a-majority&step=2'],
+])('load(%o) opens that step of the guide', async (source, address) => {
+  const page = await api()
+  const before = page.traceHash()
+  await page.load(source)
+  expect(page.link()).toBe(`https://example.org/${address}`)
+  expect(page.traceHash()).not.toBe(before)
+})
+
+test('it tells the steps of a lesson that are entered, not the one that is open when it is asked to', async () => {
+  const page = await api({ motion: 'reduced' })
+  await page.load({ lesson: 'why-a-majority' })
+  const steps = vi.fn()
+  page.on('lessonStep', steps)
+  session?.story.send({ type: 'BACK' })
+  expect(steps).not.toHaveBeenCalled()
+  session?.story.send({ type: 'NEXT' })
+  await vi.waitFor(() => expect(steps).toHaveBeenCalled())
+  expect(steps).toHaveBeenCalledExactlyOnceWith({
+    event: 'lessonStep',
+    lesson: 'why-a-majority',
+    step: 2,
+  })
+})
+
+test('load({ exercise }) begins it, and its link holds what was done since', async () => {
+  const page = await api()
+  await page.load({ exercise: 'n3-leads' })
+  await page.act('crash n1')
+  expect(page.link()).toMatch(/#v=1&exercise=n3-leads&t=.*&r=/)
+})

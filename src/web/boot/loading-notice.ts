@@ -1,0 +1,42 @@
+import type { Lang } from '../../base/lang.ts'
+import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
+import { dropPoster } from './story-poster.ts'
+
+const SLOW_AFTER_MS = 8000
+
+/**
+ * Shows a notice while loading takes long, and an error if the page script fails to load or throws while it starts. The notice only informs: nothing is ever
+ * canceled for being slow.
+ * @param pageScript The `src` attribute of the page script.
+ */
+export function watchLoading(lang: Lang, pageScript: string): void {
+  const notice = Object.assign(document.createElement('p'), { id: 'loading-notice', lang })
+  const show = (role: 'status' | 'alert', text: string): void => {
+    notice.setAttribute('role', role)
+    document.body.append(notice)
+    notice.textContent = text
+  }
+  const timer = setTimeout(() => show('status', LOADING_TEXTS[lang].slow), SLOW_AFTER_MS)
+
+  const html = document.documentElement
+  const observer = new MutationObserver(() => {
+    if (html.dataset.etcdscope === 'loading' && document.querySelector('#root [role=alert]') === null) return
+    observer.disconnect()
+    clearTimeout(timer)
+    notice.remove()
+  })
+  observer.observe(html, { subtree: true, childList: true, attributeFilter: ['data-etcdscope'] })
+
+  // Load errors do not bubble, so listen in the capture phase.
+  addEventListener(
+    'error',
+    (event: Event) => {
+      const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
+      if (url !== new URL(pageScript, location.href).href || html.dataset.etcdscope !== 'loading') return
+      clearTimeout(timer)
+      dropPoster()
+      show('alert', LOADING_TEXTS[lang].failed)
+    },
+    { capture: true },
+  )
+}

@@ -1,0 +1,83 @@
+import type { EntryStands } from '../../../model/claims/claim.ts'
+import { b, count, member, members, p, term, type Carried, type Part, type SayFact } from '../part.ts'
+
+/** How one entry stands: `On 3 disks of 5, yet not committed: n2 has counted 2.` */
+export const entry: SayFact<EntryStands> = { en: sentenceEn, zh: sentenceZh }
+
+function sentenceEn(s: Carried<EntryStands>): readonly Part[] {
+  const disks = disksEn(s)
+  const leader = s.leader === null ? p`` : member(s.leader)
+  const other = s.other?.leader == null ? p`another leader` : member(s.other.leader)
+  const otherTerm = s.other === null ? p`` : term(s.other.term, 'en')
+  switch (s.fate) {
+    case 'committed':
+      return p`${b`Committed`}: ${disks}; ${s.applied.length === 0 ? 'nobody who runs has applied it' : p`applied on ${members(s.applied, 'en')}`}.`
+    case 'struck':
+      return p`${b`Struck out`}: ${otherTerm} has committed another entry here, made by ${other}. It is still ${disks}, until they hear of it.`
+    case 'lost':
+      return p`${b`Committed, and lost`}: ${other} leads ${otherTerm} and has committed without it. It is still ${disks}.`
+    case 'counting':
+      if (s.joint !== null)
+        return p`${b`Not committed`}: ${disks}; the majorities are ${s.joint.now.quorum} and ${s.joint.old.quorum}.`
+      return s.reach < s.quorum
+        ? p`${b`Not committed`}: ${disks}, and ${leader} reaches only ${s.reach} of the ${s.quorum} it needs, so here it cannot commit.`
+        : p`${b`Not committed`}: ${disks}, and ${s.lacks} more ${count(s.lacks, 'disk makes', 'disks make')} the quorum of ${s.quorum}.`
+    case 'unheard':
+      return s.joint === null
+        ? p`${b`Not committed`}: ${disks}, but ${leader} has heard of ${s.counted.length}, and it needs ${s.quorum}.`
+        : p`${b`Not committed`}: ${disks}, but ${leader} has not heard of both majorities.`
+    case 'outrun':
+      return p`${b`Not committed`}: ${disks}, but ${leader} gets confirmations of entries that its own log does not have.`
+    case 'old-term':
+      return p`${b`Not committed`}: ${disks}, but ${leader} leads ${term(s.leaderTerm, 'en')} and may count only entries of its own term (§5.4.2).`
+    case 'rivalled':
+      return p`${b`Not committed`}: ${disks}, and ${other} leads ${otherTerm} without it.`
+    case 'leaderless':
+      return p`${b`Not committed`}: ${disks}, and no leader has it to count its copies.`
+  }
+}
+
+function disksEn({ holders, voters, joint }: Carried<EntryStands>): readonly Part[] {
+  return joint === null
+    ? p`on ${holders.length} ${count(holders.length, 'disk', 'disks')} of ${voters}`
+    : p`on ${joint.now.held} of ${joint.now.voters} incoming and ${joint.old.held} of ${joint.old.voters} outgoing disks`
+}
+
+function disksZh({ holders, voters, joint }: Carried<EntryStands>): readonly Part[] {
+  return joint === null
+    ? p`${voters} 块磁盘里有 ${holders.length} 块存着它`
+    : p`新配置 ${joint.now.voters} 块磁盘里有 ${joint.now.held} 块存着它，旧配置 ${joint.old.voters} 块里有 ${joint.old.held} 块`
+}
+
+function sentenceZh(s: Carried<EntryStands>): readonly Part[] {
+  const disks = disksZh(s)
+  const leader = s.leader === null ? p`` : member(s.leader)
+  const other = s.other?.leader == null ? p`另一个领导者` : member(s.other.leader)
+  const otherTerm = s.other === null ? p`` : term(s.other.term, 'zh')
+  switch (s.fate) {
+    case 'committed':
+      return p`${b`已提交`}：${disks}；${s.applied.length === 0 ? '在运行的成员都还没有应用它' : p`${members(s.applied, 'zh')} 已经应用`}。`
+    case 'struck':
+      return p`${b`已作废`}：${otherTerm}在这个位置提交了别的条目，是 ${other} 写的。现在${disks}，收到消息就会截掉。`
+    case 'lost':
+      return p`${b`提交过，却丢了`}：${other} 领导${otherTerm}，提交的日志里没有它。现在${disks}。`
+    case 'counting':
+      if (s.joint !== null)
+        return p`${b`还没提交`}：${disks}；过半要 ${s.joint.now.quorum} 块和 ${s.joint.old.quorum} 块。`
+      return s.reach < s.quorum
+        ? p`${b`还没提交`}：${disks}；${leader} 只联系得上 ${s.reach} 个，需要 ${s.quorum} 个，所以在这边提交不了。`
+        : p`${b`还没提交`}：${disks}，再有 ${s.lacks} 块就够法定人数 ${s.quorum}。`
+    case 'unheard':
+      return s.joint === null
+        ? p`${b`还没提交`}：${disks}，可 ${leader} 只收到 ${s.counted.length} 块的确认，需要 ${s.quorum} 块。`
+        : p`${b`还没提交`}：${disks}，可 ${leader} 还没有收到两边各自过半的确认。`
+    case 'outrun':
+      return p`${b`还没提交`}：${disks}，可 ${leader} 收到的确认，说的是它自己日志里没有的条目。`
+    case 'old-term':
+      return p`${b`还没提交`}：${disks}，可 ${leader} 领导的是${term(s.leaderTerm, 'zh')}，只能数自己任期的条目（§5.4.2）。`
+    case 'rivalled':
+      return p`${b`还没提交`}：${disks}，而领导${otherTerm}的是 ${other}，它没有这个条目。`
+    case 'leaderless':
+      return p`${b`还没提交`}：${disks}，可是没有哪个领导者有它，也就没人来数。`
+  }
+}

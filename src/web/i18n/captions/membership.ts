@@ -1,0 +1,128 @@
+import type { TraceOf } from '../../../model/events/trace.ts'
+import { b, count, member, members, p, type Carried, type Part, type SayTable } from '../part.ts'
+
+export const membershipSentences = {
+  /** Whoever is added counts at once, started or not. */
+  configured: {
+    en: (e) => {
+      const after = p`${e.voters} ${count(e.voters, 'voter', 'voters')}, quorum ${e.quorum}`
+      const subject = member(e.subject)
+      switch (e.change) {
+        case 'added':
+          return p`${b`${subject} is a member now`}: ${after}. It counts at once, started or not.`
+        case 'learner-added':
+          return p`${b`${subject} is a learner now`}: it gets the log and has no vote. ${after}.`
+        case 'removed':
+          return p`${b`${subject} is no member any more`}: ${after}.`
+        case 'promoted':
+          return p`${b`${subject} may vote now`}: ${after}.`
+        case 'updated':
+          return p`${b`${subject} has another address now`}.`
+      }
+    },
+    zh: (e) => {
+      const after = p`${e.voters} 个投票成员，法定人数 ${e.quorum}`
+      const subject = member(e.subject)
+      switch (e.change) {
+        case 'added':
+          return p`${b`${subject} 现在是成员了`}：${after}。一加进来就算数，还没启动也算。`
+        case 'learner-added':
+          return p`${b`${subject} 现在是学习者`}：只复制日志，没有投票权。${after}。`
+        case 'removed':
+          return p`${b`${subject} 不再是成员`}：${after}。`
+        case 'promoted':
+          return p`${b`${subject} 有投票权了`}：${after}。`
+        case 'updated':
+          return p`${b`${subject} 的地址改了`}。`
+      }
+    },
+  },
+  /** Two majorities decide until it ends. */
+  joint: {
+    en: (e) =>
+      e.stage === 'entered'
+        ? p`${b`Two configurations at once:`} a majority of ${members(e.voters, 'en')} and one of ${members(e.outgoing, 'en')} must agree.`
+        : p`${b`One configuration again:`} ${members(e.voters, 'en')}.`,
+    zh: (e) =>
+      e.stage === 'entered'
+        ? p`${b`两个配置同时生效：`}${members(e.voters, 'zh')} 要过半同意，${members(e.outgoing, 'zh')} 也要。`
+        : p`${b`又只有一个配置：`}${members(e.voters, 'zh')}。`,
+  },
+  /** Who was asked, what it refuses, and the numbers that decided. */
+  'member-refused': {
+    en: (e) =>
+      p`${b`${member(e.member)} refuses to ${VERB_EN[e.what.verb]} ${member(e.subject)}:`} ${reasonEn(e)}.`,
+    zh: (e) =>
+      p`${b`${member(e.member)} 拒绝${VERB_ZH[e.what.verb]} ${member(e.subject)}：`}${reasonZh(e)}。`,
+  },
+} satisfies SayTable
+
+export const VERB_EN = {
+  'member-add': 'add',
+  'member-remove': 'remove',
+  'member-update': 'update',
+  'member-promote': 'promote',
+  'member-list': 'list',
+} as const
+
+export const VERB_ZH = {
+  'member-add': '添加',
+  'member-remove': '移除',
+  'member-update': '更新',
+  'member-promote': '提升',
+  'member-list': '列出',
+} as const
+
+function reasonEn(e: Carried<TraceOf<'member-refused'>>): readonly Part[] {
+  switch (e.reason) {
+    case 'not-enough-started':
+      if (e.voters === 0) return p`it has not heard of any voter yet`
+      if (e.after === 0) return p`it is the last one`
+      return p`${e.after} voters need ${e.quorum} that have started, and ${e.started} ${count(e.started, 'has', 'have')}`
+    case 'unhealthy':
+      return e.what.verb === 'member-remove'
+        ? p`${e.connected.length} of ${e.voters} voters are connected, one less is not the quorum of ${e.quorum}`
+        : p`${members(e.missing, 'en')} ${count(e.missing.length, 'has', 'have')} not been connected to it for 5 s, and ${e.needs === e.voters ? 'every voter' : p`${e.needs} of ${e.voters} voters`} must be`
+    case 'learner-not-ready':
+      return p`its log reaches ${e.match} of ${e.last}, ${e.percent} %, and 90 % are needed`
+    case 'not-a-learner':
+      return p`it votes already`
+    case 'not-found':
+      return p`no member has this id`
+    case 'id-exists':
+      return p`a member has this id`
+    case 'peer-url-exists':
+      return p`another member has this address`
+    case 'too-many-learners':
+      return p`there is a learner already, and one is the most`
+    case 'removed-all':
+      return p`it is the last voter`
+  }
+}
+
+function reasonZh(e: Carried<TraceOf<'member-refused'>>): readonly Part[] {
+  switch (e.reason) {
+    case 'not-enough-started':
+      if (e.voters === 0) return p`它还不知道有哪些投票成员`
+      if (e.after === 0) return p`它是最后一个成员`
+      return p`${e.after} 个投票成员里要有 ${e.quorum} 个启动过，现在只有 ${e.started} 个`
+    case 'unhealthy':
+      return e.what.verb === 'member-remove'
+        ? p`${e.voters} 个投票成员里连着 ${e.connected.length} 个，再少一个就不到法定人数 ${e.quorum}`
+        : p`${members(e.missing, 'zh')} 连上它还不到 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
+    case 'learner-not-ready':
+      return p`它的日志到 ${e.match}，领导者的到 ${e.last}，才 ${e.percent}%，要有 90%`
+    case 'not-a-learner':
+      return p`它本来就能投票`
+    case 'not-found':
+      return p`没有成员是这个 ID`
+    case 'id-exists':
+      return p`这个 ID 已经有成员在用`
+    case 'peer-url-exists':
+      return p`这个地址已经有别的成员在用`
+    case 'too-many-learners':
+      return p`已经有一个学习者了，最多一个`
+    case 'removed-all':
+      return p`它是最后一个投票成员`
+  }
+}

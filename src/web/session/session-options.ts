@@ -1,0 +1,18 @@
+import type { Pos } from '../../model/position.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import type { Session } from './session.ts'
+import type { ViewState, SpeedChoice } from './store/app-state.ts'
+
+/** How a session begins. */
+export interface SessionOptions {
+  readonly spawn: () => Promise<Worker>
+  readonly recording: Recording
+  readonly at: Pos | null
+  readonly view: Partial<ViewState>
+  readonly play: boolean
+  readonly speed?: SpeedChoice
+  /** The session of the run beside this one: this one follows it through time, and is played and paused with it. */
+  readonly beside?: Session
+  /** Address of the page without its hash; default the document's own. */
+  readonly page?: string
+}

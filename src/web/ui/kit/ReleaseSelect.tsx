@@ -1,0 +1,34 @@
+import { allReleases, MINORS, minorNameOf, type Release } from '../../../model/releases/release-name.ts'
+import controls from './controls.module.css'
+
+/** Every patch release of etcd, the newest first. */
+export function ReleaseSelect({
+  value,
+  onChoose,
+  ...named
+}: {
+  readonly value: Release
+  readonly onChoose: (release: Release) => void
+  readonly id?: string
+  readonly 'aria-label'?: string
+}) {
+  const all = allReleases().toReversed()
+  return (
+    <select
+      {...named}
+      className={controls.select}
+      value={value}
+      onChange={(event) => onChoose(event.target.value as Release)}
+    >
+      {MINORS.toReversed().map((minor) => (
+        <optgroup key={minor} label={minor}>
+          {all
+            .filter((one) => minorNameOf(one) === minor)
+            .map((one) => (
+              <option key={one}>{one}</option>
+            ))}
+        </optgroup>
+      ))}
+    </select>
+  )
+}

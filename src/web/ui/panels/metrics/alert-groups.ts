@@ -1,0 +1,37 @@
+import type { Alert } from '../../../../model/metrics/alerts.ts'
+import type { Name } from '../../../../model/name.ts'
+import type { SimMicros } from '../../../../model/position.ts'
+
+/** One alert as it is told: of all members that it is about. `value`: the highest. */
+export interface AlertGroup extends Omit<Alert, 'member'> {
+  readonly members: readonly Name[]
+}
+
+/**
+ * What rings comes first, the critical before the warnings, and then what would ring next. Of a rule with two limits only the more
+ * urgent is told.
+ */
+export function groupsOf(alerts: readonly Alert[], now: SimMicros): readonly AlertGroup[] {
+  const groups = new Map<string, AlertGroup>()
+  for (const { member, ...alert } of alerts) {
+    const { name, severity, method, peer } = alert
+    const key = [name, severity, method, peer].join(' ')
+    const before = groups.get(key) ?? { ...alert, members: [] }
+    groups.set(key, {
+      ...before,
+      members: member === null ? [] : [...before.members, member],
+      value: Math.max(alert.value, before.value),
+      since: Math.min(alert.since, before.since),
+      firesAt: Math.min(alert.firesAt, before.firesAt),
+    })
+  }
+  const urgency = ({ firesAt, severity }: AlertGroup): number =>
+    firesAt > now ? firesAt : severity === 'critical' ? -2 : -1
+  const told = new Set<string>()
+  return [...groups.values()]
+    .sort((a, b) => urgency(a) - urgency(b) || a.firesAt - b.firesAt)
+    .filter(({ name, method, peer }) => {
+      const key = [name, method, peer].join(' ')
+      return !told.has(key) && told.add(key)
+    })
+}

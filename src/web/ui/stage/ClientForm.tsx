@@ -1,0 +1,227 @@
+import { X } from 'lucide-react'
+import { useEffect, useId, useMemo, useRef, useState, type ReactNode } from 'react'
+
+import { clientName } from '../../i18n/part.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import type { ClientView, World } from '../../../model/protocol/view/world.ts'
+import { READER } from '../../../model/input/client-name.ts'
+import type { ClientFormFields as Form } from '../../session/store/app-state.ts'
+import controls from '../kit/controls.module.css'
+import { usePlayhead } from '../kit/use-playhead.ts'
+import styles from './ClientForm.module.css'
+import { sceneTexts } from './scene-words.ts'
+
+/** Three stand there at once; the others are scrolled to. */
+const AT_ONCE = 3
+const LISTED_MOST = 40
+
+/**
+ * The selected client's port as a form, or nothing: while it is open the playhead waits; Enter sends. It stands
+ * beside the picture, never over it, and fills the width it is given. `onSent` is called when something was sent.
+ */
+export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
+  const [world, selection, locked] = useApp(({ moment, view }) => [
+    moment?.world ?? null,
+    view.selection,
+    view.embed?.lock === 'act' || view.embed?.lock === 'all',
+  ])
+  const client =
+    selection?.kind === 'client' ? world?.clients.find((one) => one.name === selection.client) : undefined
+  if (world === null || client === undefined) return null
+  return <OpenForm world={world} client={client} locked={locked} onSent={onSent} />
+}
+
+function OpenForm({
+  world,
+  client,
+  locked,
+  onSent,
+}: {
+  readonly world: World
+  readonly client: ClientView
+  readonly locked: boolean
+  readonly onSent: (() => void) | undefined
+}) {
+  const t = useT()
+  const session = useSession()
+  const name = clientName(client.name, t.lang)
+  // Only the reader writes here; of others it tells what they asked for.
+  const writes = !locked && client.name === READER
+  useEffect(() => {
+    if (!writes) return
+    session.write(true)
+    return () => session.write(false)
+  }, [session, writes])
+  return (
+    <form
+      className={styles.form}
+      aria-label={t(writes ? 'stage.formName' : 'stage.requestsOf', { name })}
+      onSubmit={(event) => {
+        event.preventDefault()
+        const { key } = session.store.getState().view.clientForm
+        void session.sendForm()
+        if (key !== '') onSent?.()
+      }}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return
+        event.stopPropagation()
+        session.select(null)
+      }}
+    >
+      <div className={styles.fields}>
+        <strong className={styles.name}>{name}</strong>
+        {writes ? <Fields world={world} /> : <span className={styles.rest}>{t('stage.client')}</span>}
+        {!locked && client.requests.length > 0 && (
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() =>
+              void session.act({ kind: 'stall', client: client.name, stalled: client.stalled !== true })
+            }
+          >
+            {t(client.stalled === true ? 'stage.goOn' : 'stage.stall')}
+          </button>
+        )}
+        <button
+          type="button"
+          className={styles.close}
+          aria-label={t('stage.close')}
+          onClick={() => session.select(null)}
+        >
+          <X size={16} aria-hidden />
+        </button>
+      </div>
+      <RequestList client={client} />
+    </form>
+  )
+}
+
+function Fields({ world }: { readonly world: World }) {
+  const t = useT()
+  const session = useSession()
+  const form = useApp((state) => state.view.clientForm)
+  const first = useRef<HTMLInputElement>(null)
+  useEffect(() => first.current?.focus({ preventScroll: true }), [])
+  const set = (change: Partial<Form>): void => {
+    session.form(change)
+    session.write(true)
+  }
+  const { leader } = world.cluster
+  const plain = { autoComplete: 'off', autoCapitalize: 'off', spellCheck: false } as const
+  return (
+    <>
+      <Field label={t('stage.verb')} area={styles.verb}>
+        {(id) => (
+          <select
+            id={id}
+            value={form.verb}
+            onChange={(event) => set({ verb: verbOf(event.currentTarget.value) })}
+          >
+            <option>put</option>
+            <option>get</option>
+            <option>del</option>
+          </select>
+        )}
+      </Field>
+      <Field label={t('stage.key')} area={styles.text}>
+        {(id) => (
+          <input
+            id={id}
+            ref={first}
+            value={form.key}
+            placeholder={t('stage.key')}
+            onChange={(event) => set({ key: event.currentTarget.value })}
+            {...plain}
+          />
+        )}
+      </Field>
+      {form.verb === 'put' && (
+        <Field label={t('stage.value')} area={styles.text}>
+          {(id) => (
+            <input
+              id={id}
+              value={form.value}
+              placeholder={t('stage.value')}
+              onChange={(event) => set({ value: event.currentTarget.value })}
+              {...plain}
+            />
+          )}
+        </Field>
+      )}
+      <Field label={t('stage.to')} area={styles.to}>
+        {(id) => (
+          <select
+            id={id}
+            value={form.to ?? ''}
+            onChange={(event) =>
+              set({ to: event.currentTarget.value === '' ? null : event.currentTarget.value })
+            }
+          >
+            <option value="">
+              {leader === null ? t('stage.toLeader') : t('stage.toLeaderNow', { name: leader })}
+            </option>
+            {world.members.map(({ name }) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        )}
+      </Field>
+      <button type="submit" className={styles.send}>
+        {t('stage.send')}
+      </button>
+    </>
+  )
+}
+
+/** A control with its label before it; where there is no room the placeholder stands for the label. */
+function Field({
+  label,
+  area,
+  children,
+}: {
+  readonly label: string
+  readonly area: string | undefined
+  readonly children: (id: string) => ReactNode
+}) {
+  const id = useId()
+  return (
+    <span className={`${styles.field} ${area ?? ''}`}>
+      <label htmlFor={id}>{label}</label>
+      {children(id)}
+    </span>
+  )
+}
+
+/** What was sent and what became of it, the latest first; the waits count at 10 Hz. */
+function RequestList({ client }: { readonly client: ClientView }) {
+  const t = useT()
+  const texts = useMemo(() => sceneTexts(t), [t])
+  const session = useSession()
+  const [at, setAt] = useState(() => session.playhead())
+  usePlayhead(setAt)
+  if (client.requests.length === 0) return null
+  return (
+    <ul
+      className={styles.list}
+      aria-label={t('stage.requests')}
+      {...(client.requests.length > AT_ONCE && { tabIndex: 0 })}
+    >
+      {[...client.requests]
+        .reverse()
+        .slice(0, LISTED_MOST)
+        .map((request) => (
+          <li key={request.request}>
+            <code>{texts.request(request)}</code>
+            <span>
+              {request.came === null ? texts.state(request, at) : texts.fate(request.came).join(' ')}
+            </span>
+          </li>
+        ))}
+    </ul>
+  )
+}
+
+function verbOf(text: string): Form['verb'] {
+  return text === 'get' || text === 'del' ? text : 'put'
+}

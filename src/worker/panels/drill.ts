@@ -1,0 +1,34 @@
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { DrillView } from '../../model/protocol/view/drill.ts'
+import { BACKGROUND_CLIENT } from '../../model/input/client-name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import { FoldedLines } from './folded-lines.ts'
+
+const LINES_MOST = 60
+
+/** What the app's writes and the servers say of the cluster. */
+export function drillView(sim: Simulation): DrillView {
+  const { trace } = sim
+  const waiting = new Map<number, SimMicros>()
+  let [failed, unanswered] = [0, 0]
+  let since: SimMicros | null = null
+  let took: SimMicros | null = null
+  const logs = new FoldedLines()
+  for (let place = trace.firstHeld; place < trace.length; place++) {
+    const event = trace.at(place)
+    if (event.kind === 'log-line') logs.add(event)
+    if (event.kind !== 'client-sent' && event.kind !== 'client-done') continue
+    if (event.client !== BACKGROUND_CLIENT) continue
+    if (event.kind === 'client-sent') waiting.set(event.request, event.at)
+    else {
+      const isOk = event.status === 'ok'
+      if (isOk) took = event.at - (waiting.get(event.request) ?? event.at)
+      waiting.delete(event.request)
+      since = isOk ? null : (since ?? event.at)
+      failed = isOk ? 0 : failed + 1
+      unanswered += isOk ? 0 : 1
+    }
+  }
+  const open = [...waiting.values()]
+  return { waiting: open, failed, since, took, unanswered, logs: logs.last(LINES_MOST) }
+}

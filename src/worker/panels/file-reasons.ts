@@ -1,0 +1,76 @@
+import { startPoint } from '../../etcd/server/start/recover.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
+import { chainFrom } from '../../etcd/wal/segments.ts'
+import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
+import type { FileView, FileReason } from '../../model/protocol/view/disk.ts'
+
+/** Files of a member's data dir, each with why it is there. */
+export function fileViews(sim: Simulation, member: SimMember): readonly FileView[] {
+  const files = member.disk.list()
+  const reasonOf = reasons(sim, member, files)
+  return files.map((file) => ({ ...file, why: reasonOf(file) }))
+}
+
+type File = Omit<FileView, 'why'>
+
+function reasons(sim: Simulation, member: SimMember, files: readonly File[]): (file: File) => FileReason {
+  const segmentOf = segmentReasons(sim, member, files)
+  const ready = readyAs(member)
+  const snaps = files.filter(({ path }) => isSnapFile(path))
+  const finished = snaps.filter(({ durableBytes }) => durableBytes > 0).map(({ path }) => path)
+  const { maxSnapshots: most } = sim.config
+  const surplus = most === 0 ? [] : finished.slice(0, Math.max(0, finished.length - most))
+  const purgeAt = member.server === null ? null : sim.timerOf(member.name, 'purge')
+  return (file) => {
+    const { path } = file
+    if (path.endsWith('.broken')) return { kind: 'broken' }
+    if (parseSegmentPath(path) !== null) return segmentOf(file)
+    if (path.endsWith('.tmp')) {
+      return ready.has(path) ? { kind: 'ready', seq: ready.get(path) ?? 0 } : { kind: 'other' }
+    }
+    if (isSnapFile(path)) {
+      const at = snapPoint(path)
+      if (file.durableBytes === 0) return { kind: 'saving', at }
+      if (path === finished.at(-1)) return { kind: 'snapshot', at }
+      return { kind: 'old-snapshot', at, goes: surplus.includes(path), purgeAt, most }
+    }
+    if (path.endsWith('/db')) return { kind: 'db' }
+    const received = /\/([0-9a-f]{16})\.snap\.db$/.exec(path)
+    return received === null ? { kind: 'other' } : { kind: 'received', index: Number(`0x${received[1]}`) }
+  }
+}
+
+function segmentReasons(
+  sim: Simulation,
+  { name, disk, server }: SimMember,
+  files: readonly File[],
+): (file: File) => FileReason {
+  if (server === null) {
+    const read = new Set(chainFrom(disk, startPoint(disk)?.index ?? 0).map(({ path }) => path))
+    return ({ path }) => ({ kind: read.has(path) ? 'read' : 'unread' })
+  }
+  const segments = files.filter(({ path }) => parseSegmentPath(path) !== null)
+  const { maxWals: most } = sim.config
+  const surplus = new Set(most === 0 ? [] : segments.slice(0, Math.max(0, segments.length - most)))
+  const since = startPoint(disk)?.index ?? 0
+  const purgeAt = sim.timerOf(name, 'purge')
+  return (file) => {
+    if (file.path === server.wal.tailPath()) return { kind: 'tail' }
+    if (server.wal.isLocked(file.path)) return { kind: 'needed', since }
+    return { kind: 'released', goes: surplus.has(file), purgeAt, most }
+  }
+}
+
+/** The pre-allocated file and the number of the segment that it will be. */
+function readyAs({ disk, server }: SimMember): ReadonlyMap<string, number> {
+  const tail = server === null ? null : parseSegmentPath(server.wal.tailPath())
+  const ready = disk.paths().filter((path) => path.endsWith('.tmp'))
+  return new Map(tail === null ? [] : ready.map((path) => [path, tail.seq + 1]))
+}
+
+function snapPoint(path: string): { readonly term: number; readonly index: number } {
+  const [, term, index] = /([0-9a-f]{16})-([0-9a-f]{16})\.snap$/.exec(path) ?? []
+  return { term: Number(`0x${term ?? '0'}`), index: Number(`0x${index ?? '0'}`) }
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest'
+
+import { Simulation } from '../../sim/cluster/simulation.ts'
+import { defaultConfig } from '../../model/recording/config.ts'
+import { answerLens } from './answer-lens.ts'
+
+it('tells of each member what it would answer to endpoint status, and nothing of one that is down', () => {
+  const sim = Simulation.create(1, defaultConfig(3))
+  while (sim.pos.at < 6_000_000) sim.step()
+  const leader = sim.leader()
+  const down = sim.members.find(({ name }) => name !== leader?.name)
+  sim.apply({ kind: 'crash', member: down?.name ?? '' })
+  const looked = answerLens(sim, { about: 'members' }, () => sim)
+  if (!looked.ok || looked.value.about !== 'members') throw new Error('no answer about the members')
+  for (const { name, clientURLs, status } of looked.value.members.members) {
+    expect(clientURLs).toEqual(sim.member(name).identity.clientURLs)
+    if (name === down?.name) expect(status).toBeNull()
+    else
+      expect(status).toEqual({
+        version: '3.7.4',
+        dbSize: sim.member(name).server?.backend.size.total,
+        raftTerm: 2,
+        errors: [],
+      })
+  }
+})

@@ -1,0 +1,97 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+import { findBrowser } from '../../tools/find-browser.mjs'
+import { closingLine, countPlaywright, countVitest, exitCodeOf, NO_TESTS, sum } from './test-counts.mjs'
+
+/**
+ * Runs a suite or a single stage: `node tests/runner/run.mjs NAME [ARGUMENT…]`. A stage passes further arguments, such as a file filter, to
+ * Vitest or Playwright. Every stage runs even if an earlier one failed, and the last line adds up their counts.
+ */
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const reports = join(root, 'node_modules/.cache/test-reports')
+const [name = '', ...extra] = process.argv.slice(2)
+
+const STAGES = {
+  types: () => command('npm', 'run', '--silent', 'types'),
+  lint: () => command('oxlint', '-c', 'oxlint.config.js', '--deny-warnings', '.'),
+  format: () => command('oxfmt', '--check', '.'),
+  layers: () => command('node', 'tools/layers.mjs'),
+  build: () => command('vite', 'build', '--logLevel', 'error'),
+  conventions: () => vitest('conventions', 'tests/tidy.test.ts'),
+  unit: () => vitest('unit'),
+  e2e: playwright,
+  conformance: () => vitest('conformance', '--config', 'tests/conformance/vitest.config.ts'),
+}
+const STATIC = ['types', 'lint', 'format', 'layers', 'build']
+const SUITES = {
+  check: [...STATIC, 'conventions'],
+  test: [...STATIC, 'unit', 'e2e'],
+  ci: [...STATIC, 'unit', 'e2e', 'conformance'],
+}
+
+if (!Object.hasOwn(SUITES, name) && !Object.hasOwn(STAGES, name)) {
+  console.error(`Name a suite or a stage: ${Object.keys({ ...SUITES, ...STAGES }).join(', ')}`)
+  process.exit(2)
+}
+if (Object.hasOwn(SUITES, name) && extra.length > 0) {
+  console.error('To run some tests only, name their stage: node tests/runner/run.mjs unit|e2e FILTER')
+  process.exit(2)
+}
+mkdirSync(reports, { recursive: true })
+process.env.PATH = join(root, 'node_modules/.bin') + delimiter + process.env.PATH
+
+const rows = []
+for (const stage of SUITES[name] ?? [name]) {
+  console.log(`\n=== ${stage}`)
+  const started = Date.now()
+  rows.push({ stage, counts: await STAGES[stage](), seconds: Math.round((Date.now() - started) / 1000) })
+}
+console.log()
+for (const { stage, counts, seconds } of rows)
+  console.log(`${stage.padEnd(12)}${String(seconds).padStart(5)} s   ${closingLine(counts)}`)
+const total = sum(rows.map(({ counts }) => counts))
+if (total.notRun > 0) console.log(`Not run: upstream's Raft scripts, which are not on this machine.`)
+console.log(`\n${closingLine(total, name === 'ci' || name === 'conformance')}`)
+process.exitCode = exitCodeOf(total, Boolean(process.env.CI))
+
+function succeeds(program, args, env = {}) {
+  const options = { cwd: root, shell: process.platform === 'win32', env: { ...process.env, ...env } }
+  return spawnSync(program, args, { ...options, stdio: 'inherit' }).status === 0
+}
+
+function command(program, ...args) {
+  return { ...NO_TESTS, [succeeds(program, args) ? 'passed' : 'failed']: 1 }
+}
+
+function vitest(stage, ...args) {
+  const flags = ['run', '--allowOnly=false', '--reporter=default', '--reporter=json', ...args, ...extra]
+  return counted(stage, countVitest, (file) => succeeds('vitest', [...flags, `--outputFile.json=${file}`]))
+}
+
+async function playwright() {
+  const env = {}
+  try {
+    if ((process.env.E2E_BROWSER ?? 'chromium') === 'chromium')
+      env.CHROMIUM_PATH = await findBrowser(console.log)
+  } catch (error) {
+    console.error(error.message)
+    return { ...NO_TESTS, failed: 1 }
+  }
+  const flags = ['test', '--forbid-only', '--reporter=list,json', ...extra]
+  return counted('e2e', countPlaywright, (file) =>
+    succeeds('playwright', flags, { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file }),
+  )
+}
+
+/** Counts the JSON report that `run` writes. A runner that fails outside any test counts as one failure. */
+function counted(stage, count, run) {
+  const file = join(reports, `${stage}.json`)
+  rmSync(file, { force: true })
+  const succeeded = run(file)
+  if (!existsSync(file)) return { ...NO_TESTS, failed: 1 }
+  const counts = count(JSON.parse(readFileSync(file, 'utf8')))
+  return { ...counts, failed: Math.max(counts.failed, succeeded ? 0 : 1) }
+}

@@ -1,0 +1,73 @@
+import { cruise } from 'dependency-cruiser'
+import extractTSConfig from 'dependency-cruiser/config-utl/extract-ts-config'
+import { readdirSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+
+/** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
+const MAY_IMPORT = {
+  base: '',
+  model: 'base fflate marked minisearch stemmer',
+  etcd: 'base model fflate',
+  sim: 'base model etcd',
+  worker: 'base model etcd sim fflate',
+  embed: 'model',
+  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react uqr @fontsource-variable',
+  node: '.*',
+}
+
+/** Layers within a folder, lowest first. A subfolder may import only from lower layers. */
+const LAYERS = {
+  etcd: ['raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
+  sim: ['cluster linearizability shell', 'script gateway compare', 'story code-blocks fuzz'],
+  web: ['scene session i18n', 'ui api', 'boot', 'app'],
+}
+
+const root = fileURLToPath(new URL('..', import.meta.url))
+const anyOf = (names) => `(${names.trim().split(/ +/).join('|')})`
+const pathNot = '[.]test[.]tsx?$'
+const rules = [
+  { name: 'no import cycles, even of types', from: {}, to: { circular: true } },
+  {
+    name: 'panels do not import each other',
+    from: { path: '^src/web/ui/panels/([^/]+)/' },
+    to: { path: '^src/web/ui/panels/[^/]+/', pathNot: '^src/web/ui/panels/$1/' },
+  },
+  { name: 'only tests import from tests/', from: { path: '^src/', pathNot }, to: { path: '^tests/' } },
+  ...readdirSync(`${root}src`).map((folder) => ({
+    name: `src/${folder} may import only: ${MAY_IMPORT[folder] ?? '(add it to tools/layers.mjs)'}`,
+    from: { path: `^src/${folder}/`, pathNot },
+    // The page imports the URL of the worker's entry point, not its code.
+    to: {
+      pathNot: `^(src/|node_modules/)?${anyOf(`${folder} ${MAY_IMPORT[folder] ?? ''}`)}(/|$)|^src/worker/main[.]ts$`,
+    },
+  })),
+  ...Object.entries(LAYERS).flatMap(([folder, layers]) =>
+    layers.map((layer, i) => ({
+      name: `src/${folder} is layered: ${layers.join(' < ')}`,
+      from: { path: `^src/${folder}/${anyOf(layer)}/`, pathNot },
+      to: {
+        path: `^src/${folder}/`,
+        pathNot: `^src/${folder}/${anyOf(['$1', ...layers.slice(0, i)].join(' '))}/`,
+      },
+    })),
+  ),
+]
+
+const { output } = await cruise(
+  ['src', 'tests/support'],
+  {
+    ruleSet: { forbidden: rules.map((rule) => ({ ...rule, severity: 'error' })) },
+    validate: true,
+    tsPreCompilationDeps: true,
+    doNotFollow: { path: 'node_modules' },
+    baseDir: root,
+  },
+  undefined,
+  { tsConfig: extractTSConfig(`${root}tsconfig.json`) },
+)
+if (typeof output === 'string' || output.summary.totalCruised === 0)
+  throw new Error('dependency-cruiser found no modules')
+const { totalCruised, totalDependenciesCruised, violations } = output.summary
+console.log(`${totalCruised} modules, ${totalDependenciesCruised} dependencies`)
+for (const { rule, from, to } of violations) console.error(`${from} → ${to}: ${rule.name}`)
+process.exitCode = violations.length > 0 ? 1 : 0
