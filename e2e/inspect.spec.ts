@@ -311,6 +311,7 @@ test('before an upgrade: 3.7 would die on this disk, the lab shows how, and how 
     timeout: 60_000,
   })
   await expect(page.getByRole('button', { name: /^m1, leader, term 5/ })).toBeVisible()
+  await expect(page).toHaveURL(/#v=1&lens=inspect$/)
 })
 
 test('a pasted endpoint status is drawn, and rehearsed with its own names, leader and lag', async ({
@@ -331,6 +332,12 @@ Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
   await lens(page).getByRole('button', { name: 'Rehearse on this cluster' }).click()
   await expect(page.getByRole('button', { name: /^east, leader/ })).toBeVisible()
   await expect(page.getByRole('button', { name: /^m3, down/ })).toBeVisible()
+
+  // The pasted names stay out of the address bar, even after an action.
+  await page.getByRole('button', { name: /^east, leader/ }).click()
+  await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
+  await expect(page.getByRole('button', { name: /^east, down/ })).toBeVisible()
+  await expect(page).toHaveURL(/#v=1&lens=inspect$/)
 })
 
 test('text is pasted anywhere on the lens, and what is typed outlives another size of the window', async ({

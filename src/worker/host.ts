@@ -153,7 +153,7 @@ export class Host {
   }
 
   private answer(message: Exclude<ToWorker, { readonly kind: 'watch' }>): Result<WorkerAnswer, Refusal> {
-    if (message.kind === 'load') return this.load(message.recording, message.at)
+    if (message.kind === 'load') return this.load(message)
     if (message.kind === 'inspect') {
       const view = defined(this.parts.inspect, 'inspect is loaded')(message.question)
       return view.ok ? ok({ kind: 'inspect', view: view.value }) : refuse({ why: 'words', text: view.error })
@@ -205,7 +205,7 @@ export class Host {
    * A moment that is refused leaves the run that was shown as it is. Without a moment the run is shown when its
    * members have started, at the end of the first instant.
    */
-  private load(recording: Recording, at: Pos | null): Result<WorkerAnswer, Refusal> {
+  private load({ recording, at, undo }: Extract<ToWorker, { kind: 'load' }>): Result<WorkerAnswer, Refusal> {
     if (at !== null && at.at > LONGEST_RUN) return refuse({ why: 'too-late' })
     const text = this.parts.dirs?.(recording.config) ?? null
     if (text !== null) return refuse({ why: 'words', text })
@@ -216,6 +216,7 @@ export class Host {
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run
     this.branches = new Branches(again ? this.branches : null)
+    if (undo !== undefined) this.branches.returned(undo)
     return this.moved('load')
   }
 

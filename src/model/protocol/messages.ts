@@ -32,6 +32,8 @@ export type ToWorker =
       readonly request: number
       readonly recording: Recording
       readonly at: Pos | null
+      /** The user actions in the recording that can be undone. */
+      readonly undo?: readonly Act[]
     }
   /** The eye: simulate up to `until` (the playhead plus look-ahead), one frame per `grain` µs (0: every step). */
   | { readonly kind: 'watch'; readonly playhead: Pos; readonly until: SimMicros; readonly grain: SimMicros }

@@ -179,7 +179,7 @@ async function load(
 async function tell(session: Session, kind: StorySource['kind'], id: unknown, step: number): Promise<void> {
   const source = { kind, id: text(id, `A ${kind}`) }
   if (!Number.isSafeInteger(step) || step < 1) throw new Error('A step is a whole number from 1.')
-  session.story.send({ type: 'OPEN', source, step: step - 1 })
+  session.openStory(source, step - 1)
   const { context } = await opened(session.story)
   if (context.problem !== null) throw new Error(context.problem.replace(/^there/, 'There'))
 }

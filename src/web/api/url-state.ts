@@ -16,6 +16,7 @@ import type { EmbedSettings, ViewState, Selection } from '../session/store/app-s
 import { EMBEDDED_LENSES, LENS_IDS } from '../session/store/lenses.ts'
 import { NOTHING_SHARED, type ShareState, writeHash } from '../session/store/share-state.ts'
 import { STORY_KINDS, type StorySource } from '../../model/story/source.ts'
+import { EDITORS } from '../session/route.ts'
 
 export { writeHash }
 export type HashState = ShareState
@@ -62,8 +63,6 @@ export function parseHash(hash: string): ParsedHash {
       refusals.push({ why: 'bad-escape', part: broken })
       continue
     }
-    // `by` is for whoever grades the link.
-    if (key === 'by') continue
     const read =
       (Object.hasOwn(READERS, key) ? READERS[key] : null) ??
       (key.startsWith('set.') ? setting(key.slice(4)) : null)
@@ -132,8 +131,6 @@ export function viewOf(state: HashState): Partial<ViewState> {
   if (state.motion !== null) view.motion = state.motion
   if (state.embed !== null) view.embed = state.embed
   if (state.present) view.present = true
-  if (state.drill !== null) view.drill = { covered: true }
-  if (state.compared !== null) view.compared = state.compared
   return view
 }
 
@@ -151,6 +148,11 @@ function into<T>(parse: (text: string) => Read<T>, store: (draft: Draft, value: 
 const READERS: Readonly<Record<string, Reader>> = {
   __proto__: null as never,
   v: (_draft, value) => (value === '1' ? null : { is: 'other-version' }),
+  page: into(parseName, (draft, value) => (draft.page = value)),
+  create: into(oneOf(EDITORS), (draft, value) => (draft.editor = value)),
+  by: into(ok, (draft, value) => (draft.author = value)),
+  revealed: into(parseWords(parsePos), (draft, value) => (draft.revealedAt = value)),
+  tour: into(ok, (draft, value) => (draft.tour = value.match(/[a-z-]{1,30}/g)?.slice(0, 50) ?? [])),
   scene: into(parseName, (draft, value) => (draft.scene = value)),
   playlist: into(parseNames, (draft, value) => (draft.playlist = value)),
   lesson: into(parseName, (draft, value) => (draft.lesson = value)),

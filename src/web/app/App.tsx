@@ -3,22 +3,12 @@ import { useEffect, useState } from 'react'
 
 import { hasTexts, loadTexts, texts } from '../i18n/texts.ts'
 import { LangContext } from '../i18n/use-t.ts'
-import { SessionProvider, useApp, useSession, useStory } from '../session/session-context.tsx'
+import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { useMedia } from '../ui/kit/use-media.ts'
-import { useHold } from '../ui/kit/use-hold.ts'
 import { WhyProvider } from '../ui/kit/why-context.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { LectureHallShell, useIsPresented } from './LectureHallShell.tsx'
-import { Shell } from './Shell.tsx'
-import { useOwn } from './use-own.ts'
-
-const EmbedShell = lazyComponent(async () => (await import('./EmbedShell.tsx')).EmbedShell)
-const DrillShell = lazyComponent(async () => (await import('./DrillShell.tsx')).DrillShell)
-const BriefShell = lazyComponent(async () => (await import('./BriefShell.tsx')).BriefShell)
-const CompareShell = lazyComponent(async () => (await import('./CompareShell.tsx')).CompareShell)
-const ShelfShell = lazyComponent(async () => (await import('./ShelfShell.tsx')).ShelfShell)
+import { routeSpec } from './routes.tsx'
 
 export function App({ session }: { readonly session: Session }) {
   return (
@@ -31,45 +21,14 @@ export function App({ session }: { readonly session: Session }) {
 }
 
 function Page() {
-  const [embed, compared, drill] = useApp(({ view }) => [view.embed, view.compared, view.drill])
-  const present = useIsPresented()
-  const isShelf = useStory((now) => now.matches('shelf'))
+  const route = useApp((state) => state.route)
   const lang = useLoadedLang()
   useDocument(lang)
-  const begin = useBrief()
   return (
     <LangContext value={lang}>
-      <WhyProvider>
-        {isShelf ? (
-          <ShelfShell />
-        ) : present ? (
-          <LectureHallShell />
-        ) : embed !== null ? (
-          <EmbedShell embed={embed} />
-        ) : begin !== null ? (
-          <BriefShell onBegin={begin} />
-        ) : drill !== null ? (
-          <DrillShell>
-            <Shell />
-          </DrillShell>
-        ) : compared !== null ? (
-          <CompareShell change={compared} />
-        ) : (
-          <Shell />
-        )}
-      </WhyProvider>
+      <WhyProvider>{routeSpec(route).render(route)}</WhyProvider>
     </LangContext>
   )
-}
-
-/** While a task that somebody has sent waits for its reader, time stands still: then this is what begins it. */
-function useBrief(): (() => void) | null {
-  const isReceived = useOwn() === 'received'
-  const sent = useStory(({ context }) => (context.resumes ? null : context.source))
-  const [begun, begin] = useState<typeof sent>(null)
-  const waits = useIsPresented() ? false : isReceived && sent !== null && sent !== begun
-  useHold(waits)
-  return waits ? () => begin(sent) : null
 }
 
 /** The language that is shown: the wanted one as soon as its texts have come. */

@@ -27,6 +27,7 @@ import { HelpDialog } from './help.ts'
 import { Notices } from './Notices.tsx'
 import { StageBody } from './StageBody.tsx'
 import { useKeys } from './use-keys.ts'
+import { PLAYGROUND } from '../session/route.ts'
 
 /** A run, and beside it the same one with one thing changed, at the same time. */
 export function CompareShell({ change }: { readonly change: SettingChange }) {
@@ -38,7 +39,7 @@ export function CompareShell({ change }: { readonly change: SettingChange }) {
   const { session: second, recording, problem } = useSecondRun((run) => recordingWith(run, change))
   const runs = useComparison(recording)
   const parting = runs?.parting?.at ?? null
-  const close = (): void => session.show({ compared: null })
+  const close = (): void => session.navigate(PLAYGROUND)
   const keep = (): void => {
     if (recording === null) return
     close()

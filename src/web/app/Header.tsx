@@ -56,7 +56,8 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
   const session = useSession()
   const phone = useMedia(PHONE)
   const share = useShare()
-  const [tape, compared, drill] = useApp(({ view }) => [view.tape, view.compared, view.drill])
+  const [tape, drill, page] = useApp(({ view, route }) => [view.tape, view.drill, route.page])
+  const isOwnRun = page === 'playground' || page === 'editor'
   const told = useStory(kindOfStory)
   // Room for the name of what is told.
   const bare = phone && (told !== undefined || drill !== null)
@@ -90,7 +91,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
             {t('shell.lecture')}
           </button>
         )}
-        {free && told !== 'exercise' && compared === null && (
+        {free && told !== 'exercise' && page !== 'compare' && (
           <button
             className={kit.quiet}
             type="button"
@@ -101,7 +102,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
             {t('shell.compare')}
           </button>
         )}
-        {!bare && told === undefined && drill === null && compared === null && <MakeMenu named={!phone} />}
+        {!bare && isOwnRun && <MakeMenu named={!phone} />}
         {!bare && !covered && !isCalm && (
           <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
             <Share {...ICON} />
@@ -109,7 +110,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
           </button>
         )}
         {free && <EmbedButton />}
-        {free && tape && compared === null && <TapeSwitch open />}
+        {free && tape && page !== 'compare' && <TapeSwitch open />}
         {free && <PictureMenu />}
         <LanguageSwitch />
         {!phone && !isCalm && <ThemeSwitch />}
@@ -125,7 +126,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
             <CircleHelp {...ICON} />
           </button>
         )}
-        {told === undefined && drill === null && compared === null && <ShowLess />}
+        {isOwnRun && <ShowLess />}
         <CalmSwitch phone={phone} />
       </div>
     </header>

@@ -8,7 +8,6 @@ import { Notices } from './Notices.tsx'
 import { present } from '../ui/kit/present.ts'
 import styles from './LectureHallShell.module.css'
 import { StageBody } from './StageBody.tsx'
-import { write } from './story-address.ts'
 import { useKeys } from './use-keys.ts'
 import { useViewport } from './use-viewport.ts'
 
@@ -30,19 +29,6 @@ export function LectureHallShell() {
   const session = useSession()
   const [help, setHelp] = useState(false)
   useKeys(() => setHelp(true))
-  useEffect(() => {
-    // A reload stays in the hall.
-    const keep = (on: boolean): void => {
-      const rest = location.hash
-        .slice(1)
-        .split('&')
-        .filter((part) => part !== '' && !part.startsWith('present='))
-      write('replaceState', `#${[...rest, ...(on ? ['present=1'] : [])].join('&')}`)
-    }
-    if (session.store.getState().view.embed !== null) return
-    keep(true)
-    return () => keep(false)
-  }, [session])
   useEffect(() => {
     // Escape ends the browser's full screen, and no page hears of that key.
     const left = (): void => {

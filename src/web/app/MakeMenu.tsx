@@ -3,7 +3,7 @@ import { useId, useRef } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
-import { MAKINGS, type Making } from '../session/store/app-state.ts'
+import { EDITORS, type EditorId } from '../session/route.ts'
 import kit from '../ui/kit/controls.module.css'
 import { standBy } from '../ui/kit/stand-by.ts'
 import styles from '../ui/story/StoryTitle.module.css'
@@ -14,10 +14,9 @@ export function MakeMenu({ named }: { readonly named: boolean }) {
   const session = useSession()
   const id = useId()
   const menu = useRef<HTMLDivElement>(null)
-  const begin = (making: Making): void => {
+  const begin = (editor: EditorId): void => {
     menu.current?.hidePopover()
-    session.story.send({ type: 'LEAVE' })
-    session.show({ making, lens: 'guide', tape: false, opening: null })
+    session.navigate({ page: 'editor', editor })
   }
   return (
     <>
@@ -33,9 +32,9 @@ export function MakeMenu({ named }: { readonly named: boolean }) {
         {named && t('shell.create')}
       </button>
       <div id={id} ref={menu} popover="auto" className={styles.menu}>
-        {MAKINGS.map((making) => (
-          <button key={making} type="button" onClick={() => begin(making)}>
-            {t(`shell.make-${making}`)}
+        {EDITORS.map((editor) => (
+          <button key={editor} type="button" onClick={() => begin(editor)}>
+            {t(`shell.make-${editor}`)}
           </button>
         ))}
       </div>

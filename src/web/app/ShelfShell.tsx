@@ -1,3 +1,5 @@
+import { useEffect } from 'react'
+
 import { useT } from '../i18n/use-t.ts'
 import { useGuide } from '../i18n/story-texts.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
@@ -11,22 +13,25 @@ import header from './Header.module.css'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
 import { Logo } from './Logo.tsx'
 import styles from './ShelfShell.module.css'
-import { write } from './story-address.ts'
+import { PLAYGROUND } from '../session/route.ts'
+import type { Release } from '../../model/releases/release-name.ts'
 
 /** The bugs that etcd really had, as a page of its own. Its address has the reader's release, for whoever is to decide. */
-export function ShelfShell() {
+export function ShelfShell({ release }: { readonly release: Release | null }) {
   const t = useT(GUIDE)
   const session = useSession()
   const guide = useGuide(t.lang)
   const isFramed = useApp(({ view }) => view.embed !== null)
-  const [typed, keep] = useKept('my release', /[#&]release=([\d.]+)/.exec(location.hash)?.[1] ?? '')
-  const type = (text: string): void => {
-    keep(text)
-    const release = typedRelease(text)
-    if (!isFramed) write('replaceState', `#scene=${SHELF}${release.ok ? `&release=${release.value}` : ''}`)
+  // The field keeps text that is not a release yet, and its value between visits.
+  const [text, setText] = useKept('my release', '')
+  const typed = release === null || release === releaseIn(text) ? text : release
+  useEffect(() => session.navigate({ page: 'bugs', release: releaseIn(typed) }), [session, typed])
+  const type = (next: string): void => {
+    setText(next)
+    session.navigate({ page: 'bugs', release: releaseIn(next) })
   }
   const toGuide = (): void => {
-    session.story.send({ type: 'LEAVE' })
+    session.navigate(PLAYGROUND)
     session.show({ lens: 'guide' })
   }
   return (
@@ -54,4 +59,10 @@ export function ShelfShell() {
       </main>
     </div>
   )
+}
+
+/** Returns the release that the text names, or null if it names none. */
+function releaseIn(text: string): Release | null {
+  const release = typedRelease(text)
+  return release.ok ? release.value : null
 }

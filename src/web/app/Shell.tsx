@@ -67,7 +67,7 @@ function useDrop(): void {
 }
 
 function openStory(session: Session, text: string): void {
-  session.story.send({ type: 'OPEN', source: { kind: 'story', id: encodeText(text) } })
+  session.openStory({ kind: 'story', id: encodeText(text) })
 }
 
 /** A title, and a cluster. */

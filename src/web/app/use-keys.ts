@@ -8,6 +8,7 @@ import { asks } from '../session/machines/story-machine.ts'
 import { unfoldTape } from '../ui/timeline/fold-tape.ts'
 import { letterKeys } from './letter-keys.ts'
 import { present } from '../ui/kit/present.ts'
+import { PLAYGROUND } from '../session/route.ts'
 
 /**
  * The page's own keys. What the stage, the tape or a field takes for itself has `preventDefault` on it or stands in
@@ -75,7 +76,7 @@ export function useKeys(onHelp: () => void): void {
     const next = press('ArrowRight')
     // It closes an open menu, and only that.
     if (event.key === 'Escape')
-      return document.querySelector(':popover-open') === null ? () => story.send({ type: 'LEAVE' }) : null
+      return document.querySelector(':popover-open') === null ? () => session.navigate(PLAYGROUND) : null
     if (event.key === 'PageDown') return next
     if (now.matches('away')) return null
     if (event.key === 'ArrowRight' || (event.key === ' ' && !takesSpace(event.target))) return next

@@ -23,6 +23,7 @@ import { PRIVATE_OPEN, type Session } from './session.ts'
 import { createStoryPlayer } from './story-player.ts'
 import { timeControls } from './time-controls.ts'
 import { viewControls } from './view-controls.ts'
+import { createNavigation } from './navigation.ts'
 
 /** Starts a worker with the recording. The answer is usable at once; `store.status` tells when it is ready. */
 export function createSession(options: SessionOptions): Session {
@@ -61,8 +62,13 @@ export function createSession(options: SessionOptions): Session {
   const leavePresence = beside === undefined ? begin() : () => undefined
   const controls = runControls(store, frames, run, modes, notices, recording)
   const story = createStoryPlayer(store, frames, run, modes, client)
+  const navigation = createNavigation(store, story, (next) => {
+    const loaded = run.load(next, null)
+    modes.send({ type: 'PLAY' })
+    return loaded
+  })
   story.start()
-  void run.open(options.recording, options.at)
+  void run.open(options.recording, options.at, options.undo)
 
   return {
     store,
@@ -70,6 +76,7 @@ export function createSession(options: SessionOptions): Session {
     story,
     ...timeControls(frames, run, modes),
     ...controls,
+    ...navigation,
     ...viewControls(store, modes),
     askLens: async <Q extends LensQuestion>(question: Q, moment?: Pos) => {
       await run.opened()
@@ -86,15 +93,13 @@ export function createSession(options: SessionOptions): Session {
     },
     compare: (change) => {
       const other = String(!recording().config.preVote)
-      story.send({ type: 'LEAVE' })
-      store.setState(({ view }) => ({
-        view: { ...view, compared: change ?? { key: 'preVote', value: other } },
-      }))
+      navigation.navigate({ page: 'compare', change: change ?? { key: 'preVote', value: other } })
     },
+    loaded: () => run.opened(),
     restart: async () => {
       const { status, run: shown } = store.getState()
       const died = status.kind === 'halted' ? status.recording : null
-      await run.open(died ?? recording(), shown.recording === null ? options.at : frames.here())
+      await run.open(died ?? recording(), shown.recording === null ? options.at : frames.here(), shown.acts)
       if (store.getState().status.kind === 'ready') modes.send({ type: 'REVIVE' })
     },
     spawnWorker: () => options.spawn(),
@@ -102,7 +107,7 @@ export function createSession(options: SessionOptions): Session {
     refuse: (refusal) => notices.refuse(refusal),
     dismissNotice: () => notices.dismiss(),
     link: (at) => {
-      const { view, moment } = store.getState()
+      const { route, view, moment } = store.getState()
       if (view.privateOpen) throw new Error(PRIVATE_OPEN)
       const page = options.page ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
       const told = story.getSnapshot()
@@ -112,7 +117,7 @@ export function createSession(options: SessionOptions): Session {
         source !== null && told.hasTag('told')
           ? storyHash(source, step)
           : hashOf(
-              view,
+              { view, route },
               recording(),
               at ?? frames.here(),
               told.hasTag('tried') ? source : null,

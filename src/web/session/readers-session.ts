@@ -36,7 +36,8 @@ export function readersSession(session: Session): Session {
     undo: () => act(() => session.undo()),
     redo: () => act(() => session.redo()),
     returnTo: (branch, at) => act(() => session.returnTo(branch, at)),
-    load: (recording, at) => act(() => session.load(recording, at)),
+    load: (recording, at, options) => act(() => session.load(recording, at, options)),
+    startRun: (recording) => act(() => session.startRun(recording)),
     arm: (tool) => (tool !== null && isLocked('act') ? undefined : session.arm(tool)),
     write: (writing) => (writing && isLocked('act') ? undefined : session.write(writing)),
   }

@@ -15,7 +15,7 @@ import type { FramePlayer } from './playback/frame-player.ts'
 import type { ModesActor } from './machines/modes.ts'
 import type { NoticeBoard } from './notice-board.ts'
 import { playTo } from './playback/play-to.ts'
-import type { RunLink } from './run-link.ts'
+import type { LoadOptions, RunLink } from './run-link.ts'
 
 /** What makes another run of the one that is shown. Refusals come back as a `notice` in the store. */
 export interface RunControls {
@@ -29,7 +29,7 @@ export interface RunControls {
   redo(): Promise<void>
   /** Brings a run that was left back, at `at` or, without, where it parts from the present one (or before it, where the playhead is). */
   returnTo(branch: OldBranch, at: SimMicros | null): Promise<void>
-  load(recording: unknown, at: Pos | null): Promise<void>
+  load(recording: unknown, at: Pos | null, options?: LoadOptions): Promise<void>
 }
 
 export interface PrintedLine {
@@ -102,7 +102,7 @@ export function runControls(
       })
       run.told(answer)
     },
-    load: (next, at) => run.load(next, at),
+    load: (next, at, options) => run.load(next, at, options),
   }
 }
 

@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import { refuse, type Result } from '../../base/result.ts'
 import type { EngineClient, Question } from './engine-client.ts'
-import type { WorkerAnswer, SeekTarget } from '../../model/protocol/messages.ts'
+import type { Act, WorkerAnswer, SeekTarget } from '../../model/protocol/messages.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import type { Pos } from '../../model/position.ts'
 import { refusalText } from '../../model/recording/refusal-text.ts'
@@ -10,6 +10,13 @@ import type { Refusal } from '../../model/recording/refusal.ts'
 import type { AppState } from './store/app-state.ts'
 import type { ModesActor } from './machines/modes.ts'
 import type { NoticeBoard } from './notice-board.ts'
+
+export interface LoadOptions {
+  /** The user actions in the recording that can be undone. */
+  readonly undo?: readonly Act[]
+  /** True if the recording was built from text pasted into Inspect. */
+  readonly isPasted?: boolean
+}
 
 type Answered = Promise<Result<WorkerAnswer, Refusal>>
 
@@ -26,8 +33,8 @@ export class RunLink {
   ) {}
 
   /** Starts a worker and loads; `status` in the store tells when the run stands, or why none does. */
-  open(recording: unknown, at: Pos | null): Promise<void> {
-    this.opening = this.begin(recording, at)
+  open(recording: unknown, at: Pos | null, undo?: readonly Act[]): Promise<void> {
+    this.opening = this.begin(recording, at, undo)
     return this.opening
   }
 
@@ -42,9 +49,21 @@ export class RunLink {
   }
 
   /** Another run in the same worker. One that is refused leaves what is shown as it is. */
-  async load(recording: unknown, at: Pos | null): Promise<void> {
+  async load(
+    recording: unknown,
+    at: Pos | null,
+    { undo, isPasted = false }: LoadOptions = {},
+  ): Promise<void> {
     await this.opening
-    const answer = this.told(await this.ask(recording, at))
+    const before = this.store.getState()
+    const markPasted = (isRunPasted: boolean): void =>
+      this.store.setState(({ view }) => ({ view: { ...view, isRunPasted } }))
+    // Mark it first, so that the router never sees the run unmarked.
+    if (isPasted) markPasted(true)
+    const answer = this.told(await this.ask(recording, at, undo))
+    // Changing a setting reloads the run, but its members still have the pasted names.
+    if (before.view.isRunPasted && !isPasted && !hasSameMembers(before, this.store.getState()))
+      markPasted(false)
     if (!answer.ok && this.store.getState().run.recording === null) this.fail(answer.error)
   }
 
@@ -69,7 +88,7 @@ export class RunLink {
     return answer
   }
 
-  private async begin(recording: unknown, at: Pos | null): Promise<void> {
+  private async begin(recording: unknown, at: Pos | null, undo?: readonly Act[]): Promise<void> {
     this.store.setState({ status: { kind: 'loading' } })
     try {
       await this.client.start()
@@ -78,18 +97,24 @@ export class RunLink {
       this.fail({ why: 'words', text })
       return
     }
-    const answer = await this.ask(recording, at)
+    const answer = await this.ask(recording, at, undo)
     if (!answer.ok && this.store.getState().status.kind === 'loading') this.fail(answer.error)
   }
 
   /** Validates a recording and asks the worker to load it. */
-  private async ask(recording: unknown, at: Pos | null): Answered {
+  private async ask(recording: unknown, at: Pos | null, undo?: readonly Act[]): Answered {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return refuse({ why: 'bad-recording', problem: parsed.error })
-    return this.client.ask({ kind: 'load', recording: parsed.value, at })
+    return this.client.ask({ kind: 'load', recording: parsed.value, at, ...(undo && { undo }) })
   }
 
   private fail(refusal: Refusal): void {
     this.store.setState({ status: { kind: 'failed', reason: refusalText(refusal), refusal } })
   }
+}
+
+function hasSameMembers(a: AppState, b: AppState): boolean {
+  const identity = ({ run }: AppState): string =>
+    JSON.stringify([run.recording?.seed, run.recording?.config.initialCluster])
+  return identity(a) === identity(b)
 }

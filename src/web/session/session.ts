@@ -13,6 +13,7 @@ import type { RunControls } from './run-controls.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import type { TimeControls } from './time-controls.ts'
 import type { ViewControls } from './view-controls.ts'
+import type { Navigation } from './navigation.ts'
 
 /** What is answered instead of a link while Inspect holds the reader's files. */
 export const PRIVATE_OPEN = 'private data open'
@@ -21,7 +22,7 @@ export const PRIVATE_OPEN = 'private data open'
  * The one handle by which a person's hand (pointer, key, URL, script) reaches playback and the worker. Components call
  * these, and read facts from the store and modes from `modes`; they write neither.
  */
-export interface Session extends TimeControls, RunControls, ViewControls {
+export interface Session extends Navigation, TimeControls, RunControls, ViewControls {
   readonly store: StoreApi<AppState>
   /** Read by `useMode` and `playbackOf`. */
   readonly modes: ModesActor
@@ -37,6 +38,8 @@ export interface Session extends TimeControls, RunControls, ViewControls {
   readonly askGuide: <Q extends GuideQuestion>(question: Q) => Promise<GuideAnswer<Q> | null>
   /** Shows the run beside itself with one thing changed; which one, the reader can choose there. What was being told ends. */
   compare(change?: SettingChange): void
+  /** Resolves when the first run is shown, or has failed to load. */
+  loaded(): Promise<void>
   /** After the worker died: a new worker, the same recording. */
   restart(): Promise<void>
   /** A worker of the page's own build, for files that must not meet the simulation. The caller ends it. */

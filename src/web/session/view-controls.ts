@@ -24,9 +24,7 @@ export interface ViewControls {
     subject?: boolean
     pages?: boolean
     handout?: boolean | string
-    making?: ViewState['making']
-    drill?: ViewState['drill']
-    compared?: ViewState['compared']
+    selection?: Selection | null
   }): void
   /** A tool of the stage waits for its target; null puts it down. */
   arm(tool: ArmedTool | null): void

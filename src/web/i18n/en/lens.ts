@@ -2,7 +2,7 @@ export const lens = {
   lenses: 'Lenses',
   subject: 'Story',
   guide: 'Guide',
-  task: 'Task',
+  assignment: 'Task',
   received: 'Task',
   captions: 'Story',
   script: 'Script',

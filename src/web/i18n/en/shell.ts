@@ -42,7 +42,7 @@ export const shell = {
   share: 'Share',
   create: 'Create',
   createHint: 'Make a task or a story of this run, or grade a class',
-  'make-task': 'Make a task',
+  'make-assignment': 'Make a task',
   'make-captions': 'Write a caption',
   'make-script': 'Run a script or a story',
   'make-grades': 'Grade the links of a class',
@@ -60,7 +60,6 @@ export const shell = {
   privateOpen:
     'Links are off: files of yours are open in Inspect, or this run stands on them, and a link would not hold them.',
   linkCopied: 'Link copied: it opens on this very moment.',
-  linkShown: 'Link in the address bar: copy it from there.',
   otherLanguage: '中文',
   otherLanguageShort: '中',
   otherLanguageName: '切换到中文',

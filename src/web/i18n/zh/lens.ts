@@ -5,7 +5,7 @@ export const lens: Catalogue<typeof en> = {
   lenses: '视图',
   subject: '故事',
   guide: '导览',
-  task: '题目',
+  assignment: '题目',
   received: '题目',
   captions: '解说',
   script: '脚本',

@@ -11,7 +11,7 @@ import {
 
 import type { Pos } from '../../../model/position.ts'
 import type { Beside } from '../../../model/story/beside.ts'
-import { isShelf, type StorySource } from '../../../model/story/source.ts'
+import type { StorySource } from '../../../model/story/source.ts'
 import {
   anotherOf,
   answered,
@@ -115,7 +115,6 @@ export const storyMachine = setup({
     judge: fromCallback<StoryEvent, Staged>(() => undefined),
   },
   guards: {
-    isShelf: ({ event }) => event.type === 'OPEN' && isShelf(event.source),
     hasNext: ({ context }) => nextOf(context) !== null,
     hasBefore: ({ context }) => context.step > 0,
     isFresh: ({ context }) => context.fresh,
@@ -194,17 +193,12 @@ export const storyMachine = setup({
   context: CLOSED,
   initial: 'closed',
   on: {
-    OPEN: [
-      { guard: 'isShelf', target: '.shelf', actions: 'take' },
-      { target: '.staging', actions: 'take' },
-    ],
+    OPEN: { target: '.staging', actions: 'take' },
     LEAVE: { target: '.closed', actions: 'forget' },
     REWORD: { actions: 'reword' },
   },
   states: {
     closed: {},
-    /** The list of etcd's bugs has the whole page, and no run. */
-    shelf: {},
     /** Its page is played, in the worker. */
     staging: {
       invoke: {

@@ -1,7 +1,6 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { EntryTexts } from './entry-texts.ts'
 import type { EmbeddedLens, LensId } from './lenses.ts'
-import type { SettingChange } from '../../../model/recording/setting-change.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { PacingSegment } from '../../../model/pacing/episode.ts'
@@ -14,12 +13,16 @@ import type { ChronicleEvent } from '../../../model/protocol/view/chronicle.ts'
 import type { TapeMark } from '../../../model/protocol/view/tape.ts'
 import type { Shown } from '../../../model/protocol/view/signs.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
+import type { Route } from '../route.ts'
 
 /**
  * What the page knows: facts from the worker, and what the person chose to look at. Nothing derived, nothing that
  * moves with every animation frame: the playhead between two steps lives in the session.
  */
 export interface AppState {
+  readonly route: Route
+  /** Counts the navigations that need a new history entry. */
+  readonly visit: number
   readonly run: RunState
   /** The moment shown; changes when the playhead crosses a frame. null until the first window. */
   readonly moment: ShownMoment | null
@@ -132,9 +135,6 @@ export type Selection =
   /** `key`: one UTF-16 unit a byte. */
   | { readonly kind: 'key'; readonly key: string }
 
-export const MAKINGS = ['task', 'captions', 'script', 'grades'] as const
-export type Making = (typeof MAKINGS)[number]
-
 export interface ViewState {
   readonly lens: LensId
   /** The Keys lens shows the pages of the file `db`, not revisions in time. */
@@ -157,20 +157,18 @@ export interface ViewState {
   /** What a story shows stands where the lenses are, until the reader chooses one of them. */
   readonly subject: boolean
   readonly embed: EmbedSettings | null
-  /** The run is played again beside itself with this one thing changed; null: it is alone. */
-  readonly compared: SettingChange | null
   readonly invited: boolean
   /** The first minute of a first visit; null: the page is there, and nobody has to be led through it. */
   readonly opening: FirstVisit | null
   /** A night on call; while it is `covered` nobody sees the picture, and time goes one way. */
   readonly drill: { readonly covered: boolean } | null
-  /** What the reader makes of his own: it stands in the guide's place. */
-  readonly making: Making | null
   /** The story that is open is shown as it goes on paper; or all stories of the lecture that this names. */
   readonly handout: boolean | string
   readonly shortcuts: boolean
   /** Inspect holds files of the reader's: nothing leaves the tab while it does. */
   readonly privateOpen: boolean
+  /** True if the run was built from text pasted into Inspect. It then stays out of the address bar. */
+  readonly isRunPasted: boolean
 }
 
 export interface FirstVisit {

@@ -1,10 +1,13 @@
 import { EVERYTHING } from '../../../model/protocol/view/signs.ts'
 import { EntryTexts } from './entry-texts.ts'
 import type { AppState, ClientFormFields, ViewState, RunState, SpeedChoice } from './app-state.ts'
+import { PLAYGROUND } from '../route.ts'
 
 /** What the page knows before the worker said anything. */
 export function initialState(view: Partial<ViewState> = {}, speed: SpeedChoice = 'director'): AppState {
   return {
+    route: PLAYGROUND,
+    visit: 0,
     run: EMPTY_RUN,
     moment: null,
     playback: { speed, pace: { speed: 0, reason: 'paused' } },
@@ -51,13 +54,12 @@ export const DEFAULT_VIEW: ViewState = {
   plainLessons: true,
   subject: false,
   embed: null,
-  compared: null,
   invited: true,
   opening: null,
   drill: null,
   pages: false,
-  making: null,
   handout: false,
   shortcuts: true,
   privateOpen: false,
+  isRunPasted: false,
 }

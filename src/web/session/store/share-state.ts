@@ -10,11 +10,15 @@ import { missingRules } from '../../../model/recording/missing-rules.ts'
 import { printPos } from '../../../model/position-text.ts'
 import type { Release } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { EmbedSettings, ViewState, Selection, SpeedChoice, ThemeChoice } from './app-state.ts'
+import type { EmbedSettings, AppState, Selection, SpeedChoice, ThemeChoice } from './app-state.ts'
 import type { LensId } from './lenses.ts'
+import type { EditorId } from '../route.ts'
 
 /** What an address may say: the keys of its hash, each null (or empty) when it is not there. */
 export interface ShareState {
+  /** The name of a page that has no keys of its own. */
+  readonly page: string | null
+  readonly editor: EditorId | null
   readonly recording: Recording | null
   /** Of the guide: `scene=figure-8`, or `lesson=who-may-lead&step=3`. */
   readonly scene: string | null
@@ -28,6 +32,12 @@ export interface ShareState {
   readonly story: string | null
   /** Counted from 1. */
   readonly step: number | null
+  /** The student who submitted an attempt. */
+  readonly author: string | null
+  /** When the user lifted the cover of a drill. */
+  readonly revealedAt: Pos | null
+  /** The steps of the tour that were shown, or null if the tour is not running. */
+  readonly tour: readonly string[] | null
   readonly release: Release | null
   readonly seed: number | null
   readonly members: number | null
@@ -53,6 +63,11 @@ export interface ShareState {
 }
 
 export const NOTHING_SHARED: ShareState = {
+  page: null,
+  editor: null,
+  author: null,
+  revealedAt: null,
+  tour: null,
   recording: null,
   scene: null,
   playlist: null,
@@ -87,6 +102,8 @@ export function writeHash(state: ShareState): string {
   const say = (key: string, value: string | number | null): void => {
     if (value !== null) out.push(`${key}=${escapeValue(String(value))}`)
   }
+  say('page', state.page)
+  say('create', state.editor)
   say('playlist', state.playlist)
   say('scene', state.scene)
   say('lesson', state.lesson)
@@ -94,6 +111,9 @@ export function writeHash(state: ShareState): string {
   say('drill', state.drill)
   say('story', state.story)
   say('step', state.step)
+  say('by', state.author)
+  say('revealed', state.revealedAt === null ? null : printPos(state.revealedAt))
+  say('tour', state.tour?.join(',') ?? null)
   say('release', state.release)
   say('seed', state.seed)
   say('members', state.members)
@@ -164,13 +184,13 @@ export function printSelection(selection: Selection): string {
  * moment shows, where that is known.
  */
 export function hashOf(
-  view: ViewState,
+  { view, route }: Pick<AppState, 'view' | 'route'>,
   recording: Recording,
   at: Pos,
   task: StorySource | null = null,
   expect: Expected | null = null,
 ): string {
-  const { lens, selection, embed, present, compared } = view
+  const { lens, selection, embed, present } = view
   return writeHash({
     ...NOTHING_SHARED,
     ...(task !== null && { [task.kind]: task.id }),
@@ -180,7 +200,7 @@ export function hashOf(
     selection,
     embed,
     present,
-    compared,
+    compared: route.page === 'compare' ? route.change : null,
     play: false,
     ...(expect === null ? {} : { engine: ETCDSCOPE_VERSION, expect }),
   })

@@ -2,14 +2,22 @@ import { pageConfig } from '../../../model/recording/config.ts'
 import { OPENING } from '../../../model/recording/opening.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { ShareState } from './share-state.ts'
+import { changedSettings } from '../../../model/recording/setting-lines.ts'
+import { applySetting } from '../../../model/recording/settings.ts'
 
-/** What names a run in an address. One that nobody has touched needs no recording there: it is the page's own, or follows from three numbers. */
+/** Returns the shortest URL keys for a run. Without inputs it needs no recording: its seed and settings are enough. */
 export function runInAddress(recording: Recording): Partial<ShareState> {
   const { seed, config, inputs, typed } = recording
   const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
   if (typed !== undefined) return { recording }
   if (seed === OPENING.seed && isSame(config, OPENING.config) && isSame(inputs, OPENING.inputs)) return {}
   const members = config.initialCluster.length
-  const isPlain = inputs.length === 0 && isSame(config, pageConfig(members, config.release))
-  return isPlain ? { release: config.release, seed, members } : { recording }
+  if (inputs.length > 0) return { recording }
+  let rebuilt = pageConfig(members, config.release)
+  const settings = changedSettings(config, rebuilt)
+  for (const [key, text] of settings) {
+    const next = applySetting(rebuilt, key, text)
+    if (next.ok) rebuilt = next.value
+  }
+  return isSame(config, rebuilt) ? { release: config.release, seed, members, settings } : { recording }
 }

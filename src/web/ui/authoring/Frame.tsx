@@ -8,6 +8,7 @@ import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import { OWN } from './own-texts.ts'
 import styles from './Task.module.css'
+import { PLAYGROUND } from '../../session/route.ts'
 
 const COPIED_MS = 2000
 
@@ -38,7 +39,7 @@ export function Panel({ head, children }: { readonly head: string; readonly chil
           type="button"
           className={controls.quiet}
           aria-label={t('close')}
-          onClick={() => session.show({ making: null })}
+          onClick={() => session.navigate(PLAYGROUND)}
         >
           <X size={20} aria-hidden />
         </button>

@@ -1,14 +1,14 @@
 import type { ComponentType } from 'react'
 
-import type { Making } from '../../session/store/app-state.ts'
+import type { EditorId } from '../../session/route.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import type { StripPlace } from './Frame.tsx'
 
 /** What stands beside the picture, and under it. Each pair comes when it is first wanted. */
 const SCREENS: Readonly<
-  Record<Making | 'received', readonly [panel: ComponentType, strip: ComponentType<StripPlace>]>
+  Record<EditorId | 'received', readonly [panel: ComponentType, strip: ComponentType<StripPlace>]>
 > = {
-  task: [
+  assignment: [
     lazyComponent(async () => (await import('./MakeTask.tsx')).TaskPanel),
     lazyComponent(async () => (await import('./MakeTask.tsx')).TaskStrip),
   ],

@@ -51,9 +51,9 @@ function useMine() {
   return { isAway, recording, until, way }
 }
 
-/** The name in a link that was sent back. */
-function sender(): string | null {
-  return new URLSearchParams(location.hash.slice(1)).get('by')?.slice(0, MOST_NAME) ?? null
+/** Returns the name of the student who submitted the attempt on screen, if any. */
+function useAuthor(): string | null {
+  return useApp(({ route }) => (route.page === 'story' ? (route.author?.slice(0, MOST_NAME) ?? null) : null))
 }
 
 /** What the sender has written. */
@@ -123,6 +123,7 @@ export function BriefStrip({ onBegin }: { readonly onBegin: () => void }) {
 
 /** The task while it is worked on; at its end the reader's figures beside the author's. */
 export function ReceivedPanel() {
+  const author = useAuthor()
   const t = useT(OWN)
   const session = useSession()
   const context = useStory((now) => now.context)
@@ -141,7 +142,7 @@ export function ReceivedPanel() {
   const solutions = [
     ...(way === null
       ? []
-      : [{ name: resumes ? (sender() ?? t('thisRun')) : t('mine'), figures: figuresOf(way), way }]),
+      : [{ name: resumes ? (author ?? t('thisRun')) : t('mine'), figures: figuresOf(way), way }]),
     ...(figures === null || (way === null && !isAway) ? [] : [{ name: t('author'), figures, way: his }]),
   ]
   return (

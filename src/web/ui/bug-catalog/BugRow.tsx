@@ -30,7 +30,7 @@ export function BugRow({
   const mended = yours === null ? null : mendedAfter(yours, shelved)
   const stays = target !== null && formIn(target, shelved) !== null
   const reported = form === 'rest' && shelved.rest !== undefined ? shelved.rest : shelved.bug
-  const play = (): void => session.story.send({ type: 'OPEN', source: sourceOf(name) })
+  const play = (): void => session.openStory(sourceOf(name))
   return (
     <li className={styles.row} data-has={yours === null ? undefined : form !== null}>
       <div className={styles.what}>

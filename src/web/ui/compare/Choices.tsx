@@ -43,7 +43,7 @@ export function Choices({ chosen }: { readonly chosen: SettingChange }) {
               {t('anyRelease')}
               <ReleaseSelect
                 value={second.ok ? second.value.config.release : recording.config.release}
-                onChoose={(value) => session.show({ compared: { key: 'release', value } })}
+                onChoose={(value) => session.compare({ key: 'release', value })}
               />
             </label>
           )}
@@ -83,7 +83,7 @@ function Choice({
         type="radio"
         name="again"
         checked={printChange(change) === printChange(chosen)}
-        onChange={() => session.show({ compared: change })}
+        onChange={() => session.compare(change)}
       />
       <span>{changeWords(recording.config, again.value.config, change, t, page)}</span>
     </label>

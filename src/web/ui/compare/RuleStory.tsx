@@ -17,8 +17,7 @@ export function RuleStory({
   const rule = without.rulesOff.find((one) => !kept.rulesOff.includes(one))
   if (rule === undefined) return null
   const play = (): void => {
-    session.show({ compared: null })
-    session.story.send({ type: 'OPEN', source: { kind: 'scene', id: `rule-${rule}` } })
+    session.openStory({ kind: 'scene', id: `rule-${rule}` })
   }
   return (
     <p>

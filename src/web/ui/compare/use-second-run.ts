@@ -41,7 +41,7 @@ export function useSecondRun(changed: (own: Recording) => Result<Recording>): Se
       spawn: () => session.spawnWorker(),
       recording: next,
       at,
-      view: { ...view, compared: null, selection: null, opening: null, embed: PICTURE },
+      view: { ...view, selection: null, opening: null, embed: PICTURE },
       play: false,
       beside: session,
     })

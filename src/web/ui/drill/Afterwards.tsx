@@ -91,7 +91,7 @@ export function Afterwards({
           <button
             type="button"
             className={`${controls.button} ${controls.solid}`}
-            onClick={() => session.story.send({ type: 'OPEN', source: next })}
+            onClick={() => session.openStory(next)}
           >
             {t('next')}
           </button>
@@ -115,7 +115,7 @@ export function Afterwards({
               key={scene.id}
               type="button"
               className={controls.link}
-              onClick={() => session.story.send({ type: 'OPEN', source: scene })}
+              onClick={() => session.openStory(scene)}
             >
               {titleOf(scene, guide)}
             </button>

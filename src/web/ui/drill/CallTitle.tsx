@@ -2,6 +2,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
 import styles from '../story/StoryTitle.module.css'
 import { ON_CALL } from './drill-texts.ts'
+import { PLAYGROUND } from '../../session/route.ts'
 
 /** In the header: which call it is, and the way out. */
 export function CallTitle() {
@@ -9,7 +10,7 @@ export function CallTitle() {
   const session = useSession()
   const title = useStory(({ context }) => context.story?.title)
   const leave = (): void => {
-    session.story.send({ type: 'LEAVE' })
+    session.navigate(PLAYGROUND)
     session.show({ lens: 'guide' })
   }
   return (

@@ -85,7 +85,7 @@ export function WhyCard() {
               className={`${controls.link} ${styles.see}`}
               onClick={() => {
                 close()
-                session.story.send({ type: 'OPEN', source: { kind: 'scene', id: scene } })
+                session.openStory({ kind: 'scene', id: scene })
               }}
             >
               {t('why.seeIt')}

@@ -86,7 +86,7 @@ function Card({ asked: { term, button }, texts, onClose }: CardProps & { readonl
           onClick={() => {
             onClose()
             closeWhy()
-            session.story.send({ type: 'OPEN', ...place })
+            session.openStory(place.source, place.step)
           }}
         >
           <span className={controls.link}>{t('why.seeIt')}</span>{' '}

@@ -85,11 +85,11 @@ export function LectureHall({
     if (now.matches('away')) session.story.send({ type: 'NEXT' })
     else if (!speaks) sentences.next()
     else if (isOver(now, guide)) setBlank('end')
-    else goOn(session.story, now, guide)
+    else goOn(session, now, guide)
   }
   const back = (): void => {
     if (!speaks) sentences.back()
-    else goBack(session.story, now, guide)
+    else goBack(session, now, guide)
   }
   useHallKeys((key) => {
     if (blank !== null) return () => setBlank(null)

@@ -37,7 +37,7 @@ export function Places({
               aria-current={isHere ? 'step' : undefined}
               onClick={() => {
                 onClose()
-                session.story.send(go)
+                go(session)
               }}
             >
               {name}

@@ -59,7 +59,7 @@ export function Beside({ now, guide }: { readonly now: StoryState; readonly guid
               type="button"
               className={controls.button}
               title={titleOf(exercise, guide)}
-              onClick={() => session.story.send({ type: 'OPEN', source: exercise })}
+              onClick={() => session.openStory(exercise)}
             >
               {t('exercise')}
             </button>

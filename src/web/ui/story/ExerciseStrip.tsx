@@ -17,6 +17,7 @@ import { GUIDE } from '../kit/guide-texts.ts'
 import { Parts } from '../kit/Parts.tsx'
 import styles from './ExerciseStrip.module.css'
 import { following } from './go-on.ts'
+import { PLAYGROUND, storyRoute } from '../../session/route.ts'
 
 interface Tried {
   readonly now: StoryState
@@ -163,9 +164,7 @@ function Ways({ now, guide, children }: Tried & { readonly children: ReactNode }
         <button
           type="button"
           className={`${controls.button} ${isSolved ? controls.solid : ''} ${styles.next}`}
-          onClick={() =>
-            session.story.send(next === null ? { type: 'LEAVE' } : { type: 'OPEN', source: next })
-          }
+          onClick={() => session.navigate(next === null ? PLAYGROUND : storyRoute(next))}
         >
           {t(next === null ? 'toGuide' : 'nextExercise')}
         </button>

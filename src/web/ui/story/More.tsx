@@ -86,7 +86,7 @@ function Linked({ parts, onLeave }: { readonly parts: readonly Part[]; readonly 
         onClick={(event) => {
           event.preventDefault()
           onLeave()
-          session.story.send({ type: 'OPEN', source })
+          session.openStory(source)
         }}
       >
         {words}

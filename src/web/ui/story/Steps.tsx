@@ -21,7 +21,7 @@ export function Steps({ places }: { readonly places: readonly NamedPlace[] }) {
             aria-label={name ?? t('step', { n: place + 1, of: places.length })}
             title={name ?? undefined}
             disabled={name === null}
-            onClick={() => session.story.send(go)}
+            onClick={() => go(session)}
           />
         </li>
       ))}

@@ -11,6 +11,7 @@ import { placesOf, type NamedPlace } from './places.ts'
 import { SetUpDialog } from './SetUpDialog.tsx'
 import styles from './StoryTitle.module.css'
 import { useOtherStories } from './use-other-stories.ts'
+import { PLAYGROUND } from '../../session/route.ts'
 
 /** In the header: what is open and how far it is; behind its name, everything that can be done with it. */
 export function StoryTitle({ phone }: { readonly phone: boolean }) {
@@ -24,11 +25,11 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const { source, story, text, behind } = context
   if (source === null) return <div className={styles.title} />
   const toGuide = (): void => {
-    session.story.send({ type: 'LEAVE' })
+    session.navigate(PLAYGROUND)
     session.show({ lens: 'guide' })
   }
   const leave = (): void => {
-    session.story.send({ type: 'LEAVE' })
+    session.navigate(PLAYGROUND)
     // The story's lens was out of sight: the picture keeps its room.
     if (phone) session.show({ lens: 'log' })
   }
@@ -77,7 +78,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
               .filter(({ name }) => name !== null)
               .map(({ id, name, isHere, go }, place) => (
                 <li key={id}>
-                  <Choice isHere={isHere} onClick={choose(() => session.story.send(go))}>
+                  <Choice isHere={isHere} onClick={choose(() => go(session))}>
                     <i>{place + 1}</i> {name}
                   </Choice>
                 </li>

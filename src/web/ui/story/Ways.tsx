@@ -64,7 +64,7 @@ export function Ways({
         title={t('back')}
         aria-keyshortcuts="ArrowLeft"
         disabled={story === null || (step === 0 && answer === null && !isDrawn && before === null)}
-        onClick={() => goBack(session.story, now, guide)}
+        onClick={() => goBack(session, now, guide)}
       >
         <ArrowLeft size={24} aria-hidden="true" />
       </button>
@@ -75,7 +75,7 @@ export function Ways({
         aria-keyshortcuts="ArrowRight"
         disabled={!ready}
         onClick={() =>
-          isFramed && isLast ? session.story.send({ type: 'GO', step: 0 }) : goOn(session.story, now, guide)
+          isFramed && isLast ? session.story.send({ type: 'GO', step: 0 }) : goOn(session, now, guide)
         }
       >
         {label}

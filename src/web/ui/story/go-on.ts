@@ -3,25 +3,29 @@ import { anotherOf, nextOf, type StoryContext } from '../../session/machines/sto
 import { linksOf, listed, type Guide } from '../../../model/story/guide.ts'
 import { ENOUGH } from '../../../model/story/questions/names.ts'
 import { pageName, SHELF, sourceOf, type StorySource } from '../../../model/story/source.ts'
+import { PLAYGROUND, storyRoute } from '../../session/route.ts'
+import type { Session } from '../../session/session.ts'
 
 /** What *Next* does where the reader stands: the next sentence, the way back, or the next story. `guide` is null where there is no other. */
-export function goOn(story: StoryActor, now: StoryState, guide: Guide | null): void {
+export function goOn(session: Session, now: StoryState, guide: Guide | null): void {
+  const { story } = session
   const { source, story: told, drawn, streak } = now.context
   if (source === null) return
-  if (now.matches('failed')) return story.send({ type: 'OPEN', source })
+  if (now.matches('failed')) return session.openStory(source)
   if (told === null) return
   if (!isTold(now)) return story.send({ type: 'NEXT' })
   // One after the other, until enough of them were answered rightly in a row.
   if (drawn !== null) return streak >= ENOUGH ? story.send({ type: 'LESSON' }) : askAnother(story)
-  if (told.beforeTask === true) return story.send({ type: 'OPEN', source, step: Infinity })
+  if (told.beforeTask === true) return session.openStory(source, Infinity)
   const after = following(source, guide)
-  story.send(after === null ? { type: 'LEAVE' } : { type: 'OPEN', source: after })
+  session.navigate(after === null ? PLAYGROUND : storyRoute(after))
 }
 
 /** What *Back* does: the sentence before, also across the beginning of a story. */
-export function goBack(story: StoryActor, now: StoryState, guide: Guide | null): void {
+export function goBack(session: Session, now: StoryState, guide: Guide | null): void {
   const before = storyBefore(now.context, guide)
-  story.send(before === null ? { type: 'BACK' } : { type: 'OPEN', source: before, step: Infinity })
+  if (before === null) session.story.send({ type: 'BACK' })
+  else session.openStory(before, Infinity)
 }
 
 /** The story whose last sentence comes before the one that is said now; null within a story. */

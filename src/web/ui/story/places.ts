@@ -1,9 +1,9 @@
 import { plain } from '../../i18n/part.ts'
 import { proseParts } from '../../i18n/prose-parts.ts'
-import type { StoryEvent } from '../../session/machines/story-machine.ts'
 import type { StoryContext } from '../../session/machines/story-state.ts'
 import { linksOf, type Guide } from '../../../model/story/guide.ts'
 import { pageName, sourceOf } from '../../../model/story/source.ts'
+import type { Session } from '../../session/session.ts'
 
 /** Where a reader can go by name. */
 export interface NamedPlace {
@@ -11,7 +11,7 @@ export interface NamedPlace {
   /** null for a stop that was not seen yet: its name would answer a question. */
   readonly name: string | null
   readonly isHere: boolean
-  readonly go: StoryEvent
+  readonly go: (session: Session) => void
 }
 
 /** A stop is called by so many letters of its sentence. */
@@ -28,7 +28,7 @@ export function placesOf(
       id: name,
       name: guide?.cards.get(name)?.title ?? name,
       isHere: name === pageName(source),
-      go: { type: 'OPEN', source: { ...sourceOf(name), list } },
+      go: (session) => session.openStory({ ...sourceOf(name), list }),
     }))
   }
   if (story === null || story.task !== null || drawn !== null || story.stops.length < 2) return []
@@ -36,7 +36,7 @@ export function placesOf(
     id: String(place),
     name: place > furthest ? null : shortened(plain(proseParts(chapter ?? say, facts, story.lang))),
     isHere: place === step,
-    go: { type: 'GO', step: place },
+    go: (session) => session.story.send({ type: 'GO', step: place }),
   }))
 }
 

@@ -11,11 +11,11 @@ export function WaysOn({ className }: { readonly className: string | undefined }
   const ready = useApp(({ moment }) => moment !== null)
   const learn = (): void => {
     showAll(session)
-    session.story.send({ type: 'OPEN', source: { kind: 'lesson', id: 'why-a-majority' } })
+    session.openStory({ kind: 'lesson', id: 'why-a-majority' })
   }
   const teach = (): void => {
     showAll(session)
-    session.show({ making: 'task', lens: 'guide', tape: false })
+    session.navigate({ page: 'editor', editor: 'assignment' })
   }
   return (
     <>
@@ -30,7 +30,7 @@ export function WaysOn({ className }: { readonly className: string | undefined }
           disabled={!ready}
           onClick={teach}
         >
-          {t('shell.make-task')}
+          {t('shell.make-assignment')}
         </button>
       )}
     </>

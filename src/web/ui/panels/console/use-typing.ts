@@ -4,8 +4,6 @@ import { outOfReach } from './out-of-reach.ts'
 import { setAnew } from './set-anew.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { playbackOf } from '../../../session/machines/modes.ts'
-import { startRun } from '../../../session/own-run.ts'
-import { NOTHING_SHARED, writeHash } from '../../../session/store/share-state.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { Answered } from '../use-lens-answer.ts'
@@ -62,9 +60,8 @@ export function useTyping(
       const anew = setAnew(text, session.recording())
       if (anew !== null) {
         if (!anew.ok) return session.say('refusal', anew.error)
-        const hash = writeHash({ ...NOTHING_SHARED, recording: anew.value, lens: 'console' })
         const news = t('anew', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
-        return void startRun(session, anew.value, hash).then(() => session.say('news', news))
+        return void session.startRun(anew.value).then(() => session.say('news', news))
       }
       const type = async (): Promise<void> => {
         const { stderr, exit } = await session.line(text, true, true)

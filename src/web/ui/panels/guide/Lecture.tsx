@@ -37,8 +37,7 @@ export function Lecture({ card, guide }: { readonly card: PageCard; readonly gui
         </a>
       </li>
     )
-  const play = (page: string): void =>
-    session.story.send({ type: 'OPEN', source: { ...sourceOf(page), list: card.name } })
+  const play = (page: string): void => session.openStory({ ...sourceOf(page), list: card.name })
   return (
     <li>
       <div className={styles.playlist}>

@@ -4,7 +4,6 @@ import type { AreaTexts } from '../../../i18n/catalogue.ts'
 import { newCluster as en } from '../../../i18n/en/new-cluster.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { newCluster as zh } from '../../../i18n/zh/new-cluster.ts'
-import { startRun } from '../../../session/own-run.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { rangeOf } from '../../../../model/recording/settings.ts'
 import controls from '../../kit/controls.module.css'
@@ -53,7 +52,7 @@ function ClusterDialog({ onClose }: { readonly onClose: () => void }) {
           event.preventDefault()
           if (!made.ok) return
           onClose()
-          void startRun(session, made.value.recording, made.value.hash)
+          void session.startRun(made.value)
         }}
       >
         <h2>{t('title')}</h2>

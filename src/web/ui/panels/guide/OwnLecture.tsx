@@ -33,7 +33,7 @@ export function OwnLecture({
     !names.includes(name) && guide.cards.get(name)?.links === null && sourceOf(name).kind !== 'drill'
   const play = (): void => {
     onClose()
-    session.story.send({ type: 'OPEN', source: { kind: 'scene', id: '', list } })
+    session.openStory({ kind: 'scene', id: '', list })
     present(session, true)
   }
   return (

@@ -74,7 +74,7 @@ export function StoryRow({
 
 export function useOpen(): (source: StorySource, step: number) => void {
   const session = useSession()
-  return (source, step) => session.story.send({ type: 'OPEN', source, step })
+  return (source, step) => session.openStory(source, step)
 }
 
 /** Read anew with every step of a story: it is what changes it. */

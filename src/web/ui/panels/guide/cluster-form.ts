@@ -3,7 +3,6 @@ import { pageConfig, type ClusterConfig } from '../../../../model/recording/conf
 import { RECORDING_VERSION, type Recording } from '../../../../model/recording/recording.ts'
 import type { Release } from '../../../../model/releases/releases.ts'
 import { applySetting, rangeOf, refusesConfig } from '../../../../model/recording/settings.ts'
-import { NOTHING_SHARED, writeHash } from '../../../session/store/share-state.ts'
 
 /** Settings that a reader chooses by hand; an address takes all the others, too. */
 export const CHOSEN = ['workload', 'heartbeatMs', 'electionMs', 'snapshotCount', 'walSegmentBytes'] as const
@@ -36,12 +35,11 @@ export function formOf({ config, seed }: Recording): ClusterForm {
   }
 }
 
-/** The run, and the address that says the same: only what differs from the page's own settings is in it. */
-export function clusterOf(form: ClusterForm): Result<{ recording: Recording; hash: string }, FormProblem> {
+/** Builds the run that the New cluster form describes. */
+export function clusterOf(form: ClusterForm): Result<Recording, FormProblem> {
   const members = Number(form.members)
   const { release } = form
-  const usual = pageConfig(members, release)
-  let config: ClusterConfig = usual
+  let config: ClusterConfig = pageConfig(members, release)
   for (const field of CHOSEN) {
     const next = applySetting(config, field, form[field])
     const [least, most] = rangeOf(field)
@@ -52,14 +50,7 @@ export function clusterOf(form: ClusterForm): Result<{ recording: Recording; has
     return refuse({ why: 'not-whole', field: 'seed', least: 0, most: MOST_SEED })
   // Numbers that are each right can only be wrong in this way together.
   if (refusesConfig(config) !== null) return refuse({ why: 'too-short', least: 5 * config.heartbeatMs })
-  const seed = Number(form.seed)
-  const settings = CHOSEN.filter((key) => config[key] !== usual[key]).map(
-    (key) => [key, String(config[key])] as const,
-  )
-  return ok({
-    recording: { version: RECORDING_VERSION, seed, config, inputs: [] },
-    hash: writeHash({ ...NOTHING_SHARED, release, seed, members, settings }),
-  })
+  return ok({ version: RECORDING_VERSION, seed: Number(form.seed), config, inputs: [] })
 }
 
 export const MOST_SEED = 999_999_999

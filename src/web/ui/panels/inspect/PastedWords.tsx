@@ -100,7 +100,7 @@ function Rehearse({ rehearsal }: { readonly rehearsal: Rehearsal }) {
   const epoch = useApp(({ run }) => run.epoch)
   const [begun, setBegun] = useState<number | null>(null)
   const begin = async (): Promise<void> => {
-    await session.load(rehearsal.recording, rehearsal.at)
+    await session.load(rehearsal.recording, rehearsal.at, { isPasted: true })
     setBegun(session.store.getState().run.epoch)
   }
   return (
@@ -130,9 +130,7 @@ function Saying({ saying: { id, line, times } }: { readonly saying: PastedSaying
           <button
             type="button"
             className={controls.link}
-            onClick={() =>
-              session.story.send({ type: 'OPEN', source: { kind: 'scene', id: scene }, step: 0 })
-            }
+            onClick={() => session.openStory({ kind: 'scene', id: scene })}
           >
             {titleOf({ kind: 'scene', id: scene }, guide)}
           </button>

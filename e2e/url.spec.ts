@@ -1,0 +1,187 @@
+import type { Page } from '@playwright/test'
+import fc from 'fast-check'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { FIRST_SEED, FUZZ_SCALE } from '../tests/support/seeds.ts'
+import { advance, member, members } from './hands.ts'
+import { expect, test } from './site.ts'
+
+declare const etcdscope: Etcdscope
+
+// With reduced motion nothing plays by itself, so two tabs can be compared at one instant.
+test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440, height: 900 } })
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).first()
+const setHash = (page: Page, hash: string) => page.evaluate((next) => void (location.hash = next), hash)
+
+/** Reads the screen from the DOM and the public API, independently of the router. */
+function readScreen(page: Page) {
+  return page.evaluate(() => {
+    const text = (selector: string): string | null => document.querySelector(selector)?.textContent ?? null
+    const { lang, dataset } = document.documentElement
+    const isCatalog = document.querySelector('header nav') !== null
+    const { seed, at, traceHash, step, selection, playing } = etcdscope.state()
+    return {
+      status: dataset.etcdscope,
+      lang,
+      theme: dataset.theme,
+      title: text('header h2, header nav b'),
+      panel: text('[role=tablist] [aria-selected=true]'),
+      compared: document.querySelector('[data-run=B]')?.getAttribute('aria-label') ?? null,
+      story: document.querySelector('[data-story]')?.getAttribute('data-story') ?? null,
+      run: isCatalog
+        ? null
+        : { seed, at, traceHash, step, selection, playing, recording: etcdscope.recording() },
+    }
+  })
+}
+
+/** Waits until neither the screen nor the URL changes any more. */
+async function settled(page: Page) {
+  await page.waitForSelector('html[data-etcdscope=ready] header')
+  await page.evaluate(() => etcdscope.ready())
+  const read = async () => ({ url: page.url(), screen: await readScreen(page) })
+  let last = await read()
+  await expect(async () => {
+    const before = last
+    await page.waitForTimeout(250)
+    last = await read()
+    expect(last).toEqual(before)
+  }).toPass({ intervals: [0] })
+  return last
+}
+
+/** Clicks an element if this page has one. */
+const click = (selector: string) => async (page: Page) => {
+  const target = page.locator(selector).first()
+  if ((await target.isVisible()) && (await target.isEnabled())) await target.dispatchEvent('click')
+}
+
+const HASHES = [
+  'seed=8&t=3s&play=0&lens=disk',
+  'seed=3&members=3&t=2s&again=preVote:false',
+  'seed=5&t=2s&create=captions&lang=zh',
+  'scene=later-term&step=2&lang=en',
+  'exercise=n3-leads',
+  'scene=bugs&theme=night',
+  '',
+]
+
+const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+  ...Object.fromEntries(HASHES.map((hash) => [`open #${hash}`, (page: Page) => setHash(page, hash)])),
+  'crash n2': (page) => page.evaluate(() => etcdscope.act('crash n2')),
+  put: (page) => page.evaluate(() => etcdscope.act('etcdctl put a 1')),
+  wait: (page) => advance(page, 0.7),
+  undo: (page) => page.keyboard.press('Control+z'),
+  'select a member': click('main button[data-member]'),
+  'switch panel': click('[role=tablist] [aria-selected=false]:nth-of-type(4)'),
+  'switch language': click('header button[lang]'),
+  'next step': click('[aria-keyshortcuts=ArrowRight]'),
+  compare: click('header button:has(.lucide-columns-2)'),
+  escape: (page) => page.keyboard.press('Escape'),
+  reload: (page) => page.reload(),
+  back: (page) => page.evaluate(() => (navigation.canGoBack ? history.back() : undefined)),
+  forward: (page) => page.evaluate(() => history.forward()),
+}
+
+const SEQUENCES = fc.sample(
+  fc.array(fc.constantFrom(...Object.keys(ACTIONS)), { minLength: 16, maxLength: 16 }),
+  {
+    seed: FIRST_SEED,
+    numRuns: 6 * FUZZ_SCALE,
+    unbiased: true,
+  },
+)
+
+for (const [i, sequence] of SEQUENCES.entries())
+  test(`the URL reproduces the screen after every step of random sequence ${i + 1}`, async ({
+    page,
+    site,
+    context,
+  }) => {
+    test.slow()
+    const other = await context.newPage()
+    await page.goto(`${site}#${HASHES[i % HASHES.length]}`)
+    let before = await settled(page)
+    for (const [n, name] of sequence.entries()) {
+      await page.bringToFront()
+      await ACTIONS[name]!(page)
+      const now = await settled(page)
+      const message = `after: ${sequence.slice(0, n + 1).join(', ')}\nat ${now.url}`
+      if (name === 'reload') expect(now, message).toEqual(before)
+      else if (JSON.stringify(now) !== JSON.stringify(before)) {
+        await other.goto('about:blank')
+        await other.goto(now.url)
+        await other.waitForSelector('html[data-etcdscope=ready] header')
+        await expect.poll(() => readScreen(other), { message }).toEqual(now.screen)
+      }
+      before = now
+    }
+  })
+
+test('a changed segment size survives a reload, and running a script changes the URL', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#seed=8&t=3s&play=0&lens=disk`)
+  const slider = page.getByRole('slider', { name: /segment size/i })
+  const initial = await slider.inputValue()
+  await slider.press('ArrowLeft')
+  await expect(page).toHaveURL(/seed=8&.*set\.walSegmentBytes=/)
+  await page.reload()
+  await expect(slider).toHaveValue(String(Number(initial) - 1))
+
+  await button(page, 'Create').click()
+  await page.getByText(/^Run a script/).click()
+  await expect(page).toHaveURL(/create=script/)
+  await expect(page).not.toHaveURL(/seed=8/)
+  await page.goBack()
+  await expect(slider).toHaveValue(String(Number(initial) - 1))
+})
+
+test('Compare opens and closes with the URL', async ({ page, site }) => {
+  await page.goto(`${site}#seed=8`)
+  await expect(members(page)).toHaveCount(5)
+  await setHash(page, 'seed=8&again=preVote:false')
+  await expect(members(page)).toHaveCount(10)
+  await setHash(page, 'seed=8')
+  await expect(members(page)).toHaveCount(5)
+})
+
+test('the language and the undo stack survive a reload', async ({ page, site }) => {
+  await page.goto(`${site}#seed=8&t=3s&lang=en`)
+  await member(page, 'n2').click()
+  await button(page, 'Crash').click()
+  await button(page, '中文').click()
+  await expect(page).toHaveURL(/lang=zh.*&r=/)
+  await page.reload()
+  await button(page, 'English').click()
+  await expect(member(page, 'n2')).toHaveAccessibleName(/down/)
+  await button(page, 'Undo').click()
+  await expect(member(page, 'n2')).not.toHaveAccessibleName(/down/)
+})
+
+test('leaving a drill early leaves its URL, and Back returns to it', async ({ page, site }) => {
+  await page.goto(`${site}#drill=2`)
+  await page.getByRole('banner').getByRole('button', { name: 'On call' }).click()
+  await expect(page).not.toHaveURL(/drill/)
+  await page.goBack()
+  await expect(page.getByRole('banner').getByRole('button', { name: 'On call' })).toBeVisible()
+})
+
+test.describe('on a first visit', () => {
+  test.use({ visits: 'first' })
+
+  test('the URL stays empty until the user acts, and then restores the tour', async ({ page, site }) => {
+    await page.goto(site)
+    const tour = page.locator('section[data-opening]')
+    await expect(tour).toBeVisible()
+    await advance(page, 0.5)
+    expect((await settled(page)).url).toBe(site)
+    await page.evaluate(() => etcdscope.act('crash n2'))
+    const before = await settled(page)
+    await page.reload()
+    await expect(tour).toBeVisible()
+    expect((await settled(page)).screen).toEqual(before.screen)
+  })
+})

@@ -1,0 +1,206 @@
+import { shallow } from 'zustand/shallow'
+
+import type { Act } from '../../model/protocol/messages.ts'
+import { holdToLink } from '../api/held-link.ts'
+import { opened } from '../session/machines/story-machine.ts'
+import { isSamePage } from '../session/navigation.ts'
+import { PLAYGROUND, type Route } from '../session/route.ts'
+import type { Session } from '../session/session.ts'
+import type { AppState } from '../session/store/app-state.ts'
+import { printUrl, readUrl, type Destination, type Screen } from './page-url.ts'
+import { routeSpec } from './routes.tsx'
+
+/** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
+const RATE_LIMIT = { updates: 60, perMs: 10_000 }
+
+/** Returns the undo stack saved with the current history entry. It survives a reload, but is not part of a shared link. */
+export function savedUndoStack(): readonly Act[] {
+  return (history.state as { undo?: readonly Act[] } | null)?.undo ?? []
+}
+
+/**
+ * Keeps the URL and the screen equal, in both directions. This is the only code that writes to the browser history. An embed follows its
+ * URL but never changes it.
+ * @param first The URL at page load. The session was created with its run and view.
+ */
+export function startRouter(session: Session, first: Destination): void {
+  const { store, story, modes } = session
+  let current = first
+  /** The hash that was last read or written. If `location.hash` differs, a `hashchange` event is on its way. */
+  let knownHash = location.hash
+  /** The `urlInputs` at the last read or write, or null while a URL is being applied. */
+  let synced: readonly unknown[] | null = null
+  let visit = store.getState().visit
+  let recentUpdates: number[] = []
+  let isScheduled = false
+
+  const screen = (state = store.getState()): Screen => ({
+    state,
+    story: story.getSnapshot(),
+    // A hidden tab resumes when it is shown again.
+    isPlaying: ['playing', 'hidden'].includes(modes.getSnapshot().value.playback),
+  })
+
+  async function show(to: Destination, isFirst: boolean): Promise<void> {
+    current = to
+    synced = null
+    const navigate = (route: Route): void => {
+      session.navigate(route)
+      // The browser has already made this history entry.
+      visit = store.getState().visit
+    }
+    const isReady = apply({ ...session, navigate }, to, isFirst, () => current === to)
+    const isUntouched = watchUserInput()
+    await isReady
+    // The URL stays as it was typed, unless the user changed something while it was loading.
+    const inputs = isUntouched() ? urlInputs(screen()) : []
+    if (current !== to) return
+    synced = inputs
+    schedule()
+  }
+
+  function write(now: Screen, method: 'pushState' | 'replaceState'): void {
+    synced = urlInputs(now)
+    const hash = printUrl(now, current.url)
+    recentUpdates.push(performance.now())
+    try {
+      history[method](
+        { undo: now.state.run.acts },
+        '',
+        `${location.href.split('#', 1)[0]}${hash && `#${hash}`}`,
+      )
+    } catch {
+      // The document has no URL of its own, as in a `srcdoc` frame.
+    }
+    knownHash = location.hash
+  }
+
+  const isWritable = (): boolean => first.url.embed === null && location.hash === knownHash
+
+  function sync(): void {
+    isScheduled = false
+    const now = screen()
+    const isNewEntry = now.state.visit !== visit
+    if (!isWritable() || (!isNewEntry && (synced === null || shallow(synced, urlInputs(now))))) return
+    recentUpdates = recentUpdates.filter((time) => performance.now() - time < RATE_LIMIT.perMs)
+    if (!isNewEntry && recentUpdates.length >= RATE_LIMIT.updates) {
+      isScheduled = true
+      return void setTimeout(sync, 250)
+    }
+    visit = now.state.visit
+    // Leaving a page that is still loading cancels the rest of its URL.
+    if (isNewEntry) current = { ...current }
+    write(now, isNewEntry ? 'pushState' : 'replaceState')
+  }
+
+  /** One user action changes the store and the machines several times. The URL gets the result. */
+  function schedule(): void {
+    if (!isScheduled) queueMicrotask(sync)
+    isScheduled = true
+  }
+
+  store.subscribe((state, before) => {
+    // The URL is not updated during playback, so save the playhead for the Back button.
+    const left = screen(before)
+    const isLeaving = state.visit !== before.visit && before.visit === visit && synced !== null
+    if (isLeaving && left.isPlaying && before.run.acts.length > 0 && isWritable()) write(left, 'replaceState')
+    schedule()
+  })
+  story.subscribe(schedule)
+  modes.subscribe(schedule)
+  addEventListener('hashchange', () => {
+    knownHash = location.hash
+    const to = readUrl(knownHash)
+    // The layout of an embed and the origins it trusts are fixed at page load.
+    const frame = ({ url }: Destination): string => JSON.stringify([url.embed, url.allow])
+    if (frame(to) === frame(first)) void show(to, false)
+    else location.reload()
+  })
+  void show(first, true)
+}
+
+/** Returns the values that `printUrl` depends on. The playhead counts only while it rests. */
+function urlInputs({ state, story, isPlaying }: Screen): readonly unknown[] {
+  const { route, view, run, playback, moment }: AppState = state
+  const isResting = !isPlaying && (route.page !== 'story' || !story.matches('coming'))
+  return [
+    view.lang,
+    view.theme,
+    view.motion,
+    ...[route, view.lens, view.subject, view.selection, view.present, view.opening, view.privateOpen],
+    ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
+    ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
+  ]
+}
+
+/**
+ * Makes the session show a URL. The route changes synchronously, and the promise resolves when the run is on screen too.
+ * @param isFirst True at page load, when the session already has the URL's run.
+ * @param isCurrent Returns false once the user has gone elsewhere.
+ */
+async function apply(
+  session: Session,
+  { url, route, recording, at, view, play, notes, refusals }: Destination,
+  isFirst: boolean,
+  isCurrent: () => boolean,
+): Promise<void> {
+  const { store, story } = session
+  const { run } = routeSpec(route)
+  const hasRun = run === 'user' || (run === 'story' && url.recording !== null)
+  const undo = savedUndoStack()
+  const load = (): Promise<void> => session.load(recording, at, { undo })
+  const from = store.getState().route
+  const isNextStep =
+    route.page === 'story' && isSamePage(from, route) && !hasRun && story.getSnapshot().hasTag('told')
+
+  if (isNextStep) {
+    const { lang, theme, motion, present, selection } = view
+    session.show({ lang, theme, motion, present, selection })
+    story.send({ type: 'GO', step: route.step })
+  } else if (!isFirst) {
+    // The previous story must not react to the new run.
+    session.navigate(PLAYGROUND)
+    session.show(view)
+    session.setSpeed(url.speed ?? 'director')
+  }
+  // The worker answers in order, but a story reads the attempt from the store, so the attempt must arrive first.
+  const isAttempt = route.page === 'story' && route.resumes
+  if (isAttempt && !isFirst) {
+    await load()
+    if (!isCurrent()) return
+  }
+  if (!isNextStep) session.navigate(route)
+  if (notes.length > 0) console.info(`etcdscope: ${notes.join(' ')}`)
+  if (refusals.length > 0) session.refuse({ why: 'several', all: refusals })
+
+  if (run === 'story') await opened(story)
+  if (!isCurrent()) return
+  // A story that was told until the user changed its run has just loaded the original.
+  const hasStrayed = hasRun && story.getSnapshot().matches('here')
+  if (hasStrayed) story.send({ type: 'STRAY' })
+  if (hasStrayed || (run === 'user' && !isFirst)) await load()
+  else await session.loaded()
+  if (!isCurrent()) return
+  if (url.lens !== null && url.embed === null && (run === 'story' || route.page === 'editor'))
+    session.show({ lens: url.lens })
+  if (run === 'story' && url.selection !== null) session.select(url.selection)
+  if (!hasRun) return
+  if (url.revealedAt !== null) story.send({ type: 'LIFT', at: url.revealedAt })
+  if (!isFirst || run === 'story') {
+    if (play) session.play()
+    else session.pause()
+  }
+  holdToLink(session, url)
+}
+
+/** Returns a function that stops watching, and returns true if the user has not pressed anything since this call. */
+function watchUserInput(): () => boolean {
+  const watch = new AbortController()
+  for (const type of ['click', 'keydown'])
+    addEventListener(type, () => watch.abort(), { signal: watch.signal, capture: true })
+  return () => {
+    const isUntouched = !watch.signal.aborted
+    watch.abort()
+    return isUntouched
+  }
+}

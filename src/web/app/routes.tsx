@@ -1,0 +1,83 @@
+import type { ReactNode } from 'react'
+
+import { SHELF } from '../../model/story/source.ts'
+import { sourceIn } from '../api/url-state.ts'
+import { PLAYGROUND, type Route } from '../session/route.ts'
+import type { ShareState } from '../session/store/share-state.ts'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
+import { RunScreen } from './RunScreen.tsx'
+
+const CompareShell = lazyComponent(async () => (await import('./CompareShell.tsx')).CompareShell)
+const ShelfShell = lazyComponent(async () => (await import('./ShelfShell.tsx')).ShelfShell)
+
+interface RouteSpec<R extends Route> {
+  /** Returns the route that a URL names, or null if it names another page. */
+  parse(url: ShareState): R | null
+  /** Returns the URL keys that `parse` reads back. */
+  print(route: R): Partial<ShareState>
+  render(route: R): ReactNode
+  /** Whose run is on screen. The URL includes the user's run, and a story's only once the user has changed it. */
+  readonly run: 'user' | 'story' | 'none'
+}
+
+/** Every top-level page. The first one that parses a URL wins. A page without keys of its own uses `page=<name>`. */
+const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: P }>> } = {
+  bugs: {
+    parse: ({ scene, release }) => (scene === SHELF ? { page: 'bugs', release } : null),
+    print: ({ release }) => ({ scene: SHELF, release }),
+    render: ({ release }) => <ShelfShell release={release} />,
+    run: 'none',
+  },
+  story: {
+    parse: (url) => {
+      const source = sourceIn(url)
+      if (source === null) return null
+      // A changed run has a step number only in a story that is told. In an exercise, it is an attempt.
+      const resumes = url.recording !== null && url.step === null
+      return { page: 'story', source, step: (url.step ?? 1) - 1, resumes, author: url.author }
+    },
+    print: ({ source, step, author }) => ({
+      ...(source.id !== '' && { [source.kind]: source.id }),
+      playlist: source.list ?? null,
+      step: step > 0 && Number.isFinite(step) ? step + 1 : null,
+      author,
+    }),
+    render: () => <RunScreen />,
+    run: 'story',
+  },
+  compare: {
+    parse: ({ compared }) => (compared === null ? null : { page: 'compare', change: compared }),
+    print: ({ change }) => ({ compared: change }),
+    render: ({ change }) => (
+      <RunScreen>
+        <CompareShell change={change} />
+      </RunScreen>
+    ),
+    run: 'user',
+  },
+  editor: {
+    parse: ({ editor }) => (editor === null ? null : { page: 'editor', editor }),
+    print: ({ editor }) => ({ editor }),
+    render: () => <RunScreen />,
+    run: 'user',
+  },
+  playground: {
+    parse: ({ page }) => (page === 'playground' ? { page } : null),
+    print: () => ({}),
+    render: () => <RunScreen />,
+    run: 'user',
+  },
+}
+
+/** Returns the route that a URL names. The default is the playground. */
+export function parseRoute(url: ShareState): Route {
+  for (const spec of Object.values(ROUTES)) {
+    const route = spec.parse(url)
+    if (route !== null) return route
+  }
+  return PLAYGROUND
+}
+
+export function routeSpec(route: Route): RouteSpec<Route> {
+  return ROUTES[route.page]
+}

@@ -1,0 +1,68 @@
+import type { StoreApi } from 'zustand'
+
+import type { Recording } from '../../model/recording/recording.ts'
+import { EVERYTHING } from '../../model/protocol/view/signs.ts'
+import type { StorySource } from '../../model/story/source.ts'
+import type { StoryActor } from './machines/story-machine.ts'
+import { PLAYGROUND, storyRoute, type Route } from './route.ts'
+import type { AppState, ViewState } from './store/app-state.ts'
+import { remembered } from './store/stored.ts'
+
+/** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
+export interface Navigation {
+  /** Shows a page. The current run stays, unless the page is a story, which loads its own. */
+  navigate(route: Route): void
+  /** Opens a guide page at a zero-based step. */
+  openStory(source: StorySource, step?: number): void
+  /** Plays a new run in the playground, as a new history entry. Resolves when the run is shown. */
+  startRun(recording: Recording): Promise<void>
+}
+
+/** @param play Loads a recording and plays it from the start. */
+export function createNavigation(
+  store: StoreApi<AppState>,
+  story: StoryActor,
+  play: (recording: Recording) => Promise<void>,
+): Navigation {
+  const navigate = (route: Route, isNewRun = false): void => {
+    store.setState(({ route: from, visit, view }) => ({
+      route,
+      visit: isNewRun || !isSamePage(from, route) ? visit + 1 : visit,
+      view: { ...view, ...entryView(route), ...(isNewRun && { opening: null, shown: EVERYTHING }) },
+    }))
+    if (route.page !== 'story') return story.send({ type: 'LEAVE' })
+    story.send({ type: 'OPEN', source: route.source, step: route.step, resumes: route.resumes })
+  }
+
+  // The story machine moves between steps, and resolves a playlist to its first story.
+  story.subscribe(({ context }) => {
+    const { route } = store.getState()
+    const { source } = context
+    // A review question has no URL, so the route keeps the step of its lesson.
+    const { step } = context.behind ?? context
+    if (route.page === 'story' && source !== null && (source !== route.source || step !== route.step))
+      store.setState({ route: { ...route, source, step } })
+  })
+
+  return {
+    navigate: (route) => navigate(route),
+    openStory: (source, step) => navigate(storyRoute(source, step)),
+    startRun: (recording) => {
+      navigate(PLAYGROUND, true)
+      return play(recording)
+    },
+  }
+}
+
+/** Returns true if both routes belong to one history entry, such as two steps of a story. */
+export function isSamePage(a: Route, b: Route): boolean {
+  if (a.page !== 'story' || b.page !== 'story') return a.page === b.page
+  return a.source.kind === b.source.kind && a.source.id === b.source.id && a.source.list === b.source.list
+}
+
+/** Returns the view settings that a page needs when it opens. */
+function entryView({ page }: Route): Partial<ViewState> {
+  if (page === 'editor') return { lens: 'guide', tape: false, opening: null, shown: EVERYTHING }
+  if (page === 'story') return { opening: null, ...(remembered('tape') !== 'open' && { tape: false }) }
+  return {}
+}
