@@ -35,7 +35,7 @@ async function loadAlone(source: StorySource, lang: Lang): Promise<FoundPage | n
     const { EACH_PAGE } = await (lang === 'zh'
       ? import('./bundled/zh-one.ts')
       : import('./bundled/en-one.ts'))
-    const text = await EACH_PAGE[`../../../guide/${lang}/${name}.md`]?.()
+    const text = await EACH_PAGE[`../../../../guide/${lang}/${name}.md`]?.()
     return text !== undefined && isPlayed(text) ? { source: sourceIn(name, source), text } : null
   } catch {
     return null
