@@ -6,12 +6,12 @@ import { fileURLToPath } from 'node:url'
 /** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
 const MAY_IMPORT = {
   base: '',
-  model: 'base fflate marked minisearch stemmer',
-  etcd: 'base model fflate',
-  sim: 'base model etcd',
+  model: 'base @noble/hashes valibot fflate marked minisearch stemmer',
+  etcd: 'base model @noble/hashes fflate',
+  sim: 'base model etcd @noble/hashes',
   worker: 'base model etcd sim fflate',
   embed: 'model',
-  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react uqr @fontsource-variable',
+  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot uqr @fontsource-variable',
   node: '.*',
 }
 

@@ -1,6 +1,7 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
 import type { ByteSource } from '../../base/byte-source.ts'
 import { equalBytes } from '../../base/bytes.ts'
-import { Sha256 } from '../../base/sha256.ts'
 import { putMeta } from '../backend/bolt-encode.ts'
 import { METAS_WITHIN, newestMeta } from '../backend/bolt-meta.ts'
 import type { MemberRead } from './facts.ts'
@@ -82,8 +83,8 @@ export function checkBackup(file: ByteSource): BackupCheck {
 }
 
 function hashOf(head: Uint8Array, file: ByteSource, end: number): Uint8Array {
-  const hash = new Sha256().add(head)
-  for (let at = head.length; at < end; at += STEP) hash.add(file.read(at, Math.min(at + STEP, end)))
+  const hash = sha256.create().update(head)
+  for (let at = head.length; at < end; at += STEP) hash.update(file.read(at, Math.min(at + STEP, end)))
   return hash.digest()
 }
 

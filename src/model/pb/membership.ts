@@ -1,7 +1,8 @@
+import { sha1 } from '@noble/hashes/legacy.js'
+
 import { concatBytes, textOf, utf8 } from '../../base/bytes.ts'
 import { bigintOf, decimalOf, id64, type Id64 } from '../../base/id64.ts'
 import { ok, refuse, type Result } from '../../base/result.ts'
-import { sha1 } from '../../base/sha1.ts'
 
 /** A member as it stands in a ConfChange's context, in v2's attributes and in the backend's `members` bucket. */
 export interface Member {

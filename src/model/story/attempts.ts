@@ -1,6 +1,7 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
 import { utf8 } from '../../base/bytes.ts'
 import { ok, refuse, type Result } from '../../base/result.ts'
-import { sha256 } from '../../base/sha256.ts'
 import { parsePos } from '../position-text.ts'
 import { comparePos, endOf, LONGEST_RUN, type Pos } from '../position.ts'
 import { addressProblemText } from '../recording/address-problem.ts'

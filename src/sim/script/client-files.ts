@@ -1,8 +1,9 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
 import { byteText } from '../../base/byte-text.ts'
 import { equalBytes, textOf, utf8 } from '../../base/bytes.ts'
 import { cleanPath } from '../../base/clean-path.ts'
 import { crc32c } from '../../base/crc32c.ts'
-import { sha256 } from '../../base/sha256.ts'
 import type { ClientFiles, SnapshotStatus } from '../../etcd/etcdctl/program.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'

@@ -1,6 +1,7 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
 import { bcrypt } from '../../../base/bcrypt.ts'
 import { utf8 } from '../../../base/bytes.ts'
-import { sha256 } from '../../../base/sha256.ts'
 
 /**
  * DIFF(etcd): as with `--bcrypt-cost 4`. With etcd's own 10 a hash takes 100 ms instead of 2, and up to 3.4 every member makes one for each

@@ -1,8 +1,9 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
 import { base64 } from '../../../base/base64.ts'
 import { bcryptMatches } from '../../../base/bcrypt.ts'
 import { NO_BYTES, utf8 } from '../../../base/bytes.ts'
 import type { Id64 } from '../../../base/id64.ts'
-import { sha256 } from '../../../base/sha256.ts'
 import { authRequest, type AuthCall, type AuthRequest } from '../../../model/pb/auth-request.ts'
 import type { Permission } from '../../../model/pb/authpb.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'

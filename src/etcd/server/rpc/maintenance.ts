@@ -1,6 +1,7 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
 import { concatBytes } from '../../../base/bytes.ts'
 import { ID_NONE } from '../../../base/id64.ts'
-import { sha256 } from '../../../base/sha256.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
 import { USUAL_QUOTA_BYTES } from '../../../model/recording/config.ts'
 import { alarmText } from '../../../model/releases/alarm-text.ts'
