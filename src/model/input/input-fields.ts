@@ -1,25 +1,30 @@
+import { check, pipe, record, string } from 'valibot'
+
 import type { Rng } from '../../base/rng.ts'
 import { MESSAGE_TYPES, type MessageType } from '../pb/raftpb.ts'
 import { isClientName } from './client-name.ts'
 import type { ClientRequest } from './client-request.ts'
-import type { FieldReader } from './field-reader.ts'
 import type { Name } from '../name.ts'
 import { durationText, parseMicros } from '../position-text.ts'
 import type { SimMicros } from '../position.ts'
-import { NEWEST, parseRelease, type Release } from '../releases/releases.ts'
+import { parseRelease, type Release } from '../releases/releases.ts'
 import { isSetting, type ServerFlags, settingOf } from '../recording/server-settings.ts'
-import { readRequest } from './request-parse.ts'
+import { REQUEST_SCHEMA } from './request-parse.ts'
+import * as s from './schema.ts'
+import type { Schema } from './schema.ts'
 
 /** One field of an Input: how a recording has it, how a line of lab script says it, and what a random one is. */
 export interface InputField<T> {
-  /** From a recording: plain data from outside. `members`: whom it may name. */
-  read(reader: FieldReader, value: unknown, path: string, members: readonly Name[]): T
+  /** Validates the field in a recording. */
+  readonly schema: Schema<T>
+  /** Returns the existing members that a value refers to. */
+  members?(value: T): readonly Name[]
   /** How an example says it; absent, with `take`, when no line can. */
   readonly example?: string
   /** What else a line may say here. */
   readonly note?: string
   /** Takes it off the front of a line's words; null when they say something else. */
-  take?(words: string[], reader: FieldReader): T | null
+  take?(words: string[], fail: (message: string) => void): T | null
   /** The words that `take` takes; absent where the value is its own word. */
   say?(value: T): string
   /** With `leader` and `follower` replaced by those of now. */
@@ -42,11 +47,20 @@ export function optional<T>(field: InputField<T>): OptionalField<T> {
 
 const MICROS_MOST = 3_600_000_000
 const LIST_MOST = 16
+const NAME = s.string(64)
+
+export const RELEASE_SCHEMA = s.parsed(s.string(40), parseRelease)
+export const CLIENT_SCHEMA = s.where(
+  NAME,
+  isClientName,
+  (name) => `is "${name}", but the clients are you, app and c1 to c9`,
+)
 
 export function member(example = 'n2'): InputField<Name> {
   return {
     example,
-    read: readMember,
+    schema: NAME,
+    members: (name) => [name],
     take: (words) => refOf(words.shift()),
     rename: (name, nameOf) => nameOf(name),
     draw: (rng, names) => rng.pick(names),
@@ -56,22 +70,15 @@ export function member(example = 'n2'): InputField<Name> {
 /** Nobody is in two groups, and no group is empty. Who has to be in one depends on the run: not a member that was removed. */
 export const groups: InputField<readonly (readonly Name[])[]> = {
   example: 'n1 n2 | n3 n4 n5',
-  read(reader, value, path, members) {
-    const read = reader
-      .list(value, path, LIST_MOST)
-      .map((group, i) =>
-        reader
-          .list(group, `${path}[${i}]`, LIST_MOST)
-          .map((name, k) => readMember(reader, name, `${path}[${i}][${k}]`, members)),
-      )
-    const placed = read.flat()
-    for (const name of members) {
-      const times = placed.filter((other) => other === name).length
-      if (times > 1) reader.refuse(`${path} must name ${name} once, it does so ${times} times`)
-    }
-    if (read.some((group) => group.length === 0)) reader.refuse(`${path} has an empty group`)
-    return read
-  },
+  schema: s.where(
+    s.list(
+      s.where(s.list(NAME, LIST_MOST), (group) => group.length > 0, 'is empty'),
+      LIST_MOST,
+    ),
+    (value) => repeatedName(value) === undefined,
+    (value) => `must name ${repeatedName(value)} once`,
+  ),
+  members: (value) => value.flat(),
   take(words) {
     const taken: Name[][] = [[]]
     for (const word of words.splice(0)) {
@@ -92,8 +99,7 @@ export const groups: InputField<readonly (readonly Name[])[]> = {
 /** Members that are there, and new ones by the name that they will have. */
 export const voters: InputField<readonly Name[]> = {
   example: 'n1 n4 n5',
-  read: (reader, value, path) =>
-    reader.list(value, path, LIST_MOST).map((name, i) => reader.text(name, `${path}[${i}]`, 64)),
+  schema: s.list(NAME, LIST_MOST),
   take(words) {
     const end = words.findIndex((word) => !isRef(word))
     const names = words.splice(0, end < 0 ? words.length : end)
@@ -107,7 +113,7 @@ export const voters: InputField<readonly Name[]> = {
 export function truth(word: string, means = true): InputField<boolean> {
   return {
     example: `[${word}]`,
-    read: (reader, value, path) => reader.truth(value, path),
+    schema: s.boolean,
     take: (words) => (words[0] === word ? (words.shift(), means) : !means),
     say: (value) => (value === means ? word : ''),
     draw: (rng) => rng.chance(1, 2),
@@ -117,7 +123,7 @@ export function truth(word: string, means = true): InputField<boolean> {
 /** Which etcd a process is. */
 export const release: InputField<Release> = {
   example: '3.7',
-  read: readRelease,
+  schema: RELEASE_SCHEMA,
   take: (words) => {
     const named = parseRelease(words.shift() ?? '')
     return named.ok ? named.value : null
@@ -128,10 +134,7 @@ export const release: InputField<Release> = {
 export function flag(word: string): OptionalField<true> {
   return optional({
     example: word,
-    read(reader, value, path) {
-      if (value !== true) reader.refuse(`${path} is not true`)
-      return true
-    },
+    schema: s.presentFlag,
     take: (words) => (words.shift() === word ? true : null),
     say: () => word,
   })
@@ -144,13 +147,13 @@ export function flag(word: string): OptionalField<true> {
 export function micros(example: string, ...drawn: readonly number[]): InputField<SimMicros> {
   return {
     example,
-    read: (reader, value, path) => reader.whole(value, path, 0, MICROS_MOST),
-    take(words, reader) {
+    schema: s.integer(0, MICROS_MOST),
+    take(words, fail) {
       const text = words.shift()
       if (text === undefined) return null
       const parsed = parseMicros(text)
-      if (!parsed.ok) reader.refuse(parsed.error)
-      else if (parsed.value > MICROS_MOST) reader.refuse(`"${text}" is longer than an hour`)
+      if (!parsed.ok) fail(parsed.error)
+      else if (parsed.value > MICROS_MOST) fail(`"${text}" is longer than an hour`)
       return parsed.ok ? parsed.value : 0
     },
     say: durationText,
@@ -163,7 +166,7 @@ export function percent(example: string): InputField<number> {
   return {
     example,
     note: 'from 10% to 1000%',
-    read: (reader, value, path) => reader.whole(value, path, 10, 1000),
+    schema: s.integer(10, 1000),
     take(words) {
       const match = /^(\d{2,4})%$/.exec(words.shift() ?? '')
       const share = match === null ? 0 : Number(match[1])
@@ -179,7 +182,7 @@ export function permille(example: string): InputField<number> {
   return {
     example,
     note: 'from 0% to 100%, one digit after the point',
-    read: (reader, value, path) => reader.whole(value, path, 0, 1000),
+    schema: s.integer(0, 1000),
     take(words) {
       const match = /^(\d{1,3})(?:\.(\d))?%$/.exec(words.shift() ?? '')
       const share = match === null ? -1 : Number(match[1]) * 10 + Number(match[2] ?? 0)
@@ -192,7 +195,7 @@ export function permille(example: string): InputField<number> {
 
 export function whole(most: number, example?: string): InputField<number> {
   return {
-    read: (reader, value, path) => reader.whole(value, path, 0, most),
+    schema: s.integer(0, most),
     ...(example !== undefined && {
       example,
       take: (words: string[]) => {
@@ -222,13 +225,12 @@ const DRAWN_TYPES = [
 
 export const messageType: InputField<MessageType> = {
   example: 'MsgVote',
-  read: (reader, value, path) =>
-    reader.oneOf<MessageType>(value, path, [...MESSAGE_TYPES] as [MessageType, ...MessageType[]]),
-  take(words, reader) {
+  schema: s.oneOf(MESSAGE_TYPES),
+  take(words, fail) {
     const text = words.shift()
     if (text === undefined) return null
     const known = MESSAGE_TYPES.find((name) => name === text)
-    if (known === undefined) reader.refuse(`there is no message type "${text}"`)
+    if (known === undefined) fail(`there is no message type "${text}"`)
     return known ?? 'MsgVote'
   },
   draw: (rng) => rng.pick(DRAWN_TYPES),
@@ -239,7 +241,7 @@ export function diskFile(example: string): InputField<string> {
   return {
     example,
     note: 'with wal, snap, db (the newest), or a path below the data dir',
-    read: (reader, value, path) => reader.text(value, path, 128),
+    schema: s.string(128),
     take(words) {
       const file = words.shift() ?? ''
       return ['wal', 'snap', 'db'].includes(file) || /^member\/(wal|snap)\/[\w.-]+$/.test(file) ? file : null
@@ -250,11 +252,11 @@ export function diskFile(example: string): InputField<string> {
 /** The name of a copy of a data dir. */
 export const copy: InputField<string> = {
   example: 'A',
-  read: (reader, value, path) => reader.text(value, path, 128),
+  schema: s.string(128),
   take: (words) => refOf(words.shift()),
 }
 
-export const client: InputField<Name> = { read: readClient }
+export const client: InputField<Name> = { schema: CLIENT_SCHEMA }
 
 /** One that a line may name. */
 export const clientWord: InputField<Name> = {
@@ -268,28 +270,25 @@ export const clientWord: InputField<Name> = {
 }
 
 export const request: InputField<ClientRequest> = {
-  read: (reader, value, at) => readRequest(reader, value, at),
+  schema: REQUEST_SCHEMA,
 }
 
 /** Whom a client asks, in this order. */
 export const targets: InputField<readonly Name[]> = {
-  read(reader, value, path, members) {
-    const list = reader.list(value, path, LIST_MOST)
-    if (list.length === 0) reader.refuse(`${path} names no member`)
-    return list.map((name, i) => readMember(reader, name, `${path}[${i}]`, members))
-  },
+  schema: s.where(s.list(NAME, LIST_MOST), (names) => names.length > 0, 'names no member'),
+  members: (names) => names,
 }
 
 /** Flags of one server, as `--snapshot-count 5`. */
 export const serverFlags: InputField<ServerFlags> = {
   example: '--snapshot-count 5',
   note: 'or another flag for one server alone',
-  read(reader, value, at) {
-    const record = reader.record(value, at, [], Object.keys(value ?? {}).filter(isSetting))
-    const flags = Object.entries(record).map(([flag, set]) => [flag, reader.text(set, `${at}.${flag}`, 256)])
-    return Object.fromEntries(flags) as ServerFlags
-  },
-  take(words, reader) {
+  schema: record(
+    pipe(string(), check(isSetting, 'is not known to this version')),
+    s.string(256),
+    'is not an object',
+  ),
+  take(words, fail) {
     const flags: Record<string, string> = {}
     while (words[0]?.startsWith('--') === true) {
       const flag = words.shift()?.slice(2) ?? ''
@@ -297,7 +296,7 @@ export const serverFlags: InputField<ServerFlags> = {
       const value = isNext ? 'true' : (words.shift() ?? '')
       if (!isSetting(flag)) return null
       const setting = settingOf(flag, value)
-      if (!setting.ok) reader.refuse(`--${flag} does not take "${value}": ${setting.error}`)
+      if (!setting.ok) fail(`--${flag} does not take "${value}": ${setting.error}`)
       flags[flag] = value
     }
     return Object.keys(flags).length === 0 ? null : flags
@@ -311,31 +310,15 @@ export const serverFlags: InputField<ServerFlags> = {
 export const path = text(256)
 
 export function text(most: number): InputField<string> {
-  return { read: (reader, value, at) => reader.text(value, at, most) }
+  return { schema: s.string(most) }
 }
 
 export function oneOf<const T extends string>(words: readonly [T, ...T[]]): InputField<T> {
-  return { read: (reader, value, at) => reader.oneOf(value, at, words) }
+  return { schema: s.oneOf(words) }
 }
 
-export function readRelease(reader: FieldReader, value: unknown, at: string): Release {
-  const release = parseRelease(reader.text(value, at, 40))
-  if (!release.ok) reader.refuse(`${at}: ${release.error}`)
-  return release.ok ? release.value : NEWEST
-}
-
-export function readClient(reader: FieldReader, value: unknown, at: string): Name {
-  const name = reader.text(value, at, 64)
-  if (!isClientName(name))
-    reader.refuse(`${at} is "${name}", which is no client: clients are you, app and c1 to c9`)
-  return name
-}
-
-function readMember(reader: FieldReader, value: unknown, at: string, members: readonly Name[]): Name {
-  const name = reader.text(value, at, 64)
-  if (!members.includes(name))
-    reader.refuse(`${at} is "${name}", which is no member of the run (${members.join(', ')})`)
-  return name
+function repeatedName(lists: readonly (readonly Name[])[]): Name | undefined {
+  return lists.flat().find((name, i, all) => all.indexOf(name) !== i)
 }
 
 function refOf(word: string | undefined): Name | null {

@@ -1,5 +1,4 @@
 import { ok, refuse, type Result } from '../../base/result.ts'
-import { FieldReader } from './field-reader.ts'
 import type { NameOf } from './input-fields.ts'
 import { isLoop } from './input-parse.ts'
 import { INPUT_KINDS, inputSpec, type Input, type InputKind } from './input.ts'
@@ -24,10 +23,10 @@ export function parseInputLine(verb: string, args: readonly string[]): Result<In
   const given = args
     .flatMap((arg) => (arg.startsWith('--') ? arg.replace('=', ' ').split(' ') : arg.split(/(->)/)))
     .filter((word) => word !== '')
-  const reader = new FieldReader()
+  const errors: string[] = []
   for (const form of forms) {
-    const input = match(form, [...given], reader)
-    if (reader.problem !== null) return refuse(reader.problem)
+    const input = match(form, [...given], (message) => errors.push(message))
+    if (errors[0] !== undefined) return refuse(errors[0])
     if (input !== null && !isLoop(input)) return ok(input)
   }
   const notes = new Set(forms.flatMap(({ kind }) => notesOf(kind)))
@@ -60,7 +59,7 @@ export function renamed(input: Input, nameOf: NameOf): Input {
   return Object.fromEntries(values) as Input
 }
 
-function match({ kind, words }: Form, given: string[], reader: FieldReader): Input | null {
+function match({ kind, words }: Form, given: string[], fail: (message: string) => void): Input | null {
   const { fields } = inputSpec(kind)
   const values: Record<string, unknown> = {}
   for (const word of words.slice(1)) {
@@ -68,7 +67,7 @@ function match({ kind, words }: Form, given: string[], reader: FieldReader): Inp
     if (name === null) {
       if (given.shift() !== word) return null
     } else {
-      const value = fields[name]?.take?.(given, reader) ?? null
+      const value = fields[name]?.take?.(given, fail) ?? null
       if (value === null) return null
       values[name] = value
     }

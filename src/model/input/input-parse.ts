@@ -1,28 +1,41 @@
-import type { FieldReader } from './field-reader.ts'
-import type { OptionalField } from './input-fields.ts'
-import { machineName } from './machine-name.ts'
-import { INPUT_KINDS, inputSpec, type Input, type Name } from './input.ts'
+import { optional } from 'valibot'
 
-/** One Input; `members` are the names that it may use. */
-export function readInput(
-  reader: FieldReader,
-  value: unknown,
-  path: string,
-  members: readonly Name[],
-): Input {
-  const given = typeof value === 'object' && value !== null && 'kind' in value ? value.kind : undefined
-  const kind = reader.oneOf(given, `${path}.kind`, INPUT_KINDS)
-  if (reader.problem !== null) return { kind: 'heal' }
-  const fields = Object.entries(inputSpec(kind).fields)
-  const names = (optional: boolean): readonly string[] =>
-    fields.filter(([, field]) => isOptional(field) === optional).map(([name]) => name)
-  const record = reader.record(value, path, ['kind', ...names(false)], names(true))
-  const read = fields
-    .filter(([name, field]) => !isOptional(field) || record[name] !== undefined)
-    .map(([name, field]) => [name, field.read(reader, record[name], `${path}.${name}`, members)])
-  const input = { kind, ...Object.fromEntries(read) } as Input
-  if (isLoop(input)) reader.refuse(`${path}.from and .to are the same member`)
-  return input
+import { ok, refuse, type Result } from '../../base/result.ts'
+import { INPUT_KINDS, inputSpec, type Input, type InputKind, type Name } from './input.ts'
+import { machineName } from './machine-name.ts'
+import { taggedUnion, validate, where } from './schema.ts'
+
+const fieldSchemas = (kind: InputKind) =>
+  Object.fromEntries(
+    Object.entries(inputSpec(kind).fields).map(([name, field]) => [
+      name,
+      'optional' in field ? optional(field.schema) : field.schema,
+    ]),
+  )
+
+const INPUT_SCHEMA = where(
+  taggedUnion<Input>('kind', Object.fromEntries(INPUT_KINDS.map((kind) => [kind, fieldSchemas(kind)]))),
+  (input) => !isLoop(input),
+  'has the same member as from and to',
+)
+
+/**
+ * Validates an input from an untrusted source.
+ * @param path The name of the value in error messages.
+ * @param members The member names that it may refer to.
+ */
+export function parseInput(value: unknown, path: string, members: readonly Name[]): Result<Input> {
+  const input = validate(INPUT_SCHEMA, value, path)
+  if (!input.ok) return input
+  const { fields } = inputSpec(input.value.kind)
+  for (const [field, given] of Object.entries(input.value)) {
+    const unknown = fields[field]?.members?.(given).find((name) => !members.includes(name))
+    if (unknown !== undefined)
+      return refuse(
+        `${path}.${field} is "${unknown}", which is not a member of the run (${members.join(', ')})`,
+      )
+  }
+  return ok(input.value)
 }
 
 /** A link from a member to itself, which there is none. */
@@ -36,8 +49,4 @@ export function newMembersOf(input: Input, names: readonly Name[]): readonly Nam
   if (input.kind !== 'client' || input.request.verb !== 'member-add') return []
   const { name } = input.request
   return [name, machineName(name, (one) => names.includes(one))]
-}
-
-function isOptional(field: object): field is OptionalField<unknown> {
-  return 'optional' in field
 }

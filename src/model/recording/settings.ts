@@ -1,3 +1,5 @@
+import { optional } from 'valibot'
+
 import { ok, refuse, type Result } from '../../base/result.ts'
 import { AUTO_COMPACTION_MODES, autoCompactionOf } from './auto-compaction.ts'
 import { isClientName } from '../input/client-name.ts'
@@ -10,32 +12,39 @@ import {
   type ConfiguredMember,
   type RuleName,
 } from './config.ts'
-import type { FieldReader } from '../input/field-reader.ts'
-import { readClient, readRelease } from '../input/input-fields.ts'
+import * as s from '../input/schema.ts'
+import type { Schema } from '../input/schema.ts'
+import { CLIENT_SCHEMA, RELEASE_SCHEMA } from '../input/input-fields.ts'
 import { parseRelease, type Release } from '../releases/releases.ts'
 
 /** One field of a cluster's configuration. */
 interface Setting<T> {
-  /** From a recording: plain data from outside. */
-  read(reader: FieldReader, value: unknown, path: string): T
+  /** Validates the field in a recording. */
+  readonly schema: Schema<T>
   /** From a text, as an address, a script and `--set` give it; absent: nobody types it. */
   parse?(text: string, key: string): Result<T>
-  /** A recording may omit this field. */
-  readonly optional?: true
 }
+
+const URLS = s.list(
+  s.where(s.string(200), (url) => /^https?:\/\/[^\s/]+:\d{1,5}$/.test(url), 'is not a URL with a port'),
+  8,
+)
 
 /** Every field of the configuration: who adds one there is asked by the compiler for its line here. */
 const SETTINGS = {
   release: {
-    read: readRelease,
+    schema: RELEASE_SCHEMA,
     parse(text, key) {
       const release = parseRelease(text)
       return release.ok ? release : refuse(`${key}: ${release.error}`)
     },
   },
-  initialCluster: { read: readMembers, parse: parseMembers },
+  initialCluster: {
+    schema: s.list(s.object({ name: s.string(64), peerURLs: URLS, clientURLs: URLS }), 16),
+    parse: parseMembers,
+  },
   token: {
-    read: (reader, value, path) => reader.text(value, path, 200),
+    schema: s.string(200),
     parse: (text, key) => (text === '' ? refuse(`${key} must not be empty`) : ok(text)),
   },
   autoStart: truth(),
@@ -54,9 +63,9 @@ const SETTINGS = {
   maxInflightMsgs: whole(1, 100_000),
   workload: whole(0, 1000),
   workloadBytes: whole(0, 2000),
-  workloadClient: { read: readClient },
+  workloadClient: { schema: CLIENT_SCHEMA },
   endpoints: {
-    read: (reader, value, path) => reader.oneOf(value, path, ENDPOINTS),
+    schema: s.oneOf(ENDPOINTS),
     parse(text, key) {
       const endpoints = ENDPOINTS.find((known) => known === text)
       return endpoints === undefined
@@ -70,7 +79,7 @@ const SETTINGS = {
   strictReconfigCheck: truth(),
   quotaBytes: whole(0, 1_000_000_000_000),
   autoCompactionMode: {
-    read: (reader, value, path) => reader.oneOf(value, path, AUTO_COMPACTION_MODES),
+    schema: s.oneOf(AUTO_COMPACTION_MODES),
     parse(text, key) {
       const mode = AUTO_COMPACTION_MODES.find((known) => known === text)
       return mode === undefined
@@ -79,12 +88,17 @@ const SETTINGS = {
     },
   },
   autoCompactionRetention: {
-    read: (reader, value, path) => reader.text(value, path, 40),
+    schema: s.string(40),
     parse: (text, key) => (text === '' ? refuse(`${key} must not be empty`) : ok(text)),
   },
-  rulesOff: { read: readRules, parse: parseRules },
+  rulesOff: {
+    schema: s.parsed(s.list(s.oneOf(RULE_NAMES), RULE_NAMES.length), (rules) =>
+      ok([...new Set(rules)].sort()),
+    ),
+    parse: parseRules,
+  },
   // Only the engine unpacks it, and refuses what it cannot.
-  dataDirs: { read: (reader, value, path) => reader.text(value, path, 2 ** 24), optional: true },
+  dataDirs: { schema: optional(s.string(2 ** 24)) },
 } as const satisfies { readonly [K in keyof ClusterConfig]-?: Setting<ClusterConfig[K]> }
 
 /** Whatever can be typed: two names stand for several fields. */
@@ -117,17 +131,16 @@ export function applySetting(config: ClusterConfig, key: string, text: string): 
   )
 }
 
-/** A configuration as a recording has it: a field that is wrong is told to `reader`. */
-export function readSettings(reader: FieldReader, value: unknown, path: string): ClusterConfig {
-  const settings = Object.entries(SETTINGS as Readonly<Record<string, Setting<unknown>>>)
-  const keys = (optional: boolean): string[] =>
-    settings.filter(([, setting]) => (setting.optional ?? false) === optional).map(([key]) => key)
-  const record = reader.record(value, path, keys(false), keys(true))
-  const fields = settings
-    .filter(([key, { optional }]) => optional !== true || record[key] !== undefined)
-    .map(([key, setting]) => [key, setting.read(reader, record[key], `${path}.${key}`)])
-  return Object.fromEntries(fields) as ClusterConfig
-}
+/** Validates a cluster configuration from an untrusted source: each field, and then their combination. */
+export const CONFIG_SCHEMA = s.parsed(
+  s.object(
+    Object.fromEntries(Object.entries(SETTINGS).map(([key, { schema }]) => [key, schema])),
+  ) as Schema<unknown> as Schema<ClusterConfig>,
+  (config) => {
+    const problem = refusesConfig(config)
+    return problem === null ? ok(config) : refuse(problem)
+  },
+)
 
 /** Settings that are whole numbers. */
 export type NumberSetting = {
@@ -195,7 +208,7 @@ function isField(key: string): key is keyof ClusterConfig {
 function whole(least: number, most: number): Setting<number> & { readonly range: readonly [number, number] } {
   return {
     range: [least, most],
-    read: (reader, value, path) => reader.whole(value, path, least, most),
+    schema: s.integer(least, most),
     parse(text, key) {
       const number = /^\d{1,15}$/.test(text) ? Number(text) : -1
       return number < least || number > most
@@ -207,7 +220,7 @@ function whole(least: number, most: number): Setting<number> & { readonly range:
 
 function truth(): Setting<boolean> {
   return {
-    read: (reader, value, path) => reader.truth(value, path),
+    schema: s.boolean,
     parse: (text, key) =>
       text === 'true' || text === 'false'
         ? ok(text === 'true')
@@ -242,35 +255,4 @@ function parseRules(value: string): Result<readonly RuleName[]> {
     if (!names.includes(name)) names.push(name)
   }
   return ok(names.sort())
-}
-
-const MEMBERS_MOST = 16
-
-function readMembers(reader: FieldReader, value: unknown, path: string): readonly ConfiguredMember[] {
-  return reader
-    .list(value, path, MEMBERS_MOST)
-    .map((member, i) => readMember(reader, member, `${path}[${i}]`))
-}
-
-function readMember(reader: FieldReader, value: unknown, path: string): ConfiguredMember {
-  const record = reader.record(value, path, ['name', 'peerURLs', 'clientURLs'])
-  const urls = (field: 'peerURLs' | 'clientURLs'): readonly string[] =>
-    reader.list(record[field], `${path}.${field}`, 8).map((url, i) => {
-      const text = reader.text(url, `${path}.${field}[${i}]`, 200)
-      if (!/^https?:\/\/[^\s/]+:\d{1,5}$/.test(text))
-        reader.refuse(`${path}.${field}[${i}] is not a URL with a port`)
-      return text
-    })
-  return {
-    name: reader.text(record.name, `${path}.name`, 64),
-    peerURLs: urls('peerURLs'),
-    clientURLs: urls('clientURLs'),
-  }
-}
-
-function readRules(reader: FieldReader, value: unknown, path: string): readonly RuleName[] {
-  const rules = reader
-    .list(value, path, RULE_NAMES.length)
-    .map((rule, i) => reader.oneOf(rule, `${path}[${i}]`, RULE_NAMES))
-  return [...new Set(rules)].sort()
 }

@@ -1,7 +1,6 @@
 import { ok, refuse, type Result } from '../../base/result.ts'
-import { FieldReader } from '../input/field-reader.ts'
 import { inputLine } from '../input/input-line.ts'
-import { readInput } from '../input/input-parse.ts'
+import { parseInput } from '../input/input-parse.ts'
 import type { Input, Name } from '../input/input.ts'
 import { parsePos, printPos } from '../position-text.ts'
 import { LONGEST_RUN, type Pos } from '../position.ts'
@@ -27,9 +26,7 @@ export function parseRecordedLine(text: string): Result<RecordedLine> {
 
 /** `members`: whom it may name. */
 export function readRecorded(given: unknown, members: readonly Name[]): Result<Input> {
-  const reader = new FieldReader()
-  const input = readInput(reader, given, 'it', members)
-  return reader.problem === null ? ok(input) : refuse(reader.problem)
+  return parseInput(given, 'it', members)
 }
 
 /** The inverse of `parseRecordedLine`. Words are used where they say exactly the same. */

@@ -156,7 +156,7 @@ test('each caption opens to the moment at which it was written, whatever the val
 
 test.each([
   ['at 2s\nat 1s', 'this moment is over: the run is at 2.000s'],
-  ['at 1s crash n9', 'it.member is "n9", which is no member of the run (n1, n2, n3)'],
+  ['at 1s crash n9', 'it.member is "n9", which is not a member of the run (n1, n2, n3)'],
   ['at 1s {"kind":', 'what stands in braces behind "at" is no JSON'],
   ['at 61m', 'no run is longer than an hour'],
   ['set seed=-1', 'a seed is a whole number, like this: set seed=12'],

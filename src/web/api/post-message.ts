@@ -1,3 +1,5 @@
+import * as v from 'valibot'
+
 import type { Call, Etcdscope } from '../../embed/element/api.d.ts'
 import type { API_EVENTS } from './js-api.ts'
 
@@ -21,6 +23,29 @@ const MOST_WAITING = 100
 /** Characters of an id and of an error. What somebody sends is not sent back at any length. */
 const LONGEST_ID = 100
 const LONGEST_ERROR = 300
+
+const ID = v.union([v.number(), v.pipe(v.string(), v.maxLength(LONGEST_ID))])
+const REQUEST = v.object(
+  {
+    etcdscope: v.literal(1, 'This page supports only version 1.'),
+    id: v.custom((id) => v.is(ID, id), 'The id must be a number or a short string.'),
+    call: v.pipe(
+      v.string('The call must be a string.'),
+      v.picklist(
+        [...FREE_CALLS, ...TRUSTED_CALLS],
+        ({ input }) => `There is no call "${String(input).slice(0, 40)}".`,
+      ),
+    ),
+    args: v.nullish(
+      v.pipe(
+        v.array(v.unknown(), 'args must be a list.'),
+        v.maxLength(3, 'args may have at most three values.'),
+      ),
+      [],
+    ),
+  },
+  ({ expected }) => `The request has no ${expected}.`,
+)
 
 export interface PostMessageOptions {
   /** Origins that may make every call, from `allow=`. */
@@ -86,18 +111,14 @@ export async function answer(
   origin: string,
   options: PostMessageOptions,
 ): Promise<FrameReply> {
-  const id = isId(data.id) ? data.id : null
+  const id = v.is(ID, data.id) ? data.id : null
   const fail = (error: string): FrameReply => ({ etcdscope: 1, id, error: error.slice(0, LONGEST_ERROR) })
   const closed = options.closed()
   if (closed !== null) return fail(closed)
-  if (data.etcdscope !== 1) return fail('This page speaks version 1.')
-  if (id === null) return fail('A call has an id, a number or a short text.')
-  if (typeof data.call !== 'string') return fail('A call has a name.')
-  const args: unknown = data.args ?? []
-  if (!Array.isArray(args) || args.length > 3) return fail('args is a list of at most three values.')
+  const request = v.safeParse(REQUEST, data, { abortEarly: true })
+  if (!request.success) return fail(request.issues[0].message)
+  const { call, args } = request.output
   const trusted = origin === options.ownOrigin || options.allow.includes(origin)
-  const call = [...FREE_CALLS, ...TRUSTED_CALLS].find((known) => known === data.call)
-  if (call === undefined) return fail(`There is no call "${data.call.slice(0, 40)}".`)
   if (!trusted && !FREE_CALLS.some((free) => free === call)) {
     return fail(`"${call}" is not taken from ${origin}: the address of the frame does not allow it.`)
   }
@@ -106,10 +127,6 @@ export async function answer(
   } catch (error) {
     return fail(error instanceof Error ? error.message : 'The call failed.')
   }
-}
-
-function isId(id: unknown): id is string | number {
-  return typeof id === 'number' || (typeof id === 'string' && id.length <= LONGEST_ID)
 }
 
 /** The API checks what it is given: here everything is still anybody's data. */

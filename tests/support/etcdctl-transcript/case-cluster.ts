@@ -4,8 +4,8 @@ import {
   type ClusterConfig,
   type ConfiguredMember,
 } from '../../../src/model/recording/config.ts'
-import { FieldReader } from '../../../src/model/input/field-reader.ts'
-import { readRelease } from '../../../src/model/input/input-fields.ts'
+import { integer, list, object, string, validate, where } from '../../../src/model/input/schema.ts'
+import { RELEASE_SCHEMA } from '../../../src/model/input/input-fields.ts'
 import type { Release } from '../../../src/model/releases/releases.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 
@@ -39,21 +39,13 @@ const PORT_MOST = 65_535
 
 /** `{release, token, members:[{name, client, peer}]}`, with their ports. */
 function shapeOfData(text: string): Result<ClusterShape> {
-  const reader = new FieldReader()
-  const record = reader.record(JSON.parse(text), 'cluster', ['release', 'token', 'members'])
-  const release = readRelease(reader, record.release, 'cluster.release')
-  const token = reader.text(record.token, 'cluster.token')
-  const members = reader.list(record.members, 'cluster.members', MEMBERS_MOST).map((value, i) => {
-    const path = `cluster.members[${i}]`
-    const { name, client, peer } = reader.record(value, path, ['name', 'client', 'peer'])
-    return {
-      name: reader.text(name, `${path}.name`),
-      client: reader.whole(client, `${path}.client`, 1, PORT_MOST),
-      peer: reader.whole(peer, `${path}.peer`, 1, PORT_MOST),
-    }
-  })
-  if (members.length === 0) reader.refuse('cluster.members is empty')
-  return reader.problem === null ? ok({ release, token, members }) : refuse(reader.problem)
+  const port = integer(1, PORT_MOST)
+  const members = where(
+    list(object({ name: string(), client: port, peer: port }), MEMBERS_MOST),
+    (all) => all.length > 0,
+    'is empty',
+  )
+  return validate(object({ release: RELEASE_SCHEMA, token: string(), members }), JSON.parse(text), 'cluster')
 }
 
 /** `three members infra1 infra2 infra3`, `single member s1`, of 3.4; the first `before` may tell the ports and the token. */
