@@ -151,7 +151,7 @@ test('a term in a sentence says what it is for, closes alone, and leads to where
   await page.keyboard.press('Enter')
   await card.getByRole('button', { name: /^See it happen/ }).click()
   await told(page)
-  await expect(page).toHaveURL(/#scene=split-vote$/)
+  await expect(page).toHaveURL(/#scene=split-vote&motion=reduced$/)
   await expect(card).toHaveCount(0)
 })
 
@@ -167,13 +167,13 @@ test('one lecture leads from each of its scenes to the next', async ({ page, sit
     await next(page).click()
     await told(page)
   }
-  await expect(page).toHaveURL(/#playlist=one-lecture&scene=first-election$/)
+  await expect(page).toHaveURL(/#playlist=one-lecture&scene=first-election&motion=reduced$/)
 
   await test.step('its address alone begins with the first', async () => {
     await page.goto('about:blank')
     await page.goto(`${site}#playlist=five-minutes&motion=reduced`)
     await told(page)
-    await expect(page).toHaveURL(/#playlist=five-minutes&scene=two-copies$/)
+    await expect(page).toHaveURL(/#playlist=five-minutes&scene=two-copies&motion=reduced$/)
   })
 })
 
@@ -308,7 +308,7 @@ for (const [lang, see, code] of [
     await expect(page.getByRole('article').getByRole('figure')).toContainText('this.matchTerm(at)true')
     await page.getByRole('article').getByRole('button', { name: see }).click()
     await told(page)
-    await expect(page).toHaveURL(new RegExp(`#scene=[\\w-]+&lang=${lang}$`))
+    await expect(page).toHaveURL(new RegExp(`#scene=[\\w-]+&lang=${lang}&motion=reduced$`))
     await expect(page.getByRole('article')).toHaveCount(0)
   })
 }

@@ -59,7 +59,7 @@ test.describe('in a lecture hall', () => {
     const asked = (await words(page).textContent()) ?? ''
     await page.keyboard.press('PageDown')
     await expect(words(page)).not.toHaveText(asked)
-    await expect(page).toHaveURL(/#scene=later-term&step=4&present=1$/)
+    await expect(page).toHaveURL(/#scene=later-term&step=4&motion=reduced&present=1$/)
     expect(await smallLetters(page)).toEqual([])
     await page.keyboard.press('PageUp')
     await expect(words(page)).toHaveText(asked)

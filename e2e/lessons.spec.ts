@@ -55,7 +55,7 @@ for (const [lesson, after] of LESSONS) {
     )
     expect(new Set(said).size).toBe(said.length)
     await told(page)
-    await expect(page).toHaveURL(new RegExp(`#lesson=${after}$`))
+    await expect(page).toHaveURL(new RegExp(`#lesson=${after}&motion=reduced$`))
   })
 }
 
@@ -68,7 +68,7 @@ test('all of who-may-lead by keyboard alone', async ({ page, site }) => {
   )
   expect(new Set(said).size).toBe(said.length)
   await told(page)
-  await expect(page).toHaveURL(/#lesson=the-network-breaks$/)
+  await expect(page).toHaveURL(/#lesson=the-network-breaks&motion=reduced$/)
 })
 
 test('a question is asked of other runs until three answers in a row are right', async ({ page, site }) => {
