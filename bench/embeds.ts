@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib'
 import { layoutShift } from '../e2e/layout-shift.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serve } from '../tools/serve.mjs'
-import { linkCommand } from '../src/node/cli/link.ts'
+import { main } from '../src/node/cli/main.ts'
 import type { Row } from './engine.ts'
 import { measure } from './page.ts'
 
@@ -42,7 +42,7 @@ export async function run(): Promise<Row[]> {
     out: (text: string) => void (three += `<p>${'Some words. '.repeat(30)}</p>${text}`),
     err: console.error,
   }
-  for (const scene of SCENES) await linkCommand(['--scene', scene, '--base', site.url, '--html'], io)
+  for (const scene of SCENES) await main(['link', '--scene', scene, '--base', site.url, '--html'], io)
   await writeFile(join(folder, 'index.html'), HEAD + three.replace(/(?<=<script[^]*)<script.*/g, ''))
   await writeFile(
     join(folder, 'blocks.html'),

@@ -1,22 +1,51 @@
-import { type Command, dispatch, runAsProcess } from '../../src/node/cli/dispatch.ts'
+import { runAsProcess, runProgram, type CommandSpec } from '../../src/node/cli/program.ts'
 import type { Io } from '../../src/node/cli/io.ts'
 import { etcdctlTranscript } from './etcdctl-transcript/etcdctl-transcript.ts'
 import { raftTranscript } from './raft-transcript/raft-transcript.ts'
 import { whyFuzzCommand } from './why-fuzz/why-fuzz.ts'
 
-const COMMANDS: Readonly<Record<string, Command>> = {
-  'raft-transcript': raftTranscript,
-  'etcdctl-transcript': etcdctlTranscript,
-  'why-fuzz': whyFuzzCommand,
-}
-const USAGE = `npm run -s devtool -- raft-transcript PATH… [--rewrite [--out DIR]] [--json]
-npm run -s devtool -- etcdctl-transcript SESSION [--json]
-npm run -s devtool -- why-fuzz [--seeds 1..100] [--release 3.6.8] [--off RULE]… [--jobs N] [--json]
-`
+const JSON_FLAG = { '--json': 'print the result as JSON' }
+const COMMANDS: readonly CommandSpec[] = [
+  {
+    usage: 'raft-transcript [paths...]',
+    description: 'Run data-driven Raft scripts on our Raft library.',
+    options: {
+      '--rewrite': 'replace the expected output',
+      '--out <dir>': 'with --rewrite: write the files here',
+      ...JSON_FLAG,
+    },
+    examples: ['raft-transcript tests/support/raft-transcript/testdata'],
+    run: raftTranscript,
+  },
+  {
+    usage: 'etcdctl-transcript [session]',
+    description: 'Replay a captured etcdctl session on a simulated cluster, and compare the output.',
+    options: JSON_FLAG,
+    examples: ['etcdctl-transcript tests/fixtures/etcdctl/3.7.txt'],
+    run: etcdctlTranscript,
+  },
+  {
+    usage: 'why-fuzz',
+    description: 'Verify captions and why-cards against random runs.',
+    options: {
+      '--seeds <range>': 'seeds to run (default: 1..100)',
+      '--release <version>': 'etcd release',
+      '--off <rule>': 'disable a Raft rule; repeatable',
+      '--jobs <n>': 'number of processes',
+      ...JSON_FLAG,
+    },
+    examples: ['why-fuzz --seeds 1..3'],
+    run: whyFuzzCommand,
+  },
+]
 
 /** Runs one of the test tools. Returns the exit code: 0, 1 when a check failed, 2 for bad usage. */
 export function devtool(argv: readonly string[], io: Io): Promise<number> {
-  return dispatch(COMMANDS, USAGE, argv, io)
+  return runProgram(
+    { name: 'devtool', description: 'Test tools of etcdscope.', commands: COMMANDS },
+    argv,
+    io,
+  )
 }
 
 /** Entry point of `npm run devtool`. */

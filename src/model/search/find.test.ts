@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { findCommand } from '../../node/cli/find.ts'
+import { main } from '../../node/cli/main.ts'
 import { readGuide } from '../../node/cli/our-pages.ts'
 import { LANGS } from '../../web/i18n/catalogue.ts'
 import { terms as termsEn } from '../../web/i18n/en/terms.ts'
@@ -195,16 +195,16 @@ test.each(['qwertyuiop', 'how do I bake sourdough bread', '今天天气怎么样
   (typed) => expect(ask(typed)).toEqual({ sayings: [], terms: [], stories: [], inspect: null }),
 )
 
-test('the command answers as the page does, also for a flag, and fails when there is nothing', () => {
-  const run = (...argv: readonly string[]): readonly [number, unknown] => {
+test('the command answers as the page does, also for a flag, and fails when there is nothing', async () => {
+  const run = async (...argv: readonly string[]) => {
     let out = ''
-    const code = findCommand([...argv, '--json'], {
+    const code = await main(['find', ...argv, '--json'], {
       out: (text) => (out += text),
       err: () => undefined,
     })
     return [code, (JSON.parse(out) as readonly unknown[])[0]]
   }
   const title = readGuide('zh').cards.get('file-names')?.title
-  expect(run('--max-wals', '--lang', 'zh')).toEqual([0, { id: 'file-names', kind: 'scene', title }])
-  expect(run('qwertyuiop')).toEqual([1, undefined])
+  expect(await run('--max-wals', '--lang', 'zh')).toEqual([0, { id: 'file-names', kind: 'scene', title }])
+  expect(await run('qwertyuiop')).toEqual([1, undefined])
 })

@@ -3,21 +3,21 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
-import { checkDocsCommand } from './check-docs.ts'
+import { main } from './main.ts'
 
-function check(html: string, ...flags: string[]): { exit: number; said: string } {
+async function check(html: string, ...flags: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-check-docs-'))
   writeFileSync(join(folder, 'index.html'), `<!doctype html><html><body>${html}`)
   let said = ''
   const tell = (text: string): void => void (said += text)
-  const exit = checkDocsCommand([folder, ...flags], { out: tell, err: tell })
+  const exit = await main(['check-docs', folder, ...flags], { out: tell, err: tell })
   rmSync(folder, { recursive: true })
   return { exit, said }
 }
 
-test('each printed answer gets its verdict, whatever the site has put around it', () => {
+test('each printed answer gets its verdict, whatever the site has put around it', async () => {
   const table = '$ etcdutl snapshot status b.db -w table\n| HASH | REVISION | TOTAL KEYS | TOTAL SIZE |'
-  const { exit, said } = check(
+  const { exit, said } = await check(
     `<script src=/e/etcd-run.js data-release=3.6></script>
     <div class=highlight><pre><code><span class=ln>1</span>$ etcdctl put a &#34;1&#34;<br>OK</code></pre></div>
     <div data-before="put b 2"><pre>$ etcdctl get b\nb\n2 # the value</pre></div>
@@ -37,33 +37,35 @@ test('each printed answer gets its verdict, whatever the site has put around it'
   expect(exit).toBe(1)
 })
 
-test('the page says which release it is about', () => {
+test('the page says which release it is about', async () => {
   const block = '<pre>$ etcdctl version\netcdctl version: 3.5.2\nAPI version: 3.5</pre>'
-  expect(check(`<div data-etcd-release=v3.5></div>${block}`, '--release', '3.6').exit).toBe(0)
-  expect(check(block, '--release', '3.6').said).toMatch(/^OUTDATED .*index.html, block 1: etcdctl version\n/)
+  expect((await check(`<div data-etcd-release=v3.5></div>${block}`, '--release', '3.6')).exit).toBe(0)
+  expect((await check(block, '--release', '3.6')).said).toMatch(
+    /^OUTDATED .*index.html, block 1: etcdctl version\n/,
+  )
 })
 
-test('other keys than the page has made fail only a strict check; a site without blocks fails every one', () => {
+test('other keys than the page has made fail only a strict check; a site without blocks fails every one', async () => {
   const block = '<pre>$ etcdctl get c\nc\n3</pre>'
-  expect([check(block).exit, check(block, '--strict').exit]).toEqual([0, 1])
-  expect(check('<p>etcdctl</p>')).toMatchObject({
+  expect([(await check(block)).exit, (await check(block, '--strict')).exit]).toEqual([0, 1])
+  expect(await check('<p>etcdctl</p>')).toMatchObject({
     exit: 2,
     said: expect.stringContaining('found no block') as string,
   })
 })
 
-test('a page that is right about another cluster, or leaves a variable to its reader, is not outdated; a mistyped release fails', () => {
+test('a page that is right about another cluster, or leaves a variable to its reader, is not outdated; a mistyped release fails', async () => {
   const blocks = [
     '$ etcdctl put $KEY $VALUE\nOK',
     '$ etcdctl endpoint health\n127.0.0.1:2379 is unhealthy: failed to commit proposal: context deadline exceeded',
     '$ etcdctl member list\n9bf1b35fc7761a23, unstarted, , http://10.0.1.13:2380, , false',
   ]
   const page = blocks.map((text) => `<pre>${text}</pre>`).join('')
-  expect(check(page)).toMatchObject({
+  expect(await check(page)).toMatchObject({
     exit: 0,
     said: expect.stringContaining('0 outdated, 2 differ, 1 not') as string,
   })
-  expect(check(`<div data-etcd-release=3,6></div>${page}`)).toMatchObject({
+  expect(await check(`<div data-etcd-release=3,6></div>${page}`)).toMatchObject({
     exit: 2,
     said: expect.not.stringContaining('no block') as string,
   })

@@ -4,7 +4,7 @@ import { blocksOf, releaseOf } from '../../embed/code-blocks/page-blocks.ts'
 import { PageSession } from '../../sim/code-blocks/page-session.ts'
 import type { BlockAnswer, PageBlock } from '../../model/blocks.ts'
 import { NEWEST, parseRelease, type Release } from '../../model/releases/release-name.ts'
-import { parseArgs, releaseFlag } from './args.ts'
+import { type Args, releaseFlag } from './args.ts'
 import { judge, type DocsVerdict, type Judged } from './docs-verdict.ts'
 import { badUsage, type Io } from './io.ts'
 import { papersIn } from './papers.ts'
@@ -26,11 +26,9 @@ const PASSWORD = 'password'
  * `etcdscope check-docs`: runs each built page from top to bottom on a cluster of its own, and lists the printed answers that are not those
  * of its release. Exit code 1 when one is outdated, with `--strict` also when one differs; 2 when no page has a block.
  */
-export function checkDocsCommand(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, { release: 'value', strict: 'switch', json: 'switch' })
-  if (!args.ok) return badUsage(io, args.error)
-  const { positional, flags } = args.value
-  const usual = releaseFlag(args.value)
+export function checkDocsCommand(args: Args, io: Io): number {
+  const { positional, flags } = args
+  const usual = releaseFlag(args)
   if (!usual.ok) return badUsage(io, usual.error)
   if (positional.length === 0) return badUsage(io, 'check-docs needs the folder of a built site, or a page')
   const files = papersIn(positional, /\.html?$/i)

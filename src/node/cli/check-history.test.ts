@@ -3,24 +3,24 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 
-import { checkHistoryCommand } from './check-history.ts'
+import { main } from './main.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-history-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-function check(text: string, ...flags: string[]): { out: string; err: string; exit: number } {
+async function check(text: string, ...flags: string[]) {
   const path = join(folder, 'history')
   writeFileSync(path, text)
   let [out, err] = ['', '']
-  const exit = checkHistoryCommand([path, ...flags], {
+  const exit = await main(['check-history', path, ...flags], {
     out: (more) => void (out += more),
     err: (more) => void (err += more),
   })
   return { out, err: err.replace(path, 'FILE'), exit }
 }
 
-function verdictOf(text: string): unknown {
-  const { out, err, exit } = check(text, '--json')
+async function verdictOf(text: string): Promise<string> {
+  const { out, err, exit } = await check(text, '--json')
   expect(err).toBe('')
   const { verdict } = JSON.parse(out) as { verdict: string }
   expect(exit).toBe(verdict === 'linearizable' ? 0 : 1)
@@ -34,13 +34,15 @@ function log(...lines: readonly string[]): string {
 
 const WRITE_1 = ['0 :invoke :write 1', '0 :ok :write 1'] as const
 
-test('a log of Jepsen is judged, its nemesis and other lines left aside', () => {
+test('a log of Jepsen is judged, its nemesis and other lines left aside', async () => {
   const noise = 'INFO  jepsen.core - Everything set up\nINFO  jepsen.util - :nemesis\t:info\t:start\tnil\n'
-  expect(verdictOf(noise + log(...WRITE_1, '1 :invoke :read nil', '1 :ok :read 1'))).toBe('linearizable')
-  expect(verdictOf(noise + log(...WRITE_1, '1 :invoke :read nil', '1 :ok :read nil'))).toBe('illegal')
+  expect(await verdictOf(noise + log(...WRITE_1, '1 :invoke :read nil', '1 :ok :read 1'))).toBe(
+    'linearizable',
+  )
+  expect(await verdictOf(noise + log(...WRITE_1, '1 :invoke :read nil', '1 :ok :read nil'))).toBe('illegal')
 })
 
-test('a write that timed out may still come, and a read that failed says nothing', () => {
+test('a write that timed out may still come, and a read that failed says nothing', async () => {
   const lost = [
     '2 :invoke :write 2',
     '2 :info :write :timed-out',
@@ -48,19 +50,19 @@ test('a write that timed out may still come, and a read that failed says nothing
     '3 :fail :read :timed-out',
   ]
   const reads = ['1 :invoke :read nil', '1 :ok :read 1', '1 :invoke :read nil', '1 :ok :read 2']
-  expect(verdictOf(log(...WRITE_1, ...lost, ...reads))).toBe('linearizable')
-  expect(verdictOf(log(...WRITE_1, ...reads))).toBe('illegal')
+  expect(await verdictOf(log(...WRITE_1, ...lost, ...reads))).toBe('linearizable')
+  expect(await verdictOf(log(...WRITE_1, ...reads))).toBe('illegal')
 })
 
-test('a compare-and-swap that failed found another value: in a log, as Porcupine has it, not in EDN', () => {
-  expect(verdictOf(log(...WRITE_1, '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]'))).toBe('illegal')
-  expect(verdictOf(log(...WRITE_1, '1 :invoke :cas [2 3]', '1 :fail :cas [2 3]'))).toBe('linearizable')
+test('a compare-and-swap that failed found another value: in a log, as Porcupine has it, not in EDN', async () => {
+  expect(await verdictOf(log(...WRITE_1, '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]'))).toBe('illegal')
+  expect(await verdictOf(log(...WRITE_1, '1 :invoke :cas [2 3]', '1 :fail :cas [2 3]'))).toBe('linearizable')
   const edn = `[{:process 0, :type :invoke, :f :write, :value 1} {:process 0, :type :ok, :f :write, :value 1}
     {:process 1, :type :invoke, :f :cas, :value [1 2]} {:process 1, :type :fail, :f :cas, :value [1 2]}]`
-  expect(verdictOf(edn)).toBe('linearizable')
+  expect(await verdictOf(edn)).toBe('linearizable')
 })
 
-test('EDN comes as a list, as a vector or line by line, with keys and versions or without', () => {
+test('EDN comes as a list, as a vector or line by line, with keys and versions or without', async () => {
   const line = (type: string, f: string, value: string): string =>
     `{:type :${type}, :f :${f}, :value ${value}, :process 0, :time 12, :index 3}`
   const put = [line('invoke', 'write', '[x [nil 7]]'), line('ok', 'write', '[x [1 7]]')]
@@ -72,24 +74,24 @@ test('EDN comes as a list, as a vector or line by line, with keys and versions o
   const other = [line('invoke', 'read', '[y [nil nil]]'), line('ok', 'read', '[y [0 nil]]')]
   const nemesis = '{:type :info, :f :kill, :process :nemesis, :value nil} ; n1'
   const whole = [...put, nemesis, ...swap, ...other]
-  expect(verdictOf([...whole, ...reads('[x [2 8]]')].join('\n'))).toBe('linearizable')
-  expect(verdictOf(`; first\n(${[...whole, ...reads('[x [3 8]]')].join('\n')})`)).toBe('illegal')
-  expect(verdictOf(`[${[...whole, ...reads('[x [2 7]]')].join('\n')}]`)).toBe('illegal')
+  expect(await verdictOf([...whole, ...reads('[x [2 8]]')].join('\n'))).toBe('linearizable')
+  expect(await verdictOf(`; first\n(${[...whole, ...reads('[x [3 8]]')].join('\n')})`)).toBe('illegal')
+  expect(await verdictOf(`[${[...whole, ...reads('[x [2 7]]')].join('\n')}]`)).toBe('illegal')
 })
 
-test('Porcupine’s keys grow, and one that was never written is read as an empty text', () => {
+test('Porcupine’s keys grow, and one that was never written is read as an empty text', async () => {
   const line = (type: string, f: string, value: string): string =>
     `{:process 0, :type :${type}, :f :${f}, :key "5", :value ${value}}\n`
   const both = (f: string, value: string): string =>
     line('invoke', f, f === 'get' ? 'nil' : value) + line('ok', f, value)
   const begins = both('get', '""') + both('append', '"x 0 y"') + both('append', '"x 1 y"')
-  expect(verdictOf(begins + both('get', '"x 0 yx 1 y"') + both('put', '"z"') + both('get', '"z"'))).toBe(
-    'linearizable',
-  )
-  expect(verdictOf(begins + both('get', '"x 1 yx 0 y"'))).toBe('illegal')
+  expect(
+    await verdictOf(begins + both('get', '"x 0 yx 1 y"') + both('put', '"z"') + both('get', '"z"')),
+  ).toBe('linearizable')
+  expect(await verdictOf(begins + both('get', '"x 1 yx 0 y"'))).toBe('illegal')
 })
 
-test('people see who overlapped with whom, programs the operations', () => {
+test('people see who overlapped with whom, programs the operations', async () => {
   const text = log(
     '0 :invoke :write 1',
     '1 :invoke :write 2',
@@ -98,7 +100,7 @@ test('people see who overlapped with whom, programs the operations', () => {
     '2 :invoke :read nil',
     '2 :ok :read 3',
   )
-  expect(check(text).out).toMatch(/^3 operations, \d+ ms: illegal\nNo order explains/)
+  expect((await check(text)).out).toMatch(/^3 operations, \d+ ms: illegal\nNo order explains/)
   const stale = log(
     ...WRITE_1,
     '0 :invoke :write 2',
@@ -106,13 +108,13 @@ test('people see who overlapped with whom, programs the operations', () => {
     '12 :invoke :read nil',
     '12 :ok :read 1',
   )
-  expect(check(stale).out.split('\n').slice(3)).toEqual([
+  expect((await check(stale)).out.split('\n').slice(3)).toEqual([
     '   0  ├───┤                       write 1',
     '   0          ├───┤               write 2',
     '  12                  ├───┤       read: 1',
     '',
   ])
-  expect(JSON.parse(check(stale, '--json').out)).toMatchObject({
+  expect(JSON.parse((await check(stale, '--json')).out)).toMatchObject({
     verdict: 'illegal',
     operations: 3,
     smallest: [{ client: '0', call: 1, end: 2, wrote: '1' }, { wrote: '2' }, { client: '12', found: '1' }],
@@ -128,6 +130,6 @@ test.each([
   ['["\\q"]', 'it is not EDN'],
   [log('0 :ok :read 1'), 'entry 1 answers process 0, which had not asked'],
   [log('0 :invoke :txn nil'), 'entry 1: :txn is none of :read, :write, :cas, :get, :put and :append'],
-])('a bad file gets one sentence: %j', (text, sentence) => {
-  expect(check(text)).toEqual({ out: '', err: `etcdscope: FILE: ${sentence}\n`, exit: 2 })
+])('a bad file gets one sentence: %j', async (text, sentence) => {
+  expect(await check(text)).toEqual({ out: '', err: `etcdscope: FILE: ${sentence}\n`, exit: 2 })
 })

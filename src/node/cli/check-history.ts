@@ -2,16 +2,14 @@ import { performance } from 'node:perf_hooks'
 
 import { judge, type Judgement } from '../../sim/linearizability/judge.ts'
 import type { Operation } from '../../sim/linearizability/operation.ts'
-import { parseArgs } from './args.ts'
+import type { Args } from './args.ts'
 import { parseHistory } from './history-file.ts'
 import { badUsage, type Io } from './io.ts'
 import { readText } from './recording-source.ts'
 
 /** `etcdscope check-history`: whether what the clients of a recorded history were told can be explained. */
-export function checkHistoryCommand(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, { json: 'switch' })
-  if (!args.ok) return badUsage(io, args.error)
-  const [path, ...more] = args.value.positional
+export function checkHistoryCommand(args: Args, io: Io): number {
+  const [path, ...more] = args.positional
   if (path === undefined || more.length > 0) return badUsage(io, 'check-history needs one file')
   const text = readText(path)
   if (!text.ok) return badUsage(io, text.error)
@@ -23,7 +21,7 @@ export function checkHistoryCommand(argv: readonly string[], io: Io): number {
   const { verdict } = judgement
   const smallest = verdict === 'illegal' ? judgement.smallest : []
   const operations = history.value.length
-  if (args.value.flags.has('json')) io.out(`${JSON.stringify({ verdict, operations, ms, smallest })}\n`)
+  if (args.flags.has('json')) io.out(`${JSON.stringify({ verdict, operations, ms, smallest })}\n`)
   else io.out(`${operations} operations, ${ms} ms: ${verdict}\n${reasonOf(judgement)}`)
   return verdict === 'linearizable' ? 0 : 1
 }

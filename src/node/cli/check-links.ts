@@ -8,7 +8,7 @@ import { expectedText, isAsExpected } from '../../model/recording/expected.ts'
 import { START } from '../../model/position.ts'
 import { refusalText } from '../../model/recording/refusal-text.ts'
 import { encodeText } from '../../model/recording/text-link.ts'
-import { parseArgs } from './args.ts'
+import type { Args } from './args.ts'
 import { badUsage, type Io } from './io.ts'
 import { papersIn } from './papers.ts'
 import { readSource, readText } from './recording-source.ts'
@@ -33,10 +33,8 @@ interface CheckedLink {
 }
 
 /** `etcdscope check-links`: which addresses in somebody's papers no longer show what they did. */
-export function checkLinksCommand(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, { json: 'switch' })
-  if (!args.ok) return badUsage(io, args.error)
-  const { positional, flags } = args.value
+export function checkLinksCommand(args: Args, io: Io): number {
+  const { positional, flags } = args
   if (positional.length === 0) return badUsage(io, 'check-links needs a folder or a file')
   const links: CheckedLink[] = []
   const files = papersIn(positional, PAPERS)

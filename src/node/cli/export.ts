@@ -7,19 +7,9 @@ import { alarmText } from '../../model/releases/alarm-text.ts'
 import { bootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { type Args, flagOf, parseArgs } from './args.ts'
+import { type Args, flagOf } from './args.ts'
 import { badUsage, type Io } from './io.ts'
-import { carryOut, PLAN_FLAGS, planOf } from './run.ts'
-
-const FLAGS = {
-  ...PLAN_FLAGS,
-  'data-dir': 'list',
-  'force-new-cluster': 'value',
-  at: 'value',
-  member: 'value',
-  out: 'value',
-  json: 'switch',
-} as const
+import { carryOut, planOf } from './run.ts'
 
 interface Exported {
   readonly name: string
@@ -37,21 +27,19 @@ interface Exported {
 }
 
 /** `etcdscope export`: the data dirs of simulated members, as a real etcd boots from them. */
-export function exportCommand(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, FLAGS)
-  if (!args.ok) return badUsage(io, args.error)
-  const out = flagOf(args.value, 'out')
+export function exportCommand(args: Args, io: Io): number {
+  const out = flagOf(args, 'out')
   if (out === null) return badUsage(io, 'export needs --out DIR')
   if (
-    args.value.positional.length === 0 &&
-    !['script', 'seed', 'members', 'release', 'set', 'data-dir'].some((f) => args.value.flags.has(f))
+    args.positional.length === 0 &&
+    !['script', 'seed', 'members', 'release', 'set', 'data-dir'].some((f) => args.flags.has(f))
   ) {
     return badUsage(io, 'export needs a recording, a link, --script FILE or --data-dir PATH')
   }
-  const plan = planOf(asRun(args.value))
+  const plan = planOf(asRun(args))
   if (!plan.ok) return badUsage(io, plan.error)
   const { sim } = carryOut(plan.value)
-  const chosen = chosenMembers(sim, flagOf(args.value, 'member') ?? 'all')
+  const chosen = chosenMembers(sim, flagOf(args, 'member') ?? 'all')
   if (!chosen.ok) return badUsage(io, chosen.error)
   const written: Exported[] = []
   for (const member of chosen.value) {
@@ -61,9 +49,7 @@ export function exportCommand(argv: readonly string[], io: Io): number {
   }
   const alone = chosen.value.length === 1 && sim.members.length > 1
   const commands = chosen.value.map((member) => bootCommand(sim, member, alone))
-  io.out(
-    args.value.flags.has('json') ? `${JSON.stringify({ members: written })}\n` : told(written, out, commands),
-  )
+  io.out(args.flags.has('json') ? `${JSON.stringify({ members: written })}\n` : told(written, out, commands))
   return 0
 }
 

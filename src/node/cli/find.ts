@@ -9,13 +9,9 @@ import { terms as termsEn } from '../../web/i18n/en/terms.ts'
 import { pasted as pastedZh } from '../../web/i18n/zh/pasted.ts'
 import { terms as termsZh } from '../../web/i18n/zh/terms.ts'
 import { SHELF, sourceOf } from '../../model/story/source.ts'
-import { flagOf, parseArgs } from './args.ts'
+import { flagOf, type Args } from './args.ts'
 import { badUsage, type Io } from './io.ts'
 import { readGuide } from './our-pages.ts'
-
-const FLAGS = { lang: 'value', json: 'switch' } as const
-/** Every other flag is what somebody looks for: `find --snapshot-count`. */
-const OWN_FLAG = /^--(lang(=.*)?|json)$/
 
 /** `kind`: `saying`, `term`, `playlist`, or the key of a story's address, whose value is `id`. */
 interface Row {
@@ -25,17 +21,14 @@ interface Row {
 }
 
 /** `etcdscope find`: what the search of the page answers, best first. Exits with 1 when that is nothing. */
-export function findCommand(argv: readonly string[], io: Io): number {
-  const isOwn = (word: string, i: number): boolean => OWN_FLAG.test(word) || argv[i - 1] === '--lang'
-  const args = parseArgs(argv.filter(isOwn), FLAGS)
-  if (!args.ok) return badUsage(io, args.error)
-  const given = argv.filter((word, i) => !isOwn(word, i)).join(' ')
+export function findCommand(args: Args, io: Io): number {
+  const given = args.positional.join(' ')
   const text = given === '-' ? readFileSync(0, 'utf8') : given
   if (text.trim() === '') return badUsage(io, 'find needs a text: a question, a flag, or what etcd printed')
-  const lang = flagOf(args.value, 'lang') ?? langOf(text)
+  const lang = flagOf(args, 'lang') ?? langOf(text)
   if (lang !== 'en' && lang !== 'zh') return badUsage(io, `--lang is en or zh, not "${lang}"`)
   const rows = rowsOf(text, lang)
-  if (args.value.flags.has('json')) io.out(`${JSON.stringify(rows)}\n`)
+  if (args.flags.has('json')) io.out(`${JSON.stringify(rows)}\n`)
   else for (const { id, kind, title } of rows) io.out(`${`${kind} ${id}`.padEnd(36)} ${title}\n`)
   if (rows.length > 0) return 0
   io.err(`etcdscope: ${guideTexts.nothing} What a real etcd printed, \`inspect --text\` may read.\n`)

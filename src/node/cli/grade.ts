@@ -13,12 +13,10 @@ import {
 import { findPage, linkedText } from '../../model/story/guide.ts'
 import type { StorySource } from '../../model/story/source.ts'
 import type { Grade } from '../../model/story/story.ts'
-import { flagOf, parseArgs } from './args.ts'
+import { flagOf, type Args } from './args.ts'
 import { badUsage, type Io } from './io.ts'
 import { readGuide } from './our-pages.ts'
 import { readText } from './recording-source.ts'
-
-const FLAGS = { file: 'value', json: 'switch', csv: 'switch' } as const
 
 interface Row extends Pick<Grade, 'solved' | 'actions' | 'differs'> {
   /** Which conditions of the goal were met together. */
@@ -35,19 +33,17 @@ interface Row extends Pick<Grade, 'solved' | 'actions' | 'differs'> {
 }
 
 /** `etcdscope grade`: says of a whole class's links which of them solve their exercise. */
-export async function gradeCommand(argv: readonly string[], io: Io): Promise<number> {
-  const args = parseArgs(argv, FLAGS)
-  if (!args.ok) return badUsage(io, args.error)
-  const path = flagOf(args.value, 'file')
+export async function gradeCommand(args: Args, io: Io): Promise<number> {
+  const path = flagOf(args, 'file')
   const file = path === null ? ok('') : readText(path)
   if (!file.ok) return badUsage(io, file.error)
-  const lines = [...args.value.positional, ...file.value.split('\n')].map((line) => line.trim())
+  const lines = [...args.positional, ...file.value.split('\n')].map((line) => line.trim())
   const graded = await Promise.all(
     lines.filter((line) => line !== '').map((line) => gradeLine(line, gradeOf)),
   )
   const solutions = graded.map(rowOf)
   if (solutions.length === 0) return badUsage(io, 'grade needs links, or --file with one a line')
-  const { flags } = args.value
+  const { flags } = args
   if (flags.has('json')) io.out(`${JSON.stringify({ solutions })}\n`)
   else if (flags.has('csv')) io.out(gradesCsv(graded))
   else io.out(graded.map(humanRow).join(''))

@@ -6,7 +6,7 @@ import { printBigJson } from '../../base/big-json.ts'
 import type { Release } from '../../model/releases/releases.ts'
 import type { SpaceView } from '../../model/protocol/view/inspect.ts'
 import { openedView } from '../../worker/inspect/opened-view.ts'
-import { flagOf, parseArgs, releaseFlag } from './args.ts'
+import { flagOf, type Args, releaseFlag } from './args.ts'
 import { spaceView } from '../../worker/inspect/space.ts'
 import { triedPlan } from '../../worker/inspect/recovery.ts'
 import { nameOf, readPath } from './data-files.ts'
@@ -16,18 +16,16 @@ import { badUsage, type Io } from './io.ts'
 import { planInWords, planJson } from './recovery.ts'
 
 /** `etcdscope inspect`: what is in data dirs, and what etcd would do with them. Files are read by slices. */
-export function inspectCommand(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, { json: 'switch', plan: 'switch', release: 'value', text: 'value' })
-  if (!args.ok) return badUsage(io, args.error)
-  const paths = args.value.positional
-  const text = flagOf(args.value, 'text') ?? (paths[0] === '-' ? '-' : null)
-  if (text !== null) return inspectText(text, args.value.flags.has('json'), io)
+export function inspectCommand(args: Args, io: Io): number {
+  const paths = args.positional
+  const text = flagOf(args, 'text') ?? (paths[0] === '-' ? '-' : null)
+  if (text !== null) return inspectText(text, args.flags.has('json'), io)
   if (paths.length === 0) return badUsage(io, 'inspect needs a data dir, an archive or a file')
-  const release = releaseFlag(args.value)
+  const release = releaseFlag(args)
   if (!release.ok) return badUsage(io, release.error)
   const open: number[] = []
   try {
-    const { flags } = args.value
+    const { flags } = args
     const wish = { json: flags.has('json'), plan: flags.has('plan'), release: release.value }
     return inspectPaths(paths, wish, open, io)
   } finally {

@@ -13,63 +13,39 @@ import type { Recording } from '../../model/recording/recording.ts'
 import { refusalText } from '../../model/recording/refusal-text.ts'
 import { findPage } from '../../model/story/guide.ts'
 import { encodeText } from '../../model/recording/text-link.ts'
-import { flagOf, parseArgs, type Args } from './args.ts'
+import { flagOf, type Args } from './args.ts'
 import { badUsage, type Io } from './io.ts'
 import { readGuide } from './our-pages.ts'
 import { pictureOf } from './link-picture.ts'
 import { readText } from './recording-source.ts'
-import { carryOut, PLAN_FLAGS, planOf } from './run.ts'
+import { carryOut, planOf } from './run.ts'
 import { shownAt } from './shown-at.ts'
 
 /** Flags that an address has under the same name. */
 const LOOK = ['embed', 'controls', 'lock', 'signs', 'select', 'lens', 'lang', 'theme'] as const
 const STORIES = ['scene', 'lesson', 'exercise'] as const
-const FLAGS = {
-  ...PLAN_FLAGS,
-  scene: 'value',
-  lesson: 'value',
-  exercise: 'value',
-  step: 'value',
-  at: 'value',
-  embed: 'value',
-  controls: 'value',
-  lock: 'value',
-  lens: 'value',
-  lang: 'value',
-  theme: 'value',
-  signs: 'value',
-  select: 'value',
-  ratio: 'value',
-  picture: 'value',
-  base: 'value',
-  html: 'switch',
-  json: 'switch',
-} as const
 
 /** `etcdscope link`: the address of a moment, or what to paste into a page. */
-export async function linkCommand(argv: readonly string[], io: Io): Promise<number> {
-  const args = parseArgs(argv, FLAGS)
-  if (!args.ok) return badUsage(io, args.error)
-  const named = storyOf(args.value)
-  const run = named ?? momentOf(args.value)
+export async function linkCommand(args: Args, io: Io): Promise<number> {
+  const named = storyOf(args)
+  const run = named ?? momentOf(args)
   if (!run.ok) return badUsage(io, run.error)
   const look = LOOK.flatMap((key) => {
-    const value = flagOf(args.value, key)
+    const value = flagOf(args, key)
     return value === null ? [] : [`${key}=${value}`]
   })
   const [first = '', ...rest] = run.value
   const hash = [first, ...look, ...rest].join('&')
   const [refused] = parseHash(hash).refusals
   if (refused !== undefined) return badUsage(io, refusalText(refused))
-  const base = flagOf(args.value, 'base') ?? ''
+  const base = flagOf(args, 'base') ?? ''
   const link = `${base}#${hash}`
-  const { flags } = args.value
-  const snippet =
-    flags.has('html') || flags.has('picture') ? await snippetOf(args.value, hash, run.value) : ok('')
+  const { flags } = args
+  const snippet = flags.has('html') || flags.has('picture') ? await snippetOf(args, hash, run.value) : ok('')
   if (!snippet.ok) return badUsage(io, snippet.error)
   if (flags.has('json')) io.out(`${JSON.stringify({ link })}\n`)
   else if (flags.has('html')) io.out(`${snippet.value}\n`)
-  else io.out(`${flagOf(args.value, 'picture') ?? link}\n`)
+  else io.out(`${flagOf(args, 'picture') ?? link}\n`)
   return 0
 }
 

@@ -8,8 +8,9 @@ import { defaultConfig, RULE_NAMES } from '../../model/recording/config.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { main } from './main.ts'
+import { COMMANDS, main } from './main.ts'
 import type { RunReport } from './run-report.ts'
+import { ETCDSCOPE_VERSION } from '../../model/recording/expected.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-cli-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -163,10 +164,9 @@ test('swarm takes a file of settings', async () => {
 })
 
 const bad: readonly (readonly [string, readonly string[], string])[] = [
-  ['no command', [], 'a command is missing'],
-  ['an unknown command', ['dance'], 'there is no command "dance"'],
-  ['an unknown flag', ['run', '--colour'], 'unknown flag --colour'],
-  ['a flag without its value', ['run', '--seed'], '--seed needs a value'],
+  ['an unknown command', ['dance'], "unknown command 'dance'"],
+  ['an unknown flag', ['run', '--colour'], "unknown option '--colour'"],
+  ['a flag without its value', ['run', '--seed'], "'--seed <n>' argument missing"],
   ['a seed that is none', ['run', '--seed', 'x'], '--seed is a whole number'],
   ['too many members', ['run', '--members', '10'], '--members is a whole number from 1 to 9'],
   ['a time without a unit', ['run', '--until', '30'], '"30" is not a time'],
@@ -186,6 +186,24 @@ test.each(bad)('%s is one sentence on stderr and exit 2', async (_what, argv, wo
   expect(err).toContain(words)
   expect(err.trim().split('\n')).toHaveLength(1)
 })
+
+test('--version prints the version, and no command prints the help and exits with 2', async () => {
+  expect(await etcdscope('--version')).toEqual({ out: `${ETCDSCOPE_VERSION}\n`, err: '', exit: 0 })
+  const { err, exit } = await etcdscope()
+  expect([exit, err]).toEqual([2, expect.stringContaining('check-history')])
+})
+
+test.each(COMMANDS)(
+  'the help of $usage has an example, and its examples use only its own flags',
+  async ({ usage, options, examples, acceptsAnyFlag }) => {
+    const [name = ''] = usage.split(' ')
+    const { out, exit } = await etcdscope(name, '--help')
+    expect([exit, out]).toEqual([0, expect.stringContaining(`Examples:\n  etcdscope ${name} `)])
+    const known = Object.keys(options).map((flag) => flag.split(' ')[0])
+    if (!acceptsAnyFlag)
+      expect(known).toEqual(expect.arrayContaining(examples.join(' ').match(/--[a-z-]+/g) ?? []))
+  },
+)
 
 test('bad files are one sentence, too', async () => {
   const wrong: readonly (readonly [string, string, string])[] = [

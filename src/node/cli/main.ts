@@ -1,7 +1,8 @@
 import { checkDocsCommand } from './check-docs.ts'
 import { checkHistoryCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
-import { type Command, dispatch } from './dispatch.ts'
+import { LANGS } from '../../web/i18n/catalogue.ts'
+import { runProgram, type CommandSpec } from './program.ts'
 import { exportCommand } from './export.ts'
 import { findCommand } from './find.ts'
 import { gradeCommand } from './grade.ts'
@@ -12,34 +13,169 @@ import { runCommand } from './run.ts'
 import { storyCommand } from './story.ts'
 import { swarmCommand } from './swarm.ts'
 
-const COMMANDS: Readonly<Record<string, Command>> = {
-  run: runCommand,
-  swarm: swarmCommand,
-  export: exportCommand,
-  inspect: inspectCommand,
-  story: storyCommand,
-  find: findCommand,
-  grade: gradeCommand,
-  link: linkCommand,
-  'check-links': checkLinksCommand,
-  'check-docs': checkDocsCommand,
-  'check-history': checkHistoryCommand,
-}
-const USAGE = `etcdscope run [RECORDING.json | LINK] [--script FILE] [--seed N] [--members N | --data-dir PATH… [--force-new-cluster NAME]] [--until 30s] [--set key=value]… [--save FILE] [--metrics DIR] [--json]
-etcdscope swarm [--seeds 1..1000] [--time 60s] [--release 3.6.8] [--off RULE]… [--tamper | --upgrade] [--config FILE] [--jobs N] [--json]
-etcdscope swarm merge FILE… [--json]
-etcdscope export (RECORDING.json | LINK | --script FILE | --data-dir PATH…) [--at T] [--member NAME|all] --out DIR [--json]
-etcdscope inspect (PATH… [--plan] | --text FILE | -) [--release 3.7] [--json]
-etcdscope story [FILE… | NAME…] [--lang zh] [--release 3.7] [--seed-shift N] [--quick] [--json]
-etcdscope find (TEXT… | -) [--lang zh] [--json]
-etcdscope grade LINK… | --file LINKS.txt [--json | --csv]
-etcdscope link (--script FILE | --scene NAME | FILE.md | RECORDING.json) [--at 'after line 6' | --step 2] [--embed PARTS] [--select member:n2] [--ratio 4/3] [--lang zh] [--base URL] [--picture FILE.svg] [--html | --json]
-etcdscope check-links DIR|FILE… [--json]
-etcdscope check-docs DIR|FILE… [--release 3.7] [--strict] [--json]
-etcdscope check-history FILE [--json]
-`
+const JSON_FLAG = { '--json': 'print the result as JSON' }
+const RELEASE_FLAG = { '--release <version>': 'etcd release, such as 3.6 or 3.5.12 (default: the newest)' }
+const LANG_FLAG = { '--lang <code>': `language: ${LANGS.join(', ')}` }
 
-/** The `etcdscope` command; returns the exit code: 0, 1 when what was asked failed, 2 for bad usage. */
+/** Flags that describe a new run. */
+const RUN_FLAGS = {
+  '--script <file>': 'lab script to play',
+  '--seed <n>': 'random seed (default: 1)',
+  '--members <n>': 'cluster size, 1 to 9 (default: 3)',
+  ...RELEASE_FLAG,
+  '--set <key=value>': 'change a cluster setting; repeatable',
+}
+const DATA_DIR_FLAGS = {
+  '--data-dir <path>': 'start from a real data directory or archive; repeatable',
+  '--force-new-cluster <name>': 'with --data-dir: start this member as a new one-member cluster',
+}
+
+export const COMMANDS: readonly CommandSpec[] = [
+  {
+    usage: 'run [recording-or-link]',
+    description: 'Simulate a cluster, and print its final state and trace hash.',
+    options: {
+      ...RUN_FLAGS,
+      ...DATA_DIR_FLAGS,
+      '--until <time>': 'simulated time at which to stop, such as 30s',
+      '--save <file>': 'write the recording to a JSON file',
+      '--metrics <dir>': 'write /metrics of each member, and a promtool test',
+      ...JSON_FLAG,
+    },
+    examples: ['run --seed 7 --members 5 --until 10s', 'run "#seed=7&t=5s" --json'],
+    run: runCommand,
+  },
+  {
+    usage: 'swarm [merge-and-reports...]',
+    description: 'Fuzz the cluster with random faults, and check its invariants.',
+    options: {
+      '--seeds <range>': 'seeds to run, such as 1..1000',
+      '--time <time>': 'simulated length of each run, such as 60s',
+      ...RELEASE_FLAG,
+      '--off <rule>': 'disable a Raft rule; repeatable; "list" prints the rules',
+      '--config <file>': 'JSON file with cluster settings',
+      '--tamper': 'also damage and replace data directories',
+      '--upgrade': 'also upgrade and downgrade members',
+      '--jobs <n>': 'number of processes',
+      ...JSON_FLAG,
+    },
+    examples: ['swarm --seeds 1..5 --time 10s', 'swarm --off list', 'swarm merge a.json b.json'],
+    run: swarmCommand,
+  },
+  {
+    usage: 'export [recording-or-link]',
+    description: 'Write data directories that a real etcd can start from.',
+    options: {
+      ...RUN_FLAGS,
+      ...DATA_DIR_FLAGS,
+      '--at <time>': 'simulated time of the export',
+      '--member <name>': 'member to export, or "all"',
+      '--out <dir>': 'output directory (required)',
+      ...JSON_FLAG,
+    },
+    examples: ['export --seed 7 --at 5s --out cluster'],
+    run: exportCommand,
+  },
+  {
+    usage: 'inspect [paths...]',
+    description: 'Analyze real data directories, backups, logs or etcdctl output.',
+    options: {
+      '--plan': 'also print a recovery plan',
+      '--text <file>': 'read logs, an error or etcdctl output; "-" is standard input',
+      '--release <version>': 'etcd release that would start from the files',
+      ...JSON_FLAG,
+    },
+    examples: ['inspect /var/lib/etcd --plan', 'inspect --text etcd.log'],
+    run: inspectCommand,
+  },
+  {
+    usage: 'story [files-or-names...]',
+    description: 'Play stories, and verify their text against the run. The default is the whole guide.',
+    options: {
+      ...LANG_FLAG,
+      '--release <version>': 'play them on this etcd release',
+      '--seed-shift <n>': 'add this to every seed',
+      '--quick': 'skip the solutions, the near misses and the replays without deciding lines',
+      ...JSON_FLAG,
+    },
+    examples: ['story two-leaders', 'story my-story.md'],
+    run: storyCommand,
+  },
+  {
+    usage: 'find [text...]',
+    description: 'Search the guide for a question, an etcd flag or an error message.',
+    options: { ...LANG_FLAG, ...JSON_FLAG },
+    examples: ['find "two clients hold the same lock"', 'find --snapshot-count'],
+    acceptsAnyFlag: true,
+    run: findCommand,
+  },
+  {
+    usage: 'grade [links...]',
+    description: 'Grade submission links for exercises and assignments.',
+    options: {
+      '--file <file>': 'read one submission per line',
+      '--csv': 'print the result as CSV',
+      ...JSON_FLAG,
+    },
+    examples: ['grade --file submissions.txt --csv'],
+    run: gradeCommand,
+  },
+  {
+    usage: 'link [recording-or-story]',
+    description: 'Print a link to a moment, or HTML that embeds it.',
+    options: {
+      ...RUN_FLAGS,
+      '--scene <name>': 'link to a scene of the guide',
+      '--lesson <name>': 'link to a lesson',
+      '--exercise <name>': 'link to an exercise',
+      '--step <n>': 'step of the story',
+      '--at <time>': 'moment of the run: 2s, or "after line 6" of a script',
+      '--embed <parts>': 'parts of an embed, such as stage+narration',
+      '--controls <level>': 'playback controls of an embed: none, play or full',
+      '--lock <what>': 'what users of an embed may not do: act, seek, or 1 for both',
+      '--lens <name>': 'panel to open',
+      '--signs <all>': 'draw full detail in an embed',
+      '--select <thing>': 'selection, such as member:n2',
+      ...LANG_FLAG,
+      '--theme <name>': 'color theme',
+      '--ratio <ratio>': 'aspect ratio of the embed, such as 4/3',
+      '--base <url>': 'URL at which the site is served',
+      '--picture <file>': 'write the poster as an SVG file',
+      '--html': 'print an <etcd-scope> element',
+      ...JSON_FLAG,
+    },
+    examples: ['link --scene two-leaders --step 2', 'link --seed 7 --at 2s --embed stage --html'],
+    run: linkCommand,
+  },
+  {
+    usage: 'check-links [paths...]',
+    description: 'Report links and embeds in your documentation that no longer show the same thing.',
+    options: JSON_FLAG,
+    examples: ['check-links content/docs'],
+    run: checkLinksCommand,
+  },
+  {
+    usage: 'check-docs [paths...]',
+    description: 'Run the etcdctl examples of a built site, and report outdated output.',
+    options: {
+      ...RELEASE_FLAG,
+      '--strict': 'also fail on output that differs only in its data',
+      ...JSON_FLAG,
+    },
+    examples: ['check-docs public --release 3.6'],
+    run: checkDocsCommand,
+  },
+  {
+    usage: 'check-history [file]',
+    description: 'Check a Jepsen or Porcupine history for linearizability.',
+    options: JSON_FLAG,
+    examples: ['check-history history.edn'],
+    run: checkHistoryCommand,
+  },
+]
+
+/** Runs the `etcdscope` command, and returns its exit code. */
 export function main(argv: readonly string[], io: Io): Promise<number> {
-  return dispatch(COMMANDS, USAGE, argv, io)
+  const description = 'Simulate, fuzz and inspect etcd clusters.'
+  return runProgram({ name: 'etcdscope', description, commands: COMMANDS }, argv, io)
 }

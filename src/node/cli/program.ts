@@ -1,34 +1,90 @@
-import { badUsage, type Io } from './io.ts'
+import { Command, CommanderError, Option } from 'commander'
 
-/** Takes command-line arguments and returns the exit code. */
-export type Command = (argv: readonly string[], io: Io) => number | Promise<number>
+import { ETCDSCOPE_VERSION } from '../../model/recording/expected.ts'
+import type { Args } from './args.ts'
+import type { Io } from './io.ts'
 
-/** Runs the subcommand named by the first argument, or prints `usage` for `--help`. */
-export async function dispatch(
-  commands: Readonly<Record<string, Command>>,
-  usage: string,
-  argv: readonly string[],
-  io: Io,
-): Promise<number> {
-  const [name, ...rest] = argv
-  const known = `the commands are ${Object.keys(commands).join(', ')}`
-  if (name === undefined) return badUsage(io, `a command is missing: ${known}`)
-  if (name === 'help' || argv.some((word) => word === '--help' || word === '-h')) {
-    io.out(usage)
-    return 0
-  }
-  const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  return command === undefined ? badUsage(io, `there is no command "${name}": ${known}`) : command(rest, io)
+/** A subcommand, with everything that its `--help` prints. */
+export interface CommandSpec {
+  /** The name and the arguments, in Commander's syntax: `run [recording]`. */
+  readonly usage: string
+  readonly description: string
+  /** Help texts by flag: `'--seed <n>'`. A flag may be repeated; see `Args.flags`. */
+  readonly options: Readonly<Record<string, string>>
+  /** Command lines without the program name. */
+  readonly examples: readonly [string, ...string[]]
+  /** Treats unknown flags as arguments. */
+  readonly acceptsAnyFlag?: true
+  /** Returns the exit code. */
+  run(args: Args, io: Io): number | Promise<number>
 }
 
-/** Runs `command` with this process's arguments and standard streams, and sets the exit code. */
-export async function runAsProcess(command: Command): Promise<void> {
+export interface ProgramSpec {
+  readonly name: string
+  readonly description: string
+  readonly commands: readonly CommandSpec[]
+}
+
+/** Parses a command line and runs its subcommand. Returns the exit code: 0 on success, 1 if a check failed, 2 for bad usage. */
+export async function runProgram(spec: ProgramSpec, argv: readonly string[], io: Io): Promise<number> {
+  let exitCode = 0
+  const program = new Command(spec.name)
+    .description(spec.description)
+    .version(ETCDSCOPE_VERSION)
+    .enablePositionalOptions()
+    .exitOverride()
+    .configureOutput({
+      writeOut: io.out,
+      writeErr: io.err,
+      // One line, like every other error.
+      outputError: (text, write) =>
+        write(
+          `${spec.name}: ${text
+            .replace(/^error: /, '')
+            .trim()
+            .replaceAll('\n', ' ')}\n`,
+        ),
+    })
+  for (const command of spec.commands) {
+    const flags = new Map<string, string[]>()
+    const subcommand = program
+      .command(command.usage)
+      .description(command.description)
+      .allowUnknownOption(command.acceptsAnyFlag ?? false)
+      .addHelpText(
+        'after',
+        `\nExamples:\n${command.examples.map((line) => `  ${spec.name} ${line}`).join('\n')}`,
+      )
+      .action(async () => {
+        exitCode = await command.run({ positional: subcommand.args, flags }, io)
+      })
+    for (const [flag, help] of Object.entries(command.options)) {
+      const option = new Option(flag, help)
+      const name = option.name()
+      subcommand
+        .addOption(option)
+        .on(`option:${name}`, (value?: string) => flags.set(name, [...(flags.get(name) ?? []), value ?? '']))
+    }
+  }
+  try {
+    await program.parseAsync(argv, { from: 'user' })
+    return exitCode
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error
+    return error.exitCode === 0 ? 0 : 2
+  }
+}
+
+/** Runs a program with this process's arguments and standard streams, and sets the exit code. */
+export async function runAsProcess(
+  program: (argv: readonly string[], io: Io) => Promise<number>,
+): Promise<void> {
   // The reader may close the pipe early: `etcdscope run … | head`.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error
     process.exit(0)
   })
-  process.exitCode = await command(process.argv.slice(2), {
+  process.exitCode = await program(process.argv.slice(2), {
     out: (text) => process.stdout.write(text),
     err: (text) => process.stderr.write(text),
   })

@@ -14,7 +14,7 @@ import { recordingJson } from '../../model/recording/recording-json.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { openingOf } from '../../model/script/script-opening.ts'
 import { applyAssignment, refusesConfig } from '../../model/recording/settings.ts'
-import { flagOf, parseArgs, releaseFlag, wholeFlag, type Args } from './args.ts'
+import { flagOf, releaseFlag, wholeFlag, type Args } from './args.ts'
 import { readDataDirs } from './data-dir-run.ts'
 import { badUsage, type Io } from './io.ts'
 import { readSource, readText, type Source } from './recording-source.ts'
@@ -22,23 +22,6 @@ import { saveMetrics } from './save-metrics.ts'
 import { humanReport, reportOf, type RunReport } from './run-report.ts'
 import { CheckerWatch } from '../../sim/fuzz/watch-run.ts'
 
-/** What says which run is meant, in every command that plays one. */
-export const PLAN_FLAGS = {
-  script: 'value',
-  seed: 'value',
-  members: 'value',
-  release: 'value',
-  set: 'list',
-} as const
-const FLAGS = {
-  ...PLAN_FLAGS,
-  until: 'value',
-  'data-dir': 'list',
-  'force-new-cluster': 'value',
-  save: 'value',
-  metrics: 'value',
-  json: 'switch',
-} as const
 const DEFAULT_UNTIL = endOf(30_000_000)
 const AFTER_LAST_INPUT = 5_000_000
 /** Members in Node; a page has five. */
@@ -53,25 +36,23 @@ interface Plan {
 }
 
 /** `etcdscope run`: plays a recording, a script or nothing but a seed, and tells what came of it. */
-export function runCommand(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, FLAGS)
-  if (!args.ok) return badUsage(io, args.error)
-  const plan = planOf(args.value)
+export function runCommand(args: Args, io: Io): number {
+  const plan = planOf(args)
   if (!plan.ok) return badUsage(io, plan.error)
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
   const { report, recording, sim } = carryOut(plan.value)
-  const save = flagOf(args.value, 'save')
+  const save = flagOf(args, 'save')
   if (save !== null) {
     const saved = saveRecording(save, recording)
     if (!saved.ok) return badUsage(io, saved.error)
   }
-  const metrics = flagOf(args.value, 'metrics')
+  const metrics = flagOf(args, 'metrics')
   if (metrics !== null) {
     const saved = saveMetrics(metrics, sim)
     if (!saved.ok) return badUsage(io, saved.error)
   }
   for (const { refused } of report.client) if (refused !== undefined) io.err(`etcdscope: ${refused}\n`)
-  io.out(args.value.flags.has('json') ? `${JSON.stringify(report)}\n` : humanReport(report))
+  io.out(args.flags.has('json') ? `${JSON.stringify(report)}\n` : humanReport(report))
   return report.violations.length > 0 ? 1 : 0
 }
 

@@ -1,4 +1,4 @@
-import { runAsProcess } from './dispatch.ts'
+import { runAsProcess } from './program.ts'
 import { main } from './main.ts'
 
 /** Entry point of the `etcdscope` process. */

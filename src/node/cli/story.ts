@@ -9,28 +9,18 @@ import { findPage } from '../../model/story/guide.ts'
 import { faultText } from '../../model/story/page.ts'
 import { sourceOf } from '../../model/story/source.ts'
 import type { PlayedSaid } from '../../model/story/story.ts'
-import { flagOf, parseArgs, releaseFlag, wholeFlag } from './args.ts'
+import { flagOf, type Args, releaseFlag, wholeFlag } from './args.ts'
 import { badUsage, type Io } from './io.ts'
 import { readGuide } from './our-pages.ts'
 
-const FLAGS = {
-  'seed-shift': 'value',
-  release: 'value',
-  lang: 'value',
-  quick: 'switch',
-  json: 'switch',
-} as const
-
 /** `etcdscope story`: plays Markdown pages, and holds everything that they say against their runs. Without a file or a name, all of ours. */
-export function storyCommand(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, FLAGS)
-  if (!args.ok) return badUsage(io, args.error)
-  const shift = wholeFlag(args.value, 'seed-shift', 0, Number.MAX_SAFE_INTEGER - 1000)
+export function storyCommand(args: Args, io: Io): number {
+  const shift = wholeFlag(args, 'seed-shift', 0, Number.MAX_SAFE_INTEGER - 1000)
   if (!shift.ok) return badUsage(io, shift.error)
-  const release = releaseFlag(args.value)
+  const release = releaseFlag(args)
   if (!release.ok) return badUsage(io, release.error)
-  const { positional, flags } = args.value
-  const lang = flagOf(args.value, 'lang') ?? 'en'
+  const { positional, flags } = args
+  const lang = flagOf(args, 'lang') ?? 'en'
   if (lang !== 'en' && lang !== 'zh') return badUsage(io, '--lang is en or zh')
   const files = positional.length > 0 ? positional : [...readGuide(lang).cards.keys()]
   const texts = files.map((file) => readText(file, lang))

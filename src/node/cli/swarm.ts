@@ -5,7 +5,7 @@ import type { SimMicros } from '../../model/position.ts'
 import { parseMicros, printMicros } from '../../model/position-text.ts'
 import { parseConfig } from '../../model/recording/recording-parse.ts'
 import { NEWEST, parseRelease } from '../../model/releases/releases.ts'
-import { flagOf, parseArgs, releaseFlag, rulesFlag, wholeFlag, type Args } from './args.ts'
+import { flagOf, releaseFlag, rulesFlag, wholeFlag, type Args } from './args.ts'
 import { badUsage, type Io } from './io.ts'
 import { parseSeeds, runInJobs, type Seeds } from './jobs.ts'
 import { readJson, readText } from './recording-source.ts'
@@ -22,43 +22,29 @@ import { shownViolations } from './shown-violations.ts'
 import { swarmRun, type SwarmOptions, type SwarmOutcome } from '../../sim/fuzz/swarm-run.ts'
 import { metTwoOutcomes } from '../../sim/fuzz/two-outcomes.ts'
 
-const FLAGS = {
-  seeds: 'value',
-  time: 'value',
-  off: 'list',
-  config: 'value',
-  release: 'value',
-  jobs: 'value',
-  tamper: 'switch',
-  upgrade: 'switch',
-  json: 'switch',
-} as const
-
 interface SwarmPlan extends SwarmOptions {
   readonly seeds: Seeds
   readonly jobs: number
 }
 
 /** `etcdscope swarm`: many seeds under trouble, every checker at every step; then heal, and all must agree. */
-export async function swarmCommand(argv: readonly string[], io: Io): Promise<number> {
-  const args = parseArgs(argv, FLAGS)
-  if (!args.ok) return badUsage(io, args.error)
-  if (args.value.positional[0] === 'merge') return mergeReports(args.value, io)
-  if (args.value.flags.get('off')?.includes('list') === true) {
-    if (args.value.flags.has('json')) {
+export async function swarmCommand(args: Args, io: Io): Promise<number> {
+  if (args.positional[0] === 'merge') return mergeReports(args, io)
+  if (args.flags.get('off')?.includes('list') === true) {
+    if (args.flags.has('json')) {
       const rules = RULE_NAMES.map((name) => ({ name, promise: RULE_PROMISES[name] }))
       io.out(`${JSON.stringify({ rules })}\n`)
     } else for (const rule of RULE_NAMES) io.out(`${rule.padEnd(24)} ${RULE_PROMISES[rule]}\n`)
     return 0
   }
-  const plan = planOf(args.value)
+  const plan = planOf(args)
   if (!plan.ok) return badUsage(io, plan.error)
   const { seeds, jobs, rulesOff } = plan.value
-  const json = args.value.flags.has('json')
+  const json = args.flags.has('json')
   if (!json) for (const rule of rulesOff) io.err(`without ${rule}; bias: ${biasOf([rule]).says}\n`)
   const report =
     jobs > 1 && seeds.last > seeds.first
-      ? await runInJobs(['swarm', ...passedOn(args.value)], seeds, jobs, {
+      ? await runInJobs(['swarm', ...passedOn(args)], seeds, jobs, {
           nothing: NOTHING,
           merge,
           isOver: ({ violations }) => rulesOff.length > 0 && violations.length > 0,
@@ -68,7 +54,7 @@ export async function swarmCommand(argv: readonly string[], io: Io): Promise<num
     io.err('etcdscope: a job of the swarm failed\n')
     return 1
   }
-  io.out(json ? `${JSON.stringify(report)}\n` : humanReport(report, passedOn(args.value)))
+  io.out(json ? `${JSON.stringify(report)}\n` : humanReport(report, passedOn(args)))
   if (rulesOff.length > 0) return report.violations.length > 0 ? 0 : 1
   return hasFound(report) ? 1 : 0
 }

@@ -2,17 +2,17 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { normalise } from './etcdctl-normal.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
-import { etcdctlTranscript } from './etcdctl-transcript.ts'
+import { devtool } from '../devtool.ts'
 import { readSession } from './read-session.ts'
 
 const sessionOf = (name: string): string =>
   fileURLToPath(new URL(`../../fixtures/etcdctl/${name}.txt`, import.meta.url))
 const SESSION = sessionOf('3.4')
 
-function run(...argv: string[]): { out: string; err: string; exit: number } {
+async function run(...argv: string[]) {
   let [out, err] = ['', '']
   const io = { out: (text: string) => void (out += text), err: (text: string) => void (err += text) }
-  return { exit: etcdctlTranscript(argv, io), out, err }
+  return { exit: await devtool(['etcdctl-transcript', ...argv], io), out, err }
 }
 
 test.each([
@@ -27,23 +27,27 @@ test.each([
   ['users-3.5', '131 passed, 0 failed, 0 skipped'],
   ['users-3.6', '131 passed, 0 failed, 0 skipped'],
   ['users-3.7', '131 passed, 0 failed, 0 skipped'],
-])('session %s: ours prints what a real etcdctl printed', { timeout: 60_000 }, (name, counts) => {
-  expect(run(sessionOf(name))).toEqual({ out: `${counts}\n`, err: '', exit: 0 })
+])('session %s: ours prints what a real etcdctl printed', { timeout: 60_000 }, async (name, counts) => {
+  expect(await run(sessionOf(name))).toEqual({ out: `${counts}\n`, err: '', exit: 0 })
 })
 
-test('as JSON it tells what every case printed, and the ids that it created', { timeout: 60_000 }, () => {
-  const { cases } = JSON.parse(run(SESSION, '--json').out) as {
-    cases: { case: string; stdout: string; stderr: string; exit: unknown; ids: Record<string, string> }[]
-  }
-  expect(cases).toHaveLength(249)
-  expect(cases[0]).toEqual({ case: '001-put', stdout: 'OK\n', stderr: '', exit: 0, ids: {} })
-  const granted = cases.find((one) => one.case === '095-lease-grant')
-  expect(granted?.stdout).toBe(`lease ${granted?.ids.lease1?.padStart(16, '0')} granted with TTL(60s)\n`)
-})
+test(
+  'as JSON it tells what every case printed, and the ids that it created',
+  { timeout: 60_000 },
+  async () => {
+    const { cases } = JSON.parse((await run(SESSION, '--json')).out) as {
+      cases: { case: string; stdout: string; stderr: string; exit: unknown; ids: Record<string, string> }[]
+    }
+    expect(cases).toHaveLength(249)
+    expect(cases[0]).toEqual({ case: '001-put', stdout: 'OK\n', stderr: '', exit: 0, ids: {} })
+    const granted = cases.find((one) => one.case === '095-lease-grant')
+    expect(granted?.stdout).toBe(`lease ${granted?.ids.lease1?.padStart(16, '0')} granted with TTL(60s)\n`)
+  },
+)
 
-test('what holds no session is refused', () => {
-  expect(run('/nonexistent').exit).toBe(2)
-  expect(run().err).toContain('one session')
+test('what holds no session is refused', async () => {
+  expect((await run('/nonexistent')).exit).toBe(2)
+  expect((await run()).err).toContain('one session')
 })
 
 /** A session's record, or its own outputs changed, compared with the record. */

@@ -1,4 +1,4 @@
-import { parseArgs } from '../../../src/node/cli/args.ts'
+import type { Args } from '../../../src/node/cli/args.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 import { boundIds, normalise, ownArgv, type Ids, type Normal } from './etcdctl-normal.ts'
 import { EtcdctlSession, type SessionOutput } from './etcdctl-session.ts'
@@ -15,14 +15,12 @@ interface Ran extends SessionOutput {
  * `etcdctl-transcript SESSION [--json]`: runs a captured session in order on a simulated cluster of the same names, ports and
  * token, and compares. Exit code 0 when nothing failed, 1 when a case did, 2 for bad usage.
  */
-export function etcdctlTranscript(argv: readonly string[], io: Io): number {
-  const args = parseArgs(argv, { json: 'switch' })
-  if (!args.ok) return badUsage(io, args.error)
-  const [session, more] = args.value.positional
+export function etcdctlTranscript(args: Args, io: Io): number {
+  const [session, more] = args.positional
   if (session === undefined || more !== undefined) return badUsage(io, 'etcdctl-transcript takes one session')
   const cases = readSession(session)
   if (!cases.ok) return badUsage(io, cases.error)
-  const json = args.value.flags.has('json')
+  const json = args.flags.has('json')
   const run = runSession(cases.value, json ? () => undefined : io.out)
   if (typeof run === 'string') return badUsage(io, run)
   if (json) io.out(`${JSON.stringify({ cases: run.ran })}\n`)

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { basename, dirname, join, relative } from 'node:path'
 import { runTranscript } from './run-transcript.ts'
 import { refuse, ok, type Result } from '../../../src/base/result.ts'
-import { flagOf, parseArgs } from '../../../src/node/cli/args.ts'
+import { flagOf, type Args } from '../../../src/node/cli/args.ts'
 import { badUsage, type Io } from '../../../src/node/cli/io.ts'
 
 interface Options {
@@ -22,8 +22,8 @@ interface Script {
  * `raft-transcript PATH… [--rewrite [--out DIR]] [--json]`: runs data-driven raft scripts. Exit code 0 when all passed, 1 when
  * one failed or is broken, 2 for bad usage.
  */
-export function raftTranscript(argv: readonly string[], io: Io): number {
-  const options = optionsOf(argv)
+export function raftTranscript(args: Args, io: Io): number {
+  const options = optionsOf(args)
   const scripts = options.ok ? scriptsUnder(options.value.paths) : options
   if (!options.ok || !scripts.ok)
     return badUsage(io, options.ok ? (scripts.ok ? '' : scripts.error) : options.error)
@@ -77,11 +77,9 @@ function tell({ file, error, failures }: Ran, io: Io): void {
   if (error !== undefined) io.err(`${file}:${error.line}: ${error.reason}\n`)
 }
 
-function optionsOf(argv: readonly string[]): Result<Options> {
-  const args = parseArgs(argv, { rewrite: 'switch', out: 'value', json: 'switch' })
-  if (!args.ok) return args
-  const { positional, flags } = args.value
-  const [rewrite, outDir] = [flags.has('rewrite'), flagOf(args.value, 'out')]
+function optionsOf(args: Args): Result<Options> {
+  const { positional, flags } = args
+  const [rewrite, outDir] = [flags.has('rewrite'), flagOf(args, 'out')]
   if (outDir === '') return refuse('--out needs a folder')
   if (positional.length === 0) return refuse('a file or folder is missing')
   if (outDir !== null && !rewrite) return refuse('--out goes with --rewrite')

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { whyFuzzCommand } from './why-fuzz.ts'
+import { devtool } from '../devtool.ts'
 import { seeds } from '../seeds.ts'
 
 /** Seeds in which something false was said, when they were drawn. */
@@ -41,7 +41,7 @@ test.each(seeds(4))('random run %i says nothing false', (seed) => expectNoFalseC
 
 async function expectNoFalseClaim(args: string): Promise<void> {
   let said = ''
-  await whyFuzzCommand(['--seeds', ...args.split(' ')], {
+  await devtool(['why-fuzz', '--seeds', ...args.split(' ')], {
     out: (text) => (said += text),
     err: (text) => (said += text),
   })

@@ -1,15 +1,13 @@
-import { ok, refuse, type Result } from '../../../src/base/result.ts'
+import { ok, type Result } from '../../../src/base/result.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
 import type { RuleName } from '../../../src/model/recording/config.ts'
 import { printMicros } from '../../../src/model/position-text.ts'
 import type { Release } from '../../../src/model/releases/releases.ts'
-import { flagOf, parseArgs, releaseFlag, rulesFlag, wholeFlag } from '../../../src/node/cli/args.ts'
+import { flagOf, type Args, releaseFlag, rulesFlag, wholeFlag } from '../../../src/node/cli/args.ts'
 import { badUsage, type Io } from '../../../src/node/cli/io.ts'
 import { parseSeeds, type Reports, runInJobs, type Seeds } from '../../../src/node/cli/jobs.ts'
 import { randomRun } from '../../../src/sim/fuzz/random-run.ts'
 import { askWhy, type FalseClaim } from './why-run.ts'
-
-const FLAGS = { seeds: 'value', off: 'list', release: 'value', jobs: 'value', json: 'switch' } as const
 
 /** Faults come until then; a run is watched while it heals, and asked about again from both moments. */
 const TROUBLE_MICROS = 6_000_000
@@ -55,8 +53,8 @@ const REPORTS: Reports<WhyReport> = {
 }
 
 /** `devtool why-fuzz`: asks *why?* of random runs, and holds every claim of every answer against the run. */
-export async function whyFuzzCommand(argv: readonly string[], io: Io): Promise<number> {
-  const plan = planOf(argv)
+export async function whyFuzzCommand(args: Args, io: Io): Promise<number> {
+  const plan = planOf(args)
   if (!plan.ok) return badUsage(io, plan.error)
   const { seeds, rulesOff, release, jobs, json } = plan.value
   const command = [
@@ -97,20 +95,16 @@ function askSeed(seed: number, { rulesOff, release }: Plan): WhyReport {
   }
 }
 
-function planOf(argv: readonly string[]): Result<Plan> {
-  const args = parseArgs(argv, FLAGS)
-  if (!args.ok) return args
-  const [extra] = args.value.positional
-  if (extra !== undefined) return refuse(`why-fuzz takes no "${extra}"`)
-  const seeds = parseSeeds(flagOf(args.value, 'seeds') ?? '1..100')
+function planOf(args: Args): Result<Plan> {
+  const seeds = parseSeeds(flagOf(args, 'seeds') ?? '1..100')
   if (!seeds.ok) return seeds
-  const rulesOff = rulesFlag(args.value)
+  const rulesOff = rulesFlag(args)
   if (!rulesOff.ok) return rulesOff
-  const release = releaseFlag(args.value)
+  const release = releaseFlag(args)
   if (!release.ok) return release
-  const jobs = wholeFlag(args.value, 'jobs', 1, 64)
+  const jobs = wholeFlag(args, 'jobs', 1, 64)
   if (!jobs.ok) return jobs
-  const json = args.value.flags.has('json')
+  const json = args.flags.has('json')
   return ok({
     seeds: seeds.value,
     rulesOff: rulesOff.value,
