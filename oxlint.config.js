@@ -1,7 +1,7 @@
 import { defineConfig } from 'oxlint'
 
-/** Plain mistakes, in every file. */
-const PLAIN = `
+/** Rules for common mistakes, applied to every file. */
+const CORE_RULES = `
   for-direction no-async-promise-executor no-case-declarations no-compare-neg-zero no-cond-assign
   no-constant-binary-expression no-constant-condition no-control-regex no-debugger no-delete-var no-dupe-else-if
   no-duplicate-case no-empty no-empty-character-class no-empty-pattern no-empty-static-block no-ex-assign
@@ -12,14 +12,14 @@ const PLAIN = `
   no-useless-backreference no-useless-catch no-useless-escape preserve-caught-error require-yield use-isnan
   valid-typeof no-array-constructor no-unused-expressions no-useless-constructor no-var prefer-const
   prefer-rest-params prefer-spread`
-const TYPESCRIPT = `
+const TYPESCRIPT_RULES = `
   ban-ts-comment consistent-type-imports no-duplicate-enum-values no-dynamic-delete no-empty-object-type no-explicit-any
   no-extra-non-null-assertion no-invalid-void-type no-misused-new no-namespace no-non-null-asserted-nullish-coalescing
   no-non-null-asserted-optional-chain no-non-null-assertion no-require-imports no-this-alias
   no-unnecessary-type-constraint no-unsafe-declaration-merging no-unsafe-function-type no-wrapper-object-types
   prefer-as-const prefer-literal-enum-member prefer-namespace-keyword triple-slash-reference unified-signatures`
-/** These ask the compiler for types. */
-const TYPED = `
+/** Rules that need type information. */
+const TYPE_AWARE_RULES = `
   await-thenable no-array-delete no-base-to-string no-deprecated no-duplicate-type-constituents no-floating-promises
   no-for-in-array no-generated-empty-object-type no-implied-eval no-meaningless-void-operator no-misused-promises
   no-misused-spread no-mixed-enums no-redundant-type-constituents no-unnecessary-boolean-literal-compare
@@ -30,16 +30,19 @@ const TYPED = `
   prefer-reduce-type-parameter prefer-return-this-type related-getter-setter-pairs require-await
   restrict-template-expressions restrict-plus-operands return-await switch-exhaustiveness-check unbound-method
   use-unknown-in-catch-callback-variable`
-const REACT = `
+const REACT_RULES = `
   rules-of-hooks exhaustive-deps static-components use-memo void-use-memo preserve-manual-memoization
   incompatible-library immutability globals refs set-state-in-effect error-boundaries purity set-state-in-render
   unsupported-syntax`
 
-/** The engine's result must be the same in every JavaScript engine: no clock, no chance, no locale, no inexact maths. */
-const ENGINE = ['base', 'model', 'etcd', 'sim', 'worker'].map((name) => `src/${name}/**`)
-const INEXACT = 'log log2 log10 log1p exp expm1 pow sin cos tan atan2 random'
-const OF_LOCALE = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
-const OUTSIDE = 'Date Intl performance setTimeout setInterval console'
+/**
+ * The simulator's folders. Their results must be identical in every JavaScript engine, so they may not use clocks,
+ * unseeded randomness, locales or inexact math.
+ */
+const ENGINE_FILES = ['base', 'model', 'etcd', 'sim', 'worker'].map((name) => `src/${name}/**`)
+const NONDETERMINISTIC_MATH = 'log log2 log10 log1p exp expm1 pow sin cos tan atan2 random'
+const LOCALE_METHODS = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
+const HOST_GLOBALS = 'Date Intl performance setTimeout setInterval console'
 
 const words = (text) => text.trim().split(/\s+/)
 const errors = (text, prefix = '') => Object.fromEntries(words(text).map((name) => [prefix + name, 'error']))
@@ -49,15 +52,15 @@ export default defineConfig({
   categories: { correctness: 'off' },
   options: { typeAware: true },
   ignorePatterns: ['dist', 'screens', 'tests/fixtures', 'test-results', 'playwright-report'],
-  rules: errors(PLAIN),
+  rules: errors(CORE_RULES),
   overrides: [
     {
       files: ['**/*.{ts,tsx}'],
       rules: {
-        ...errors(TYPESCRIPT, 'typescript/'),
-        ...errors(TYPED, 'typescript/'),
+        ...errors(TYPESCRIPT_RULES, 'typescript/'),
+        ...errors(TYPE_AWARE_RULES, 'typescript/'),
         'import/no-default-export': 'error',
-        // Names made by a mapped type are given to an interface of the browser in this way alone.
+        // An empty interface with `extends` is the only way to merge a mapped type's keys into a DOM interface.
         'typescript/no-empty-object-type': ['error', { allowInterfaces: 'with-single-extends' }],
         'typescript/restrict-template-expressions': [
           'error',
@@ -88,24 +91,24 @@ export default defineConfig({
       files: ['src/**/*.test.{ts,tsx}', 'tests/**', 'e2e/**'],
       rules: {
         'typescript/no-non-null-assertion': 'off',
-        // Playwright reads the pattern of a fixture's parameter.
+        // Playwright requires a destructuring pattern as a fixture's first parameter, even an empty one.
         'no-empty-pattern': ['error', { allowObjectPatternsAsParameters: true }],
       },
     },
-    { files: ['src/**/*.tsx', 'src/web/session/**'], rules: errors(REACT, 'react/') },
+    { files: ['src/**/*.tsx', 'src/web/session/**'], rules: errors(REACT_RULES, 'react/') },
     {
-      files: ENGINE,
+      files: ENGINE_FILES,
       excludeFiles: ['**/*.test.ts', 'src/model/{diagnose,search}/**'],
       rules: {
-        'no-restricted-globals': ['error', ...words(OUTSIDE)],
+        'no-restricted-globals': ['error', ...words(HOST_GLOBALS)],
         'no-restricted-properties': [
           'error',
-          ...words(INEXACT).map((property) => ({
+          ...words(NONDETERMINISTIC_MATH).map((property) => ({
             object: 'Math',
             property,
             message: 'Differs between engines, or is not seeded.',
           })),
-          ...words(OF_LOCALE).map((property) => ({ property, message: 'Depends on the locale.' })),
+          ...words(LOCALE_METHODS).map((property) => ({ property, message: 'Depends on the locale.' })),
         ],
       },
     },

@@ -4,7 +4,7 @@ import { BROWSER_ARGS } from './tools/find-browser.mjs'
 
 const executablePath = process.env.CHROMIUM_PATH
 
-/** Every browser lets the tests read and write the clipboard, each in its own way. */
+/** Per-browser options. Each browser needs different settings to give the tests clipboard access. */
 const BROWSERS: Readonly<Record<string, PlaywrightTestConfig['use']>> = {
   chromium: {
     browserName: 'chromium',

@@ -6,32 +6,47 @@ import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 import { bundleScript } from './tools/build/bundle-script.ts'
-import { classicParts } from './tools/build/classic-chunks.ts'
-import { docsRun } from './tools/build/code-blocks.ts'
-import { firstScript } from './tools/build/boot-script.ts'
+import { classicChunksPlugin } from './tools/build/classic-chunks.ts'
+import { codeBlocksPlugin } from './tools/build/code-blocks.ts'
+import { bootScriptPlugin } from './tools/build/boot-script.ts'
 
-/** What a script cannot start without is one part. Split by who else needs it, it was sixty, which spent their bytes on naming each other. */
-const AT_THE_START: Rolldown.CodeSplittingOptions = { groups: [{ name: 'start', tags: ['$initial'] }] }
+/**
+ * Keeps everything that an entry needs at startup in one chunk. The default splitting produced 60 chunks, which wasted
+ * bytes on importing each other.
+ */
+const SINGLE_STARTUP_CHUNK: Rolldown.CodeSplittingOptions = {
+  groups: [{ name: 'start', tags: ['$initial'] }],
+}
 
-/** What needs nothing of Vite's, and imports nothing that does. In tests Node runs it as it is, which is faster. */
-const LEFT_TO_NODE =
+/**
+ * Modules that need no Vite transform, directly or through their imports. In tests Node runs them directly, which is
+ * faster.
+ */
+const NODE_NATIVE_MODULES =
   /\/(?!.*(\.test\.ts|bundled\/|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(i18n|scene)))\/.*\.ts$/
 
 /**
- * One build for every place: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque
+ * One build works everywhere: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque
  * origin and `file://`, where module scripts do not. Only the worker's file name contains `worker`.
  */
 export default defineConfig({
   base: './',
-  plugins: [react(), classicParts(), workerFallback(), element(), docsRun(), firstScript()],
+  plugins: [
+    react(),
+    classicChunksPlugin(),
+    workerFallbackPlugin(),
+    customElementPlugin(),
+    codeBlocksPlugin(),
+    bootScriptPlugin(),
+  ],
   worker: {
     format: 'es',
-    plugins: () => [classicParts()],
+    plugins: () => [classicChunksPlugin()],
     rolldownOptions: {
       output: {
         entryFileNames: ({ name }) => `assets/${name === 'main' ? 'worker' : name}-[hash].js`,
         chunkFileNames: 'assets/part-engine-[name]-[hash].js',
-        codeSplitting: AT_THE_START,
+        codeSplitting: SINGLE_STARTUP_CHUNK,
       },
     },
   },
@@ -47,7 +62,7 @@ export default defineConfig({
         entryFileNames: 'assets/page-[hash].js',
         chunkFileNames: ({ facadeModuleId }) =>
           `assets/${facadeModuleId?.endsWith('&alone') === true ? 'story' : 'part'}-[name]-[hash].js`,
-        codeSplitting: AT_THE_START,
+        codeSplitting: SINGLE_STARTUP_CHUNK,
       },
     },
   },
@@ -61,29 +76,32 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
-    // Test files share the modules that they import: loading them anew for each costs as much as the tests.
+    // Share imported modules between test files, because reloading them for each file takes as long as the tests.
     isolate: false,
-    // A simulation makes much that dies young: with more room for it the tests take a tenth less.
+    // A simulation allocates many short-lived objects, so a larger young generation makes the tests 10% faster.
     execArgv: [
       '--max-semi-space-size=64',
       '--import',
       new URL('tests/runner/load-typescript.mjs', import.meta.url).href,
     ],
-    server: { deps: { external: [LEFT_TO_NODE] } },
+    server: { deps: { external: [NODE_NATIVE_MODULES] } },
   },
 })
 
-/** `row_k3f`: the class, and its file in three characters. Shorter than the usual names, and it packs better. */
+/**
+ * Returns a CSS module class name such as `row_3f9a`: the class plus a four-character hash of its file. It is shorter
+ * than the default and compresses better.
+ */
 function scopedName(name: string, file: string): string {
   const path = relative(fileURLToPath(new URL('.', import.meta.url)), file)
   return `${name}_${createHash('sha256').update(path.replaceAll('\\', '/')).digest('hex').slice(0, 4)}`
 }
 
 /**
- * Where no worker loads by URL, `start-worker.ts` injects `engine-<hash>.js`, which registers the same worker's
- * source text, and starts a blob of it. The copy is a file of its own, so it costs nobody else a byte.
+ * Emits `engine-<hash>.js`, which registers the worker's source text. Where a worker cannot load by URL,
+ * `start-worker.ts` injects it and starts the worker from a blob. As a separate file, it costs other users nothing.
  */
-function workerFallback(): Plugin {
+function workerFallbackPlugin(): Plugin {
   return {
     name: 'worker-fallback',
     apply: 'build',
@@ -92,7 +110,7 @@ function workerFallback(): Plugin {
       for (const [fileName, output] of Object.entries(bundle)) {
         const match = /^assets\/worker-(.+)\.js$/.exec(fileName)
         if (match === null) continue
-        const source = [output, ...partsOf(bundle)].map(codeOf).join('')
+        const source = [output, ...workerChunks(bundle)].map(codeOf).join('')
         this.emitFile({
           type: 'asset',
           fileName: `assets/engine-${match[1]}.js`,
@@ -103,8 +121,8 @@ function workerFallback(): Plugin {
   }
 }
 
-/** `<etcd-scope>` for other people's pages: one small script with a name that stays. */
-function element(): Plugin {
+/** Builds `etcd-scope.js`, the small script with a stable name that defines `<etcd-scope>` for other sites. */
+function customElementPlugin(): Plugin {
   return {
     name: 'element',
     apply: 'build',
@@ -115,8 +133,10 @@ function element(): Plugin {
   }
 }
 
-/** What the worker loads late; a blob has no address to load it from, so it gets everything. */
-function partsOf(bundle: Rolldown.OutputBundle): readonly (Rolldown.OutputAsset | Rolldown.OutputChunk)[] {
+/** Returns the worker's lazy chunks. A blob worker has no URL to load them from, so it gets all of them up front. */
+function workerChunks(
+  bundle: Rolldown.OutputBundle,
+): readonly (Rolldown.OutputAsset | Rolldown.OutputChunk)[] {
   return Object.values(bundle).filter(({ fileName }) => fileName.startsWith('assets/part-engine-'))
 }
 

@@ -7,43 +7,46 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 
-import { layoutShift } from '../e2e/layout-shift.ts'
+import { measureLayoutShift } from '../e2e/layout-shift.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serve } from '../tools/serve.mjs'
 import { main } from '../src/node/cli/main.ts'
-import type { Row } from './engine.ts'
-import { measure } from './page.ts'
+import type { BenchResult } from './engine.ts'
+import { measureMainThread } from './page.ts'
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url))
 const SCENES = ['first-election', 'two-leaders', 'write-path']
 const BLOCKS = '<p>A key is written.</p><pre>$ etcdctl put foo bar\nOK</pre>'.repeat(40)
 const HEAD = '<!doctype html><html lang="en"><title>Docs</title>'
 
-/** What three clusters in somebody's page cost: a reader who plays none of them, and one who plays all. Then forty blocks that run. */
-export async function run(): Promise<Row[]> {
-  // The pictures that stand there before anybody plays.
+/**
+ * Measures the cost of three embedded clusters in a host page, with none and with all of them started, then the cost of
+ * forty runnable code blocks.
+ */
+export async function run(): Promise<BenchResult[]> {
+  // Build the posters that are shown before an embed is started.
   if (!existsSync(join(DIST, 'guide')))
     execFileSync(process.execPath, [
       fileURLToPath(new URL('../tools/build/guide-pages.mjs', import.meta.url)),
     ])
-  const asked = new Set<string>()
+  const requested = new Set<string>()
   const site = await serve({
     root: DIST,
     headers: { 'cache-control': 'max-age=600' },
-    heard: (path) => asked.add(path),
+    onRequest: (path) => requested.add(path),
   })
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
   const docs = await serve({
     root: folder,
-    heard: (path) => path.startsWith('/etcdscope/') && asked.add(path.slice('/etcdscope'.length)),
+    onRequest: (path) => path.startsWith('/etcdscope/') && requested.add(path.slice('/etcdscope'.length)),
   })
-  let three = ''
+  let embedsHtml = ''
   const io = {
-    out: (text: string) => void (three += `<p>${'Some words. '.repeat(30)}</p>${text}`),
+    out: (text: string) => void (embedsHtml += `<p>${'Some words. '.repeat(30)}</p>${text}`),
     err: console.error,
   }
   for (const scene of SCENES) await main(['link', '--scene', scene, '--base', site.url, '--html'], io)
-  await writeFile(join(folder, 'index.html'), HEAD + three.replace(/(?<=<script[^]*)<script.*/g, ''))
+  await writeFile(join(folder, 'index.html'), HEAD + embedsHtml.replace(/(?<=<script[^]*)<script.*/g, ''))
   await writeFile(
     join(folder, 'blocks.html'),
     `${HEAD}<script src="etcdscope/etcd-run.js" defer></script>${BLOCKS}`,
@@ -53,25 +56,25 @@ export async function run(): Promise<Row[]> {
   try {
     const page = await browser.newPage({ viewport: { width: 720, height: 1600 } })
     await page.goto(docs.url)
-    const first = await loaded(page, asked)
-    await open(page)
-    const played = await loaded(page, asked)
+    const first = await measureDownloadKb(page, requested)
+    await startAllEmbeds(page)
+    const played = await measureDownloadKb(page, requested)
     const cdp = await page.context().newCDPSession(page)
     await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
-    const { task } = await measure(page, cdp)
-    asked.clear()
+    const { task } = await measureMainThread(page, cdp)
+    requested.clear()
     await page.reload()
-    await open(page)
-    const again = await loaded(page, asked)
+    await startAllEmbeds(page)
+    const again = await measureDownloadKb(page, requested)
     const late = await browser.newPage({ viewport: { width: 720, height: 900 } })
-    const shift = await layoutShift(late, docs.url, () => late.getByRole('button').first().waitFor())
+    const shift = await measureLayoutShift(late, docs.url, () => late.getByRole('button').first().waitFor())
     return [
       { name: 'three embeds: layout shift, the script late', value: shift * 1000, unit: '/ 1000', most: 20 },
       { name: 'three embeds: first view', value: first, unit: 'kB gz' },
       { name: 'three embeds: all of them played', value: played, unit: 'kB gz' },
       { name: 'three embeds: all played at the next visit', value: again, unit: 'kB gz' },
       { name: 'three embeds: main thread while they stand', value: task, unit: 'ms / s', most: 20 },
-      ...(await blocks(await browser.newPage(), `${docs.url}blocks.html`, asked)),
+      ...(await measureCodeBlocks(await browser.newPage(), `${docs.url}blocks.html`, requested)),
     ]
   } finally {
     await browser.close()
@@ -79,7 +82,7 @@ export async function run(): Promise<Row[]> {
   }
 }
 
-async function blocks(page: Page, url: string, asked: Set<string>): Promise<Row[]> {
+async function measureCodeBlocks(page: Page, url: string, requested: Set<string>): Promise<BenchResult[]> {
   const cdp = await page.context().newCDPSession(page)
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
   const scripts = async (): Promise<number> =>
@@ -87,10 +90,10 @@ async function blocks(page: Page, url: string, asked: Set<string>): Promise<Row[
     ((await cdp.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ScriptDuration')
       ?.value ?? 0)
   const run = page.getByRole('button').first()
-  asked.clear()
-  const shift = await layoutShift(page, url, () => run.waitFor())
-  const [before, thread] = [await loaded(page, asked), await scripts()]
-  asked.clear()
+  requested.clear()
+  const shift = await measureLayoutShift(page, url, () => run.waitFor())
+  const [before, thread] = [await measureDownloadKb(page, requested), await scripts()]
+  requested.clear()
   const began = performance.now()
   await run.click()
   await page.getByRole('log').getByText('OK').waitFor()
@@ -99,20 +102,23 @@ async function blocks(page: Page, url: string, asked: Set<string>): Promise<Row[
     { name: 'forty blocks: before a press', value: before, unit: 'kB gz' },
     { name: 'forty blocks: layout shift, the script late', value: shift * 1000, unit: '/ 1000', most: 20 },
     { name: 'forty blocks: scripts on the main thread before a press', value: thread, unit: 'ms', most: 50 },
-    { name: 'forty blocks: the first press', value: await loaded(page, asked), unit: 'kB gz' },
+    { name: 'forty blocks: the first press', value: await measureDownloadKb(page, requested), unit: 'kB gz' },
     { name: 'forty blocks: until the first answer', value: took, unit: 'ms', most: 1000 },
   ]
 }
 
-async function open(page: Page): Promise<void> {
+async function startAllEmbeds(page: Page): Promise<void> {
   const ready = `[...document.querySelectorAll('etcd-scope')].map((element) => element.ready())`
   await page.evaluate(`Promise.all(${ready}).then(() => undefined)`)
 }
 
-/** kB of what was asked for until all stood still, packed as sites send it; fonts are packed already. */
-async function loaded(page: Page, asked: ReadonlySet<string>): Promise<number> {
+/**
+ * Waits for loading to settle, then returns the gzipped size of all requested files in kB. Fonts are already compressed
+ * and count as they are.
+ */
+async function measureDownloadKb(page: Page, requested: ReadonlySet<string>): Promise<number> {
   await page.waitForTimeout(3000)
-  const bytes = [...asked].map((path) => {
+  const bytes = [...requested].map((path) => {
     const file = join(DIST, path.endsWith('/') ? `${path}index.html` : path)
     if (!existsSync(file)) return 0
     const body = readFileSync(file)

@@ -1,12 +1,13 @@
-import { swarmRun } from '../src/sim/fuzz/swarm-run.ts'
-import { CheckerWatch } from '../src/sim/fuzz/watch-run.ts'
+import { runFuzzSeed } from '../src/sim/fuzz/fuzz-run.ts'
+import { InvariantMonitor } from '../src/sim/fuzz/invariant-monitor.ts'
 import { Player } from '../src/sim/cluster/player.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
 import { defaultConfig, type ClusterConfig } from '../src/model/recording/config.ts'
-import { endOf } from '../src/model/position.ts'
+import { endOfInstant } from '../src/model/position.ts'
 import type { RecordedInput, Recording } from '../src/model/recording/recording.ts'
 
-export interface Row {
+/** One benchmark measurement. `least` and `most` are the optional lower and upper limits for `value`. */
+export interface BenchResult {
   readonly name: string
   readonly value: number
   readonly unit: string
@@ -16,8 +17,8 @@ export interface Row {
 
 const SECOND = 1_000_000
 
-/** How fast the engine is: idle, busy, sought in, and searched for broken promises. */
-export function run(): Promise<Row[]> {
+/** Benchmarks the simulator: idle and busy clusters, seeking, fuzzing and invariant checking. */
+export function run(): Promise<BenchResult[]> {
   warmUp()
   return Promise.resolve([idle(5), idle(3), busy(5, 100), ...seek(), swarm(), checkers()])
 }
@@ -26,23 +27,23 @@ function warmUp(): void {
   play(Simulation.create(1, defaultConfig(5)), 60 * SECOND)
 }
 
-/** A cluster that only beats. */
-function idle(members: number): Row {
-  const value = virtualPerWall(defaultConfig(members), 1200)
+/** Measures the simulation speed of a cluster that only exchanges heartbeats. */
+function idle(members: number): BenchResult {
+  const value = measureSpeedup(defaultConfig(members), 1200)
   const row = { name: `${members} idle members`, value, unit: 'virtual s / s' }
   return members === 5 ? { ...row, least: 2000 } : row
 }
 
-function busy(members: number, workload: number): Row {
+function busy(members: number, workload: number): BenchResult {
   const config = { ...defaultConfig(members), workload }
   return {
     name: `${members} members, ${workload} puts a virtual second`,
-    value: virtualPerWall(config, 60),
+    value: measureSpeedup(config, 60),
     unit: 'virtual s / s',
   }
 }
 
-function virtualPerWall(config: ClusterConfig, seconds: number): number {
+function measureSpeedup(config: ClusterConfig, seconds: number): number {
   const sim = Simulation.create(1, config)
   play(sim, 5 * SECOND)
   const wall = timed(() => {
@@ -54,37 +55,37 @@ function virtualPerWall(config: ClusterConfig, seconds: number): number {
   return seconds / wall
 }
 
-/** Ten minutes of a page's cluster with five writes a second and a fault now and then. */
-function seek(): readonly Row[] {
+/** Measures replay and seek times in a ten-minute recording with five writes per second and periodic crashes. */
+function seek(): readonly BenchResult[] {
   const config = { ...defaultConfig(5), workload: 5 }
   const inputs: RecordedInput[] = []
   for (let at = 20; at < 600; at += 40) {
     const member = `n${1 + ((at / 20) % 5)}`
-    inputs.push({ pos: endOf(at * SECOND), input: { kind: 'crash', member } })
-    inputs.push({ pos: endOf((at + 10) * SECOND), input: { kind: 'restart', member } })
+    inputs.push({ pos: endOfInstant(at * SECOND), input: { kind: 'crash', member } })
+    inputs.push({ pos: endOfInstant((at + 10) * SECOND), input: { kind: 'restart', member } })
   }
   const recording: Recording = { version: 1, seed: 1, config, inputs }
   const player = Player.start(recording)
-  const whole = timed(() => player.runTo(endOf(600 * SECOND)))
+  const replaySeconds = timed(() => player.runTo(endOfInstant(600 * SECOND)))
   let worst = 0
   for (let i = 1; i <= 60; i++) {
     const at = ((i * 37) % 60) * 10 + (i % 7)
     worst = Math.max(
       worst,
-      timed(() => player.seek(endOf(at * SECOND))),
+      timed(() => player.seek(endOfInstant(at * SECOND))),
     )
   }
   return [
-    { name: 'a recording of 10 minutes, from start to end', value: whole * 1000, unit: 'ms' },
+    { name: 'a recording of 10 minutes, from start to end', value: replaySeconds * 1000, unit: 'ms' },
     { name: 'seek anywhere in it, the slowest of 60', value: worst * 1000, unit: 'ms', most: 100 },
   ]
 }
 
-function swarm(): Row {
+function swarm(): BenchResult {
   const seeds = 20
   const options = { micros: 60 * SECOND, config: null, rulesOff: [] }
   const wall = timed(() => {
-    for (let seed = 1; seed <= seeds; seed++) swarmRun(seed, options)
+    for (let seed = 1; seed <= seeds; seed++) runFuzzSeed(seed, options)
   })
   return {
     name: 'swarm seeds of 60 virtual s, every checker at every step',
@@ -93,29 +94,37 @@ function swarm(): Row {
   }
 }
 
-/** What it costs that every promise is looked after all the time: the same runs, watched and not, in turn; what disturbs the machine only adds. */
-function checkers(): Row {
+/**
+ * Measures the overhead of the always-on invariant checkers by alternating checked and unchecked replays. Uses the
+ * fastest round of each, because machine noise only adds time.
+ */
+function checkers(): BenchResult {
   const options = { micros: 60 * SECOND, config: null, rulesOff: [] }
-  const recordings = Array.from({ length: 10 }, (_, i) => swarmRun(i + 1, options).recording)
-  const wall = (isWatched: boolean): number =>
+  const recordings = Array.from({ length: 10 }, (_, i) => runFuzzSeed(i + 1, options).recording)
+  const wall = (isChecked: boolean): number =>
     timed(() => {
       for (const recording of recordings) {
         const player = Player.start(recording)
-        const watch = new CheckerWatch(player.sim, true)
-        player.runTo(endOf(60 * SECOND), isWatched ? (sim) => watch.observe(sim) : undefined)
+        const watch = new InvariantMonitor(player.sim, true)
+        player.runTo(endOfInstant(60 * SECOND), isChecked ? (sim) => watch.observe(sim) : undefined)
       }
     })
   const rounds = Array.from({ length: 8 }, () => [wall(false), wall(true)] as const)
-  const alone = Math.min(...rounds.map(([one]) => one))
-  const watched = Math.min(...rounds.map(([, one]) => one))
-  return { name: 'always-on checkers', value: (1 - alone / watched) * 100, unit: '% of the time', most: 15 }
+  const unchecked = Math.min(...rounds.map(([one]) => one))
+  const checked = Math.min(...rounds.map(([, one]) => one))
+  return {
+    name: 'always-on checkers',
+    value: (1 - unchecked / checked) * 100,
+    unit: '% of the time',
+    most: 15,
+  }
 }
 
 function play(sim: Simulation, until: number): void {
   for (let next = sim.nextAt(); next !== null && next <= until; next = sim.nextAt()) sim.step()
 }
 
-/** Wall seconds. */
+/** Returns the wall-clock duration of `work` in seconds. */
 function timed(work: () => void): number {
   const start = process.hrtime.bigint()
   work()

@@ -1,16 +1,17 @@
 import { gradeAttempt } from '../src/sim/story/grade-run.ts'
-import { readAttempt } from '../src/model/story/attempts.ts'
-import { classLinks, classTask } from '../tests/random-tasks.ts'
-import type { Row } from './engine.ts'
+import { parseSubmission } from '../src/model/story/attempts.ts'
+import { sampleSubmissionLinks, sampleAssignmentPage } from '../tests/random-assignments.ts'
+import type { BenchResult } from './engine.ts'
 
 const STUDENTS = 80
 
-/** How long a teacher waits for the grades of a class. The page's worker does the same. */
-export function run(): Promise<Row[]> {
-  const text = classTask()
-  const links = classLinks(text, STUDENTS)
+/** Measures how long it takes to grade the submissions of a whole class. The page's worker runs the same code. */
+export function run(): Promise<BenchResult[]> {
+  const text = sampleAssignmentPage()
+  const links = sampleSubmissionLinks(text, STUDENTS)
   const began = performance.now()
-  for (const { run: own } of links.map(readAttempt)) if (own.ok) gradeAttempt(text, own.value)
+  for (const { run: submitted } of links.map(parseSubmission))
+    if (submitted.ok) gradeAttempt(text, submitted.value)
   const value = (performance.now() - began) / 1000
   return Promise.resolve([{ name: `${STUDENTS} links of a task of five members, graded`, value, unit: 's' }])
 }

@@ -3,29 +3,35 @@ import { fileURLToPath } from 'node:url'
 
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serve } from '../tools/serve.mjs'
-import type { Row } from './engine.ts'
+import type { BenchResult } from './engine.ts'
 
 const SECONDS = 5
-/** Throttled, what happens in a second decides how many frames it has: a longer piece of the run. */
+/**
+ * Sampling time under CPU throttling. It is longer because the frame rate then depends on what happens in each second
+ * of the run.
+ */
 const THROTTLED_SECONDS = 15
-const CROWD = 'seed=3&members=9&set.latencyMs=520&set.electionMs=5000&set.workload=13'
+const BUSY_CLUSTER_HASH = 'seed=3&members=9&set.latencyMs=520&set.electionMs=5000&set.workload=13'
 
-interface Load {
-  /** The main thread's own time, ms a second: what other processes take does not count, nor does a probe. */
+interface MainThreadLoad {
+  /** Main-thread CPU time in ms per second, excluding other processes and the frame-counting probe. */
   readonly task: number
   readonly script: number
   readonly layouts: number
-  /** A second, counted afterwards by a probe that asks for each; alone, in an empty page, it takes 29 ms of task a second. */
+  /**
+   * Frames per second, counted in a separate pass because the `requestAnimationFrame` probe alone costs 29 ms of task
+   * time per second in an empty page.
+   */
   readonly frames: number
 }
 
-/** What the built page costs while the opening runs, in a browser without a graphics card. */
-export async function run(): Promise<Row[]> {
+/** Measures the startup time and rendering cost of the built page on its default run, in a browser without a GPU. */
+export async function run(): Promise<BenchResult[]> {
   const site = await serve({ root: fileURLToPath(new URL('../dist/', import.meta.url)) })
   const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
   try {
-    const start = await startOf(browser, site.url)
-    const slow = await startOf(browser, site.url, 6)
+    const start = await measureStartup(browser, site.url)
+    const slow = await measureStartup(browser, site.url, 6)
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
     await page.goto(site.url)
     await page.getByRole('button', { name: 'Show everything' }).click()
@@ -36,15 +42,15 @@ export async function run(): Promise<Row[]> {
     const cdp = await page.context().newCDPSession(page)
     await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
     await page.waitForTimeout(10_000)
-    const running = await measure(page, cdp)
+    const running = await measureMainThread(page, cdp)
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
-    const throttled = await framesIn(page, THROTTLED_SECONDS)
+    const throttled = await measureFps(page, THROTTLED_SECONDS)
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 })
     await page.getByRole('contentinfo').getByRole('button', { name: 'Pause', exact: true }).click()
     await page.mouse.move(1, 1)
     await page.waitForTimeout(1500)
-    const paints = await paintsIn(page)
-    const crowd = await crowded(page, cdp, site.url)
+    const paints = await countPaints(page)
+    const crowd = await measureBusyCluster(page, cdp, site.url)
     return [
       { name: 'page, first visit: first paint', value: start.paint, unit: 'ms', most: 400 },
       { name: 'page, first visit: a word can be written', value: start.ready, unit: 'ms', most: 1000 },
@@ -74,26 +80,29 @@ export async function run(): Promise<Row[]> {
   }
 }
 
-/** Of a first visit, in ms after the first byte; `ready`: the page has taken the place of its first picture. */
-interface Start {
+/**
+ * First-visit timings in ms since the first byte, plus the layout shift. `ready` is when the live page has replaced the
+ * poster.
+ */
+interface StartupTimings {
   readonly paint: number
   readonly ready: number
   readonly shift: number
 }
 
-/** The median of five first visits, each with an empty cache. */
-async function startOf(browser: Browser, site: string, slower = 1): Promise<Start> {
-  const visits: Start[] = []
+/** Returns the median timings of five first visits, each with an empty cache. */
+async function measureStartup(browser: Browser, site: string, cpuSlowdown = 1): Promise<StartupTimings> {
+  const visits: StartupTimings[] = []
   for (let i = 0; i < 5; i++) {
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 } })
     const page = await context.newPage()
     const cdp = await context.newCDPSession(page)
-    await cdp.send('Emulation.setCPUThrottlingRate', { rate: slower })
-    await page.addInitScript(noteStart)
+    await cdp.send('Emulation.setCPUThrottlingRate', { rate: cpuSlowdown })
+    await page.addInitScript(STARTUP_PROBE)
     await page.goto(site)
     await page.waitForFunction('window.readyAt !== undefined')
     visits.push(
-      await page.evaluate<Start>(`(() => {
+      await page.evaluate<StartupTimings>(`(() => {
         const byte = performance.getEntriesByType('navigation')[0].responseStart
         const paint = performance.getEntriesByName('first-contentful-paint')[0].startTime
         return { paint: paint - byte, ready: readyAt - byte, shift: shifted }
@@ -101,12 +110,12 @@ async function startOf(browser: Browser, site: string, slower = 1): Promise<Star
     )
     await context.close()
   }
-  const middle = (name: keyof Start): number => median(visits.map((one) => one[name]))
+  const middle = (name: keyof StartupTimings): number => median(visits.map((one) => one[name]))
   return { paint: middle('paint'), ready: middle('ready'), shift: middle('shift') }
 }
 
-/** In the page: when its one button does something, and how far things moved up to then. */
-const noteStart = `window.shifted = 0
+/** Init script that records when the tour's first button becomes usable, and the cumulative layout shift up to then. */
+const STARTUP_PROBE = `window.shifted = 0
 new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (shifted += value))).observe({ type: 'layout-shift', buffered: true })
 requestAnimationFrame(function look(now) {
   const ready = document.querySelector('#root [data-opening=write] button') !== null && document.getElementById('poster') === null
@@ -118,34 +127,39 @@ function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[values.length >> 1] ?? 0
 }
 
-/** Nine members on slow links, so that hundreds of messages are on their way at once. */
-async function crowded(page: Page, cdp: CDPSession, site: string): Promise<{ messages: number; load: Load }> {
-  await page.goto(`${site}#v=1&${CROWD}`)
+/** Measures the main-thread load with nine members on slow links, where hundreds of messages are in flight at once. */
+async function measureBusyCluster(
+  page: Page,
+  cdp: CDPSession,
+  site: string,
+): Promise<{ messages: number; load: MainThreadLoad }> {
+  await page.goto(`${site}#v=1&${BUSY_CLUSTER_HASH}`)
   await page.waitForFunction(`etcdscope.ready().then(() => true)`)
   await page.evaluate(`etcdscope.act('wait 12s').then(() => etcdscope.play(0.2))`)
   await page.waitForTimeout(2000)
   const messages = await page.evaluate<number>('etcdscope.state().inFlight.length')
-  return { messages, load: await measure(page, cdp) }
+  return { messages, load: await measureMainThread(page, cdp) }
 }
 
-export async function measure(page: Page, cdp: CDPSession): Promise<Load> {
+/** Samples the page's main-thread time and layout count for five seconds, then its frame rate for five more. */
+export async function measureMainThread(page: Page, cdp: CDPSession): Promise<MainThreadLoad> {
   const before = await metrics(cdp)
   const wall = await seconds(() => page.waitForTimeout(SECONDS * 1000))
   const after = await metrics(cdp)
-  const grown = (name: string): number => ((after.get(name) ?? 0) - (before.get(name) ?? 0)) / wall
+  const ratePerSecond = (name: string): number => ((after.get(name) ?? 0) - (before.get(name) ?? 0)) / wall
   return {
-    task: grown('TaskDuration') * 1000,
-    script: grown('ScriptDuration') * 1000,
-    layouts: grown('LayoutCount'),
-    frames: await framesIn(page, SECONDS),
+    task: ratePerSecond('TaskDuration') * 1000,
+    script: ratePerSecond('ScriptDuration') * 1000,
+    layouts: ratePerSecond('LayoutCount'),
+    frames: await measureFps(page, SECONDS),
   }
 }
 
-/** Frames a second. */
-async function framesIn(page: Page, during: number): Promise<number> {
+/** Returns the average frames per second over `durationSeconds`. */
+async function measureFps(page: Page, durationSeconds: number): Promise<number> {
   let frames = 0
   const counted = await seconds(async () => {
-    frames = await page.evaluate<number>(countFrames(during * 1000))
+    frames = await page.evaluate<number>(countFrames(durationSeconds * 1000))
   })
   return frames / counted
 }
@@ -157,11 +171,14 @@ async function seconds(work: () => Promise<void>): Promise<number> {
 }
 
 async function metrics(cdp: CDPSession): Promise<ReadonlyMap<string, number>> {
-  const answer = await cdp.send('Performance.getMetrics')
-  return new Map(answer.metrics.map(({ name, value }) => [name, value]))
+  const response = await cdp.send('Performance.getMetrics')
+  return new Map(response.metrics.map(({ name, value }) => [name, value]))
 }
 
-/** In the page. A string, so that no compiler's aids travel with it. */
+/**
+ * Returns a script that counts animation frames for `ms`. It is a string so that the compiler cannot inject helpers
+ * that the page lacks.
+ */
 const countFrames = (ms: number): string => `new Promise((done) => {
   let frames = 0
   const end = performance.now() + ${ms}
@@ -172,8 +189,8 @@ const countFrames = (ms: number): string => `new Promise((done) => {
   })
 })`
 
-/** `Paint` events of the renderer in five seconds. */
-async function paintsIn(page: Page): Promise<number> {
+/** Counts the renderer's `Paint` trace events over five seconds. */
+async function countPaints(page: Page): Promise<number> {
   const cdp = await page.context().browser()?.newBrowserCDPSession()
   if (cdp === undefined) throw new Error('a page has its browser')
   let paints = 0

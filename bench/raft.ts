@@ -4,35 +4,39 @@ import { id64, type Id64 } from '../src/base/id64.ts'
 import { Rng } from '../src/base/rng.ts'
 import { RawNode, type RaftConfig } from '../src/etcd/raft/raw-node.ts'
 import { MemoryStorage } from '../src/etcd/raft/storage.ts'
-import { PLAIN_OPTIONS } from '../tests/support/plain-options.ts'
-import type { Row } from './engine.ts'
+import { BASE_RAFT_OPTIONS } from '../tests/support/plain-options.ts'
+import type { BenchResult } from './engine.ts'
 
 /**
- * How fast the raft core is: three RawNodes on memory storage that hand each other every message at once, Ready and
- * Advance each round, entries of 100 bytes, nothing encoded. CPU time, since the machine may be shared. The Go library
- * makes about 100,000 (one in flight) and 130,000–160,000 (256) entries and a million messages a second in this loop.
+ * Benchmarks the Raft core: three RawNodes on memory storage with instant message delivery, one Ready/Advance cycle per
+ * round, 100-byte entries and no encoding. Uses CPU time, since the machine may be shared. In the same loop, the Go
+ * library commits about 100,000 entries per second with one proposal in flight, 130,000–160,000 with 256, and steps a
+ * million messages per second.
  */
-export function run(): Promise<Row[]> {
-  // The compiler needs a while to know the code.
+export function run(): Promise<BenchResult[]> {
+  // Warm up the JIT compiler.
   commit(100_000, 1)
   commit(200_000, 256)
   const one = commit(60_000, 1)
-  const many = commit(200_000, 256)
+  const pipelined = commit(200_000, 256)
   return Promise.resolve([
     row('three RawNodes, one proposal in flight', one.entries, 'committed / s', 50_000),
-    row('three RawNodes, 256 proposals in flight', many.entries, 'committed / s', 75_000),
+    row('three RawNodes, 256 proposals in flight', pipelined.entries, 'committed / s', 75_000),
     row('messages stepped, one in flight', one.messages, 'messages / s', 500_000),
     growth(),
     ...profile(() => commit(100_000, 1)),
   ])
 }
 
-function row(name: string, value: number, unit: string, least: number): Row {
+function row(name: string, value: number, unit: string, least: number): BenchResult {
   return { name, value, unit, least }
 }
 
-/** A million entries in one log: the last tenth must not take longer than the first. */
-function growth(): Row {
+/**
+ * Appends a million entries to one log and compares the time of the last 100,000 with the first, to catch costs that
+ * grow with the log.
+ */
+function growth(): BenchResult {
   const cluster = new RawCluster()
   const tenths = Array.from({ length: 10 }, () => cpuSeconds(() => cluster.commit(100_000, 256)))
   const [first = 0] = tenths
@@ -45,41 +49,45 @@ function growth(): Row {
   }
 }
 
-/** Where the time goes: the functions that take most of it by themselves. */
-function profile(work: () => void): readonly Row[] {
+/** Profiles `work` and returns the functions with the highest self time. */
+function profile(work: () => void): readonly BenchResult[] {
   const session = new Session()
   session.connect()
   session.post('Profiler.enable')
   session.post('Profiler.start')
   work()
-  let rows: readonly Row[] = []
-  // In its own process a session answers at once.
-  session.post('Profiler.stop', (_, { profile: taken }) => (rows = mostOf(taken)))
+  let rows: readonly BenchResult[] = []
+  // An in-process inspector session calls back synchronously.
+  session.post('Profiler.stop', (_, { profile: cpuProfile }) => (rows = hottestFunctions(cpuProfile)))
   session.disconnect()
   return rows
 }
 
-const SHOWN = 8
+const PROFILE_ROWS = 8
 
-function mostOf({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile): readonly Row[] {
+function hottestFunctions({
+  nodes,
+  samples = [],
+  timeDeltas = [],
+}: Profiler.Profile): readonly BenchResult[] {
   const names = new Map(nodes.map(({ id, callFrame }) => [id, callFrame.functionName]))
   const times = new Map<string, number>()
   samples.forEach((id, i) => {
     const name = names.get(id) ?? ''
     if (name !== '(idle)') times.set(name, (times.get(name) ?? 0) + (timeDeltas[i] ?? 0))
   })
-  const whole = [...times.values()].reduce((sum, time) => sum + time, 0)
+  const total = [...times.values()].reduce((sum, time) => sum + time, 0)
   return [...times]
     .sort(([, a], [, b]) => b - a)
-    .slice(0, SHOWN)
+    .slice(0, PROFILE_ROWS)
     .map(([name, time]) => ({
       name: `  of one in flight, in ${name}`,
-      value: (100 * time) / whole,
+      value: (100 * time) / total,
       unit: '% of the time',
     }))
 }
 
-/** Committed entries and stepped messages a second. */
+/** Commits `entries` on a new cluster and returns the committed entries and stepped messages per CPU second. */
 function commit(entries: number, inFlight: number): { readonly entries: number; readonly messages: number } {
   const cluster = new RawCluster()
   const seconds = cpuSeconds(() => cluster.commit(entries, inFlight))
@@ -88,7 +96,7 @@ function commit(entries: number, inFlight: number): { readonly entries: number; 
 
 class RawCluster {
   stepped = 0
-  /** Entries that the leader has applied. */
+  /** Number of entries that the leader has applied. */
   private applied = 0
   private readonly nodes = new Map<Id64, RawNode>()
   private readonly leader: RawNode
@@ -96,14 +104,14 @@ class RawCluster {
 
   constructor() {
     const ids = [1, 2, 3].map((i) => id64(i))
-    for (const id of ids) this.nodes.set(id, new RawNode(configOf(id, ids)))
+    for (const id of ids) this.nodes.set(id, new RawNode(createConfig(id, ids)))
     this.leader = this.nodes.get(id64(1)) as RawNode
     this.leader.campaign()
     while (this.round());
     this.stepped = 0
   }
 
-  /** Proposes one whenever fewer than `inFlight` are waiting, until so many are committed. */
+  /** Commits `entries` more entries, keeping up to `highlightInFlight` proposals outstanding. */
   commit(entries: number, inFlight: number): void {
     const end = this.applied + entries
     let proposed = this.applied
@@ -114,7 +122,7 @@ class RawCluster {
     while (this.round());
   }
 
-  /** Every node that has a Ready deals with it. */
+  /** Processes the pending Ready of every node. Returns false if no node had one. */
   private round(): boolean {
     let moved = false
     for (const node of this.nodes.values()) {
@@ -135,12 +143,12 @@ class RawCluster {
   }
 }
 
-function configOf(id: Id64, voters: readonly Id64[]): RaftConfig {
+function createConfig(id: Id64, voters: readonly Id64[]): RaftConfig {
   const storage = new MemoryStorage()
   const confState = { voters, learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false }
   storage.applySnapshot({ data: null, metadata: { index: 1, term: 1, confState } })
   return {
-    ...PLAIN_OPTIONS,
+    ...BASE_RAFT_OPTIONS,
     id,
     storage,
     applied: 1,
@@ -149,7 +157,7 @@ function configOf(id: Id64, voters: readonly Id64[]): RaftConfig {
   }
 }
 
-/** CPU time of this process, user and system. */
+/** Returns the user plus system CPU time that `work` takes, in seconds. */
 function cpuSeconds(work: () => void): number {
   const start = process.cpuUsage()
   work()

@@ -1,9 +1,12 @@
-import { servePlainPages } from './plain-pages.ts'
-import { docsOf, expect, test } from './site.ts'
+import { serveStaticPages } from './static-pages.ts'
+import { serveHostPage, expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('an operator types his release, plays a bug beside its fix, and comes back', async ({ page, site }) => {
+test('an operator enters a release, plays a bug side by side with its fix, and returns to the catalog', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#scene=bugs`)
   await page.getByLabel('Your etcd').fill('etcd Version: 3.5.12')
   await expect(page.getByText('3.5.12 has 6 of these 9.')).toBeVisible()
@@ -17,12 +20,12 @@ test('an operator types his release, plays a bug beside its fix, and comes back'
   await page.getByRole('button', { name: /n1 is green/ }).click()
   await expect(page.locator('[data-said]').first()).toContainText('hears an error')
   await page.getByRole('button', { name: 'Next', exact: true }).click()
-  const having = page.getByRole('region', { name: 'etcd 3.6.17' })
-  const mended = page.getByRole('region', { name: 'etcd 3.7.0' })
-  await expect(having.getByText('green on n1 · blue on n2, n3')).toBeVisible()
-  await expect(having.getByRole('img', { name: 'A promise is broken' })).toBeVisible()
-  await expect(mended.getByText('green on n1, n2, n3')).toBeVisible()
-  await expect(mended.getByRole('region')).toBeVisible()
+  const affected = page.getByRole('region', { name: 'etcd 3.6.17' })
+  const fixed = page.getByRole('region', { name: 'etcd 3.7.0' })
+  await expect(affected.getByText('green on n1 · blue on n2, n3')).toBeVisible()
+  await expect(affected.getByRole('img', { name: 'A promise is broken' })).toBeVisible()
+  await expect(fixed.getByText('green on n1, n2, n3')).toBeVisible()
+  await expect(fixed.getByRole('region')).toBeVisible()
 
   await page.getByRole('button', { name: 'Next', exact: true }).click()
   await page.getByRole('button', { name: 'Which releases?' }).click()
@@ -31,7 +34,7 @@ test('an operator types his release, plays a bug beside its fix, and comes back'
   await expect(page.getByText('3.7.4 has none of these 9.')).toBeVisible()
 })
 
-test('on a phone there is one run at a time, and a switch', async ({ page, site }) => {
+test('a phone shows one run at a time, with a toggle between them', async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(`${site}#scene=bug-stale-read&step=5`)
   const isShown = (name: string) =>
@@ -49,9 +52,9 @@ test('Compare offers every patch release', async ({ page, site }) => {
   await expect(page.getByRole('region', { name: 'B: etcd 3.6.9' })).toBeVisible()
 })
 
-test('in release notes a bug is a card, and a press plays it', async ({ page, site }) => {
-  await servePlainPages(page, site, 'bug-stale-read')
-  const notes = await docsOf(
+test('an embedded bug appears as a card that plays when clicked', async ({ page, site }) => {
+  await serveStaticPages(page, site, 'bug-stale-read')
+  const notes = await serveHostPage(
     `<!doctype html><html lang="en"><title>Notes</title><script src="${site}etcd-scope.js"></script><etcd-scope bug="stale-read"></etcd-scope>`,
   )
   await page.goto(notes.url)

@@ -19,7 +19,7 @@ interface PageApi {
   state(): { readonly at: string }
 }
 
-test('the same recording has the same trace hash in this browser and in Node, however it was played', async ({
+test('a recording has the same trace hash in the browser and in Node, regardless of seeking', async ({
   page,
   site,
 }) => {

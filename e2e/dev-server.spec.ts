@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url'
 import { createServer } from 'vite'
 
-import { expect, leaderOf, test } from './site.ts'
+import { expect, readLeaderName, test } from './site.ts'
 
 test('the dev server runs a cluster that elects a leader', async ({ page }) => {
   const server = await createServer({
     root: fileURLToPath(new URL('..', import.meta.url)),
-    // A cache of its own, so that the test is the same on every run and does not disturb a running `npm run dev`.
+    // Use a separate cache, so that the test is repeatable and does not disturb a running `npm run dev`.
     cacheDir: test.info().outputPath('node_modules/.vite'),
     logLevel: 'error',
     server: { port: 0, watch: null },
@@ -15,7 +15,7 @@ test('the dev server runs a cluster that elects a leader', async ({ page }) => {
     await server.listen()
     await page.goto(`${server.resolvedUrls?.local[0]}#seed=1&members=3&t=5s&play=0`)
     await page.waitForSelector('html[data-etcdscope=ready]', { timeout: 0 })
-    expect(await leaderOf(page)).toMatch(/^n[1-3]$/)
+    expect(await readLeaderName(page)).toMatch(/^n[1-3]$/)
   } finally {
     await server.close()
   }

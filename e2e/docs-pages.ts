@@ -2,50 +2,65 @@ import { expect, type Page } from '@playwright/test'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-import { beforeOf, differenceOf, DOCS_PAGES, textOf, TYPED, type DocsPage } from '../tests/docs-pages.ts'
+import {
+  getBlockSetup,
+  diffAgainstCapture,
+  DOCS_PAGES,
+  buildBlockText,
+  PROMPT_RESPONSES,
+  type DocsPage,
+} from '../tests/docs-pages.ts'
 
-/** Pages of etcd's documentation for any maker of sites, and a reader who runs them from top to bottom. */
+/**
+ * Helpers that turn etcd's documentation pages into Markdown for any static site generator, and run their code blocks
+ * from top to bottom.
+ */
 
 const FENCE = /^( *)```.*\n[^]*?^ *```$/gm
 
-/** `website`: a checkout of etcd's site, whose blocks are then taken letter for letter. Each stands in a `<div>` that has its number. */
-export function markdownOf(name: string, website?: string): string {
+/**
+ * Returns the Markdown of a documentation page, with each code block wrapped in a numbered `<div>`. If `website` is the
+ * path of a checkout of etcd's website, the blocks are copied verbatim from it.
+ */
+export function buildDocsMarkdown(name: string, website?: string): string {
   const { release, blocks } = DOCS_PAGES[name] as DocsPage
   const source =
     website === undefined ? null : readFileSync(join(website, 'content/en/docs/v3.6', `${name}.md`), 'utf8')
-  const own = [...(source ?? '').matchAll(FENCE)].map(([fence, indent = '']) =>
+  const websiteFences = [...(source ?? '').matchAll(FENCE)].map(([fence, indent = '']) =>
     fence.replace(new RegExp(`^${indent}`, 'gm'), ''),
   )
   const wrapped = Object.keys(blocks)
     .map(Number)
     .map((number) => {
-      const before = beforeOf(name, number)
-      const fence = own[number - 1] ?? `\`\`\`bash\n${textOf(name, number)}\n\`\`\``
+      const before = getBlockSetup(name, number)
+      const fence = websiteFences[number - 1] ?? `\`\`\`bash\n${buildBlockText(name, number)}\n\`\`\``
       return `Block ${number}:\n\n<div id="block-${number}"${before === null ? '' : ` data-before="${before}"`}>\n\n${fence}\n\n</div>\n`
     })
   return `---\ntitle: ${name}\n---\n\n<div data-etcd-release="${release}"></div>\n\n${wrapped.join('\n')}`
 }
 
-export interface Ran {
+export interface DocsBlockResult {
   readonly number: number
   readonly outcome: 'as captured' | 'run, with nothing captured' | 'without a button' | 'otherwise'
-  /** '' when nothing is wrong. */
+  /** How the output differs from the captured output of real etcd. Empty if it does not. */
   readonly difference: string
 }
 
-export async function runPage(page: Page, name: string): Promise<readonly Ran[]> {
-  const ran: Ran[] = []
+/** Clicks Run on every code block of a documentation page in order, and compares each output with that of real etcd. */
+export async function runDocsPage(page: Page, name: string): Promise<readonly DocsBlockResult[]> {
+  const results: DocsBlockResult[] = []
   await page.locator('etcd-run button').first().waitFor()
   for (const number of Object.keys((DOCS_PAGES[name] as DocsPage).blocks).map(Number)) {
     const block = page.locator(`#block-${number} etcd-run`)
     if ((await block.count()) === 0) {
-      const isOwed = differenceOf(name, number, []) && textOf(name, number).includes('etcdctl')
-      ran.push({ number, outcome: 'without a button', difference: isOwed ? 'it has no button' : '' })
+      const needsButton =
+        diffAgainstCapture(name, number, []) && buildBlockText(name, number).includes('etcdctl')
+      results.push({ number, outcome: 'without a button', difference: needsButton ? 'it has no button' : '' })
       continue
     }
     await block.getByRole('button', { name: /^Run \S/ }).click()
     await block.getByRole('button', { name: 'Start over' }).waitFor()
-    for (const text of TYPED[`${name} ${number}`] ?? []) {
+    for (const text of PROMPT_RESPONSES[`${name} ${number}`] ?? []) {
       const before = await block.getByRole('log').textContent()
       await block.locator('input').fill(text)
       await block.locator('input').press('Enter')
@@ -68,10 +83,10 @@ export async function runPage(page: Page, name: string): Promise<readonly Ran[]>
       stdout,
       stderr,
     }))
-    const difference = differenceOf(name, number, printed)
+    const difference = diffAgainstCapture(name, number, printed)
     const outcome =
       difference === null ? 'run, with nothing captured' : difference === '' ? 'as captured' : 'otherwise'
-    ran.push({ number, outcome, difference: difference ?? '' })
+    results.push({ number, outcome, difference: difference ?? '' })
   }
-  return ran
+  return results
 }

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test'
 
-import { WAYS } from './hands.ts'
-import { problemsOf } from './picture-checks.ts'
-import { languageProblems } from './picture-language.ts'
-import { openPicturePage, turnTo, type Look } from './picture-page.ts'
+import { INPUT_METHODS } from './user-actions.ts'
+import { findVisualProblems } from './visual-checks.ts'
+import { findUntranslatedText } from './translation-checks.ts'
+import { openVisualTestPage, setDisplay, type DisplaySettings } from './visual-page.ts'
 import { expect, test } from './site.ts'
 
-const LOOKS: readonly Look[] = [
+const DISPLAYS: readonly DisplaySettings[] = [
   { width: 1440, height: 900, touch: false, theme: 'paper', lang: 'en' },
   { width: 1366, height: 768, touch: false, theme: 'night', lang: 'zh' },
   { width: 820, height: 1180, touch: true, theme: 'night', lang: 'en' },
@@ -14,15 +14,15 @@ const LOOKS: readonly Look[] = [
   { width: 844, height: 390, touch: true, theme: 'paper', lang: 'en' },
 ]
 
-/** On call: an alert rings, and the picture is covered. */
+/** Locates the alert that fires during a drill, while the stage is covered. */
 
 const alert = (page: Page) => page.getByRole('alert')
 
-for (const { name, use, press, type } of WAYS)
+for (const { name, use, press, type } of INPUT_METHODS)
   test.describe(name, () => {
     test.use(use)
 
-    test('a call is taken from the guide and solved at the console; the night plays again with what was typed', async ({
+    test('a drill opens from the guide and is solved in the console, and the incident replays with the typed commands', async ({
       page,
       site,
     }) => {
@@ -30,14 +30,14 @@ for (const { name, use, press, type } of WAYS)
       await press(page.getByRole('button', { name: /06:14/ }))
       await expect(alert(page)).toContainText('etcdNoLeader')
       await expect(page).toHaveURL(/#drill=3$/)
-      // In one hand there is one tool at a time.
+      // A phone shows one tool at a time.
       if (name === 'by touch') await press(page.getByRole('button', { name: 'Console', exact: true }))
       else await expect(page.getByText('The cluster runs on under this cover.')).toBeVisible()
       await type(page, 'heal')
       await expect(page.getByText(/out of reach/)).toBeVisible()
       await type(page, 'restart n2')
       await expect(page.getByRole('heading', { name: /^Solved 0:\d\d after it rang/ })).toBeVisible()
-      expect(await problemsOf(page, name === 'by touch')).toEqual([])
+      expect(await findVisualProblems(page, name === 'by touch')).toEqual([])
       const steps = page.getByRole('list').filter({ hasText: 'the alert rings' })
       await press(steps.getByRole('button', { name: /restart n2/ }))
       await expect(page.getByRole('button', { name: /^n2, / })).toBeVisible()
@@ -46,7 +46,7 @@ for (const { name, use, press, type } of WAYS)
       await expect(page.getByRole('tab', { name: 'Guide' })).toBeVisible()
     })
 
-    test('who gives up lifts the cover, and can try again or leave', async ({ page, site }) => {
+    test('a user who gives up can reveal the stage, then retry or leave', async ({ page, site }) => {
       await page.goto(`${site}#drill=6`)
       await expect(alert(page)).toContainText('etcdInsufficientMembers')
       await press(page.getByRole('button', { name: 'Lift the cover' }))
@@ -58,25 +58,25 @@ for (const { name, use, press, type } of WAYS)
     })
   })
 
-test('a night, covered and afterwards, fits every screen', async ({ browser, site }) => {
-  const page = await openPicturePage(browser)
+test('a drill fits every screen size, before and after the stage is revealed', async ({ browser, site }) => {
+  const page = await openVisualTestPage(browser)
   await page.goto(`${site}#drill=4&motion=reduced`)
   await expect(alert(page)).toContainText('etcdGRPCRequestsSlow')
   const tools = page.getByRole('group', { name: /What is looked at|看哪一样/ }).getByRole('button')
-  for (const lift of [false, true]) {
-    if (lift) await page.getByRole('button', { name: /Lift the cover|看答案/ }).click()
-    for (const look of LOOKS) {
-      await turnTo(page, look)
-      // The night's words come when it has been played once more, in the other language.
-      await expect.poll(() => languageProblems(page, ['put colour red'])).toEqual([])
-      // In one hand there is one tool at a time.
+  for (const isRevealed of [false, true]) {
+    if (isRevealed) await page.getByRole('button', { name: /Lift the cover|看答案/ }).click()
+    for (const display of DISPLAYS) {
+      await setDisplay(page, display)
+      // The drill's text changes language only after the incident has been replayed.
+      await expect.poll(() => findUntranslatedText(page, ['put colour red'])).toEqual([])
+      // A phone shows one tool at a time.
       for (let tool = 0; tool < Math.max(1, await tools.count()); tool++) {
         if ((await tools.count()) > 0) await tools.nth(tool).click()
         const problems = [
-          ...(await problemsOf(page, look.touch)),
-          ...(await languageProblems(page, ['put colour red'])),
+          ...(await findVisualProblems(page, display.touch)),
+          ...(await findUntranslatedText(page, ['put colour red'])),
         ]
-        const name = `${look.width}×${look.height} ${lift ? 'lifted' : 'covered'}, tool ${tool}`
+        const name = `${display.width}×${display.height} ${isRevealed ? 'lifted' : 'covered'}, tool ${tool}`
         expect.soft(problems, name).toEqual([])
       }
     }

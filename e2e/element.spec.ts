@@ -1,4 +1,4 @@
-import { docsOf, expect, test } from './site.ts'
+import { serveHostPage, expect, test } from './site.ts'
 
 const PAGE = (site: string): string => `<!doctype html>
 <html lang="en"><title>A page of docs</title>
@@ -9,11 +9,11 @@ const PAGE = (site: string): string => `<!doctype html>
 <div style="height:3000px"></div>
 <etcd-scope id="two" scene="two-leaders" lang="zh"><svg viewBox="0 0 4 2"></svg></etcd-scope></html>`
 
-test('a picture in somebody’s page: prose drives it, it follows the theme, and a second one waits to be asked', async ({
+test('an embed is controlled by buttons in the host page and follows its theme, and a second embed waits for a click', async ({
   page,
   site,
 }) => {
-  const docs = await docsOf(PAGE(site))
+  const docs = await serveHostPage(PAGE(site))
   await page.goto(docs.url)
   const one = page.frameLocator('#one >> iframe')
   await page.getByRole('button', { name: 'crash it' }).click()
@@ -28,11 +28,11 @@ test('a picture in somebody’s page: prose drives it, it follows the theme, and
 
   const opened = page.waitForEvent('popup')
   await one.getByRole('link', { name: 'Open in etcdscope' }).click()
-  const whole = await opened
-  await expect(whole.getByRole('banner')).toBeVisible()
-  await expect(whole.locator('html')).toHaveAttribute('data-theme', 'night')
-  await whole.evaluate(() => localStorage.setItem('kept', 'yes'))
-  await whole.close()
+  const fullPage = await opened
+  await expect(fullPage.getByRole('banner')).toBeVisible()
+  await expect(fullPage.locator('html')).toHaveAttribute('data-theme', 'night')
+  await fullPage.evaluate(() => localStorage.setItem('kept', 'yes'))
+  await fullPage.close()
 
   await expect(page.locator('#two >> iframe')).toHaveCount(0)
   await page.locator('#two').getByRole('button', { name: '动手试试' }).click()
@@ -44,8 +44,8 @@ test('a picture in somebody’s page: prose drives it, it follows the theme, and
   await docs.close()
 })
 
-test('a picture further down stands there before the reader comes to it', async ({ page, site }) => {
-  const docs = await docsOf(
+test('an embed with load="now" starts before it is scrolled into view', async ({ page, site }) => {
+  const docs = await serveHostPage(
     `<!doctype html><html lang="en"><title>A page of docs</title><script src="${site}etcd-scope.js"></script>
     <div style="height:3000px"></div><etcd-scope href="#seed=12&t=2s" load="now"></etcd-scope></html>`,
   )
@@ -56,22 +56,22 @@ test('a picture further down stands there before the reader comes to it', async 
   await docs.close()
 })
 
-test('what the Embed dialog hands out shows the same moment in another page', async ({ page, site }) => {
+test('the snippet from the Embed dialog shows the same moment in another page', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders`)
   await expect(page.locator('[data-story=here]')).toBeVisible()
-  const said = (await page.locator('[data-said]').textContent()) ?? ''
+  const caption = (await page.locator('[data-said]').textContent()) ?? ''
   await page.getByRole('button', { name: 'Embed', exact: true }).click()
   const dialog = page.getByRole('dialog', { name: 'Put this into your page' })
-  await expect(dialog.frameLocator('iframe').locator('[data-said]')).toHaveText(said)
+  await expect(dialog.frameLocator('iframe').locator('[data-said]')).toHaveText(caption)
   await dialog.getByRole('checkbox', { name: 'Time', exact: true }).check()
   await dialog.getByRole('button', { name: 'Custom element' }).click()
   const code = (await dialog.locator('pre').textContent()) ?? ''
   expect(code).toContain('scene="two-leaders" parts="stage+narration+tape"')
-  const docs = await docsOf(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
+  const docs = await serveHostPage(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
   await page.goto(docs.url)
   await page.getByRole('button', { name: 'Try it live' }).click()
   const frame = page.frameLocator('etcd-scope >> iframe')
-  await expect(frame.locator('[data-said]')).toHaveText(said)
+  await expect(frame.locator('[data-said]')).toHaveText(caption)
   await expect(frame.getByRole('slider').first()).toBeVisible()
   await docs.close()
 })

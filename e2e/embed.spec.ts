@@ -1,22 +1,22 @@
-import { members } from './hands.ts'
-import { docsOf, expect, test } from './site.ts'
+import { memberButtons } from './user-actions.ts'
+import { serveHostPage, expect, test } from './site.ts'
 
 for (const { width, height, hash } of [
   { width: 320, height: 280, hash: 'embed=stage&controls=play' },
   { width: 720, height: 480, hash: 'embed=stage+narration+tape&controls=play' },
   { width: 1200, height: 800, hash: 'embed=stage+log+narration+tape' },
 ])
-  test(`an embed of ${width}×${height} shows the whole cluster, and nothing that was not asked for`, async ({
+  test(`a ${width}×${height} embed shows the whole cluster and only the requested parts`, async ({
     page,
     site,
   }) => {
     await page.setViewportSize({ width, height })
     await page.goto(`${site}#v=1&t=3s&${hash}`)
-    await expect(members(page)).toHaveCount(5)
+    await expect(memberButtons(page)).toHaveCount(5)
     await expect(page.getByRole('banner')).toHaveCount(0)
     await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('log') ? 1 : 0)
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-    const outside = await members(page).evaluateAll((buttons) =>
+    const outside = await memberButtons(page).evaluateAll((buttons) =>
       buttons
         .map((button) => button.getBoundingClientRect())
         .filter((box) => box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight),
@@ -24,7 +24,7 @@ for (const { width, height, hash } of [
     expect(outside).toEqual([])
   })
 
-test('a lesson in a frame is walked through, keeps the frame’s address, and tells the page around it', async ({
+test('stepping through an embedded lesson keeps the frame’s URL and emits an event to the host page', async ({
   page,
   site,
 }) => {
@@ -37,37 +37,37 @@ test('a lesson in a frame is walked through, keeps the frame’s address, and te
     const heard: unknown[] = []
     Object.assign(window, { heard })
     const { etcdscope } = window as unknown as {
-      etcdscope: { on: (event: string, hear: (e: unknown) => void) => void }
+      etcdscope: { on: (event: string, listener: (e: unknown) => void) => void }
     }
     etcdscope.on('lessonStep', (e) => heard.push(e))
   })
-  const said = (await page.locator('[data-said]').textContent()) ?? ''
-  // Next is the first thing that the keyboard finds.
+  const caption = (await page.locator('[data-said]').textContent()) ?? ''
+  // Next is the first tab stop.
   await page.keyboard.press('Tab')
   await expect(story.getByRole('button', { name: 'Next' })).toBeFocused()
   await page.keyboard.press('Enter')
-  await expect(page.locator('[data-said]')).not.toHaveText(said)
+  await expect(page.locator('[data-said]')).not.toHaveText(caption)
   await expect
     .poll(() => page.evaluate(() => (window as unknown as { heard: unknown }).heard))
     .toEqual([{ event: 'lessonStep', lesson: 'the-leader-dies', step: 2 }])
   expect(page.url()).toBe(site + hash)
 })
 
-test('a locked embed moves, but takes no action', async ({ page, site }) => {
+test('a locked embed does not offer actions', async ({ page, site }) => {
   await page.setViewportSize({ width: 720, height: 480 })
   await page.goto(`${site}#v=1&t=3s&embed=stage+tape&lock=act`)
-  await members(page).first().click()
+  await memberButtons(page).first().click()
   await expect(page.getByRole('button', { name: 'Crash', exact: true })).toHaveCount(0)
 })
 
-test('on a phone the link out covers no member; on paper the whole picture stands, dark on light', async ({
+test('on a phone, the link to the full app covers no member, and printing shows the whole stage in the light theme', async ({
   page,
   site,
 }) => {
   await page.setViewportSize({ width: 360, height: 460 })
   await page.goto(`${site}#v=1&t=3s&theme=night&embed=stage+keys+narration&controls=play`)
   const link = await page.getByRole('link', { name: 'Open in etcdscope' }).boundingBox()
-  const covered = await members(page).evaluateAll((buttons, corner) => {
+  const covered = await memberButtons(page).evaluateAll((buttons, corner) => {
     const boxes = buttons.map((button) => button.getBoundingClientRect())
     return boxes.filter(
       (box) => box.right > (corner?.x ?? 0) && box.top < (corner?.y ?? 0) + (corner?.height ?? 0),
@@ -77,23 +77,23 @@ test('on a phone the link out covers no member; on paper the whole picture stand
   await expect(page.getByRole('tabpanel', { name: 'Keys' })).toBeVisible()
   await expect(page.getByRole('tab')).toHaveCount(0)
 
-  const paper = page.locator('[data-paper]')
+  const printView = page.locator('[data-paper]')
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
-  await expect(paper.getByText('n5')).toBeVisible()
+  await expect(printView.getByText('n5')).toBeVisible()
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'paper')
   await page.evaluate(() => dispatchEvent(new Event('afterprint')))
-  await expect(paper).toHaveCount(0)
+  await expect(printView).toHaveCount(0)
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'night')
 })
 
-test('a page around the frame reads it and moves it, but may not act unless the address allows it', async ({
+test('a host page can read and seek the frame, but can act only if the URL allows its origin', async ({
   page,
   site,
 }) => {
   const html = (allow: string): string =>
     `<!doctype html><title>A page of docs</title><iframe width="720" height="480" src="${site}#v=1&embed=stage+tape${allow}"></iframe>`
-  const stranger = await docsOf(html(''))
-  const friend = await docsOf((origin) => html(`&allow=${origin}`))
+  const untrustedHost = await serveHostPage(html(''))
+  const trustedHost = await serveHostPage((origin) => html(`&allow=${origin}`))
 
   const call = (
     name: string,
@@ -113,38 +113,35 @@ test('a page around the frame reads it and moves it, but may not act unless the 
   const frameIsReady = () =>
     expect(page.frameLocator('iframe').locator('html')).toHaveAttribute('data-etcdscope', 'ready')
 
-  await page.goto(stranger.url)
+  await page.goto(untrustedHost.url)
   await frameIsReady()
   expect((await call('seek', ['2.000s'])).error).toBeUndefined()
   expect((await call('state', [])).result).toMatchObject({ at: expect.stringMatching(/^2\.000s/) })
   expect((await call('act', ['crash n1'])).error).toContain('not taken from')
-  await page.goto(friend.url)
+  await page.goto(trustedHost.url)
   await frameIsReady()
   expect((await call('act', ['crash n1'])).result).toMatchObject({ exit: 0 })
-  await Promise.all([stranger.close(), friend.close()])
+  await Promise.all([untrustedHost.close(), trustedHost.close()])
 })
 
-test('ten thousand hostile messages change nothing in a frame, and it goes on answering', async ({
-  page,
-  site,
-}) => {
-  const docs = await docsOf(
+test('ten thousand hostile messages leave the frame unchanged and responsive', async ({ page, site }) => {
+  const docs = await serveHostPage(
     `<!doctype html><title>A hostile page</title><iframe width="720" height="480" src="${site}#v=1&t=3s&embed=stage"></iframe>`,
   )
   await page.goto(docs.url)
   await expect(page.frameLocator('iframe').locator('html')).toHaveAttribute('data-etcdscope', 'ready')
   const { before, after, refused } = await page.evaluate(async () => {
     const frame = document.querySelector('iframe')!.contentWindow!
-    /** Sends them at once, and waits for as many answers. */
-    const ask = (messages: readonly object[]): Promise<readonly { result?: unknown; error?: string }[]> =>
+    /** Posts all messages at once and waits for the same number of replies. */
+    const sendAll = (messages: readonly object[]): Promise<readonly { result?: unknown; error?: string }[]> =>
       new Promise((done) => {
         const replies: object[] = []
-        const hear = ({ data }: MessageEvent<object>): void => {
+        const listener = ({ data }: MessageEvent<object>): void => {
           if ('event' in data || replies.push(data) < messages.length) return
-          removeEventListener('message', hear)
+          removeEventListener('message', listener)
           done(replies)
         }
-        addEventListener('message', hear)
+        addEventListener('message', listener)
         for (const message of messages) frame.postMessage({ etcdscope: 1, id: 1, ...message }, '*')
       })
     const huge = 'x'.repeat(10_000)
@@ -160,9 +157,9 @@ test('ten thousand hostile messages change nothing in a frame, and it goes on an
       { etcdscope: new Map(), call: 'state' },
       { call: 'show', args: [{ theme: 'night' }] },
     ]
-    const [first] = await ask([{ call: 'state' }])
-    const replies = await ask(Array.from({ length: 1000 }, () => hostile).flat())
-    const [last] = await ask([{ call: 'state' }])
+    const [first] = await sendAll([{ call: 'state' }])
+    const replies = await sendAll(Array.from({ length: 1000 }, () => hostile).flat())
+    const [last] = await sendAll([{ call: 'state' }])
     return {
       before: first?.result,
       after: last?.result,

@@ -1,17 +1,17 @@
 import type { Page } from '@playwright/test'
 
-import { readGuide } from '../src/node/cli/our-pages.ts'
-import { LANGS } from '../src/web/i18n/catalogue.ts'
-import { sourceOf } from '../src/model/story/source.ts'
+import { readGuide } from '../src/node/cli/read-guide.ts'
+import { LANGS } from '../src/web/i18n/catalog.ts'
+import { pageNameToSource } from '../src/model/story/source.ts'
 import { expect, sharedPageTest as test } from './shared-page.ts'
 
-/** Every scene and lesson, step by step, on a projector of 1366 × 768. */
+/** Steps through every scene and lesson at a projector resolution of 1366 × 768. */
 
-const HERE = '[data-story=here]'
+const CURRENT_STEP = '[data-story=here]'
 
 /** Returns the captions and buttons that overflow their strip or contain an unfilled placeholder. */
-function overflow(page: Page): Promise<readonly string[]> {
-  return page.locator(HERE).evaluate((strip) => {
+function findOverflows(page: Page): Promise<readonly string[]> {
+  return page.locator(CURRENT_STEP).evaluate((strip) => {
     const { bottom } = strip.getBoundingClientRect()
     const steps = strip.querySelector(':scope > ol')?.getBoundingClientRect().top ?? bottom
     return [...strip.querySelectorAll('p, [role=group] > button')].flatMap((part) => {
@@ -24,7 +24,7 @@ function overflow(page: Page): Promise<readonly string[]> {
 
 for (const lang of LANGS)
   for (const { name, links, title } of readGuide(lang).cards.values()) {
-    const { kind, id } = sourceOf(name)
+    const { kind, id } = pageNameToSource(name)
     if (links !== null || (kind !== 'scene' && kind !== 'lesson')) continue
     test(`every step of ${name} is shown, and its caption fits (${lang})`, async ({ shared }) => {
       const page = await shared.page('stories')
@@ -32,16 +32,17 @@ for (const lang of LANGS)
       await page.goto(`${shared.site}#${kind}=${id}&lang=${lang}&motion=reduced`)
       await expect(page.locator('header').first()).toContainText(title)
       for (;;) {
-        // Waits until the step is shown. A question can show its answer before the next step comes.
-        const caption = await page.locator(HERE).textContent()
-        expect.soft(await overflow(page)).toEqual([])
-        if ((await page.locator(`${HERE} > ol > li:not(:last-child) > [aria-current]`).count()) === 0) break
+        // Wait until the step is shown. A question may reveal its answer before the next step starts.
+        const caption = await page.locator(CURRENT_STEP).textContent()
+        expect.soft(await findOverflows(page)).toEqual([])
+        if ((await page.locator(`${CURRENT_STEP} > ol > li:not(:last-child) > [aria-current]`).count()) === 0)
+          break
         await page.keyboard.press('ArrowRight')
         await page.waitForFunction(
           ([here, before]) => (document.querySelector(here)?.textContent ?? before) !== before,
-          [HERE, caption] as const,
+          [CURRENT_STEP, caption] as const,
         )
       }
-      await expect(page.locator(`${HERE} > ol > li:last-child > :not([aria-current])`)).toHaveCount(0)
+      await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > :not([aria-current])`)).toHaveCount(0)
     })
   }

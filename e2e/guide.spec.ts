@@ -1,21 +1,22 @@
 import type { Page } from '@playwright/test'
 
 import { main } from '../src/node/cli/main.ts'
-import { advance, members, put } from './hands.ts'
+import { advanceTime, memberButtons, putKey } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
-// With reduced motion the page starts paused and a story jumps from step to step. `signs.spec.ts` and `lecture-hall.spec.ts` play steps.
+// With reduced motion, the page starts paused and stories jump between steps. Animated steps are covered by
+// `layers.spec.ts` and `presentation.spec.ts`.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const story = (page: Page) => page.getByRole('region', { name: 'Story' })
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
-/** The sentence stands, and the picture shows what it says. */
-const told = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
+/** Waits until the current story step has finished playing and its caption is shown. */
+const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 
-test('what a reader did outlives a reload, and a look at a lesson', async ({ page, site }) => {
+test('the user’s run survives a reload and a visit to a lesson', async ({ page, site }) => {
   await page.goto(site)
-  await put(page, 'hello', '1')
-  await advance(page, 1)
+  await putKey(page, 'hello', '1')
+  await advanceTime(page, 1)
   await page.getByRole('tab', { name: 'Log' }).click()
   const written = page.getByRole('tabpanel', { name: 'Log' }).getByText('hello=1').first()
   await expect(written).toBeVisible()
@@ -23,14 +24,14 @@ test('what a reader did outlives a reload, and a look at a lesson', async ({ pag
   await expect(written).toBeVisible()
   await page.getByRole('tab', { name: 'Guide' }).click()
   await page.getByRole('button', { name: /^Start/ }).click()
-  await told(page)
+  await waitForStep(page)
   await expect(page).toHaveURL(/#lesson=why-a-majority$/)
   await page.goBack()
   await page.getByRole('tab', { name: 'Log' }).click()
   await expect(written).toBeVisible()
 })
 
-test('the search comes when somebody types, and hands what a terminal printed to Inspect', async ({
+test('search loads lazily on the first keystroke, and passes terminal output on to Inspect', async ({
   page,
   site,
 }) => {
@@ -39,11 +40,11 @@ test('the search comes when somebody types, and hands what a terminal printed to
   await page.goto(site)
   const guide = page.getByRole('tabpanel', { name: 'Guide' })
   await expect(guide.getByRole('heading', { name: 'Lessons' })).toBeVisible()
-  const hasCome = (): boolean => scripts.some((url) => url.includes('part-Found-'))
-  expect(hasCome()).toBe(false)
+  const isSearchLoaded = (): boolean => scripts.some((url) => url.includes('part-GuideSearchResults-'))
+  expect(isSearchLoaded()).toBe(false)
   await page.getByRole('searchbox').fill('Error: etcdserver: too many learner members in cluster')
   await expect(guide.getByText('one learner at a time')).toBeVisible()
-  expect(hasCome()).toBe(true)
+  expect(isSearchLoaded()).toBe(true)
   await guide.getByRole('button', { name: 'Open the text in Inspect' }).click()
   await expect(page.getByText('etcdctl member promote ID')).toBeVisible()
 })
@@ -60,30 +61,30 @@ test('searching for an error message finds its scene, and the scene’s URL open
     .getByRole('button')
     .first()
     .click()
-  await told(page)
+  await waitForStep(page)
   await expect(page).toHaveURL(/#scene=no-space$/)
   await next(page).click()
   await expect(page).toHaveURL(/#scene=no-space&step=2$/)
-  await told(page)
-  const said = await page.locator('[data-said]').textContent()
+  await waitForStep(page)
+  const caption = await page.locator('[data-said]').textContent()
   await page.goto('about:blank')
   await page.goto(`${site}#scene=no-space&step=2`)
-  await told(page)
-  await expect(page.locator('[data-said]')).toHaveText(said ?? '')
+  await waitForStep(page)
+  await expect(page.locator('[data-said]')).toHaveText(caption ?? '')
 })
 
-test('a lesson by keyboard alone: a question hides the future, answers play, Escape leaves', async ({
+test('a lesson works by keyboard: a question blocks playback, an answer continues it, and Escape exits', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#lesson=why-a-majority&motion=reduced`)
-  await told(page)
+  await waitForStep(page)
   const answers = page.getByRole('group', { name: 'Answers' })
   while (!(await answers.isVisible())) {
     await page.keyboard.press('ArrowRight')
-    await told(page)
+    await waitForStep(page)
   }
-  // A first lesson has no line of time until everything is shown.
+  // An introductory lesson has no timeline until full detail is turned on.
   await page.keyboard.press('e')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
   await page.keyboard.press('1')
@@ -94,23 +95,23 @@ test('a lesson by keyboard alone: a question hides the future, answers play, Esc
   await expect(page.locator('[data-story]')).toHaveCount(0)
 })
 
-test('a lesson goes on paper: a picture for each step, the questions, and the answers behind them', async ({
+test('a lesson prints as a handout with an image per step, the questions, and then the answers', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#lesson=who-may-lead&motion=reduced`)
-  await told(page)
+  await waitForStep(page)
   await page.getByRole('heading', { name: 'Several servers want to lead' }).getByRole('button').click()
   await page.getByRole('button', { name: 'Handout' }).click()
-  const sheet = page.locator('[data-handout]')
-  await expect(sheet.getByRole('img', { name: /^The cluster in step/ })).toHaveCount(13)
-  await expect(sheet.getByRole('heading', { name: 'Answers' })).toBeVisible()
+  const handout = page.locator('[data-handout]')
+  await expect(handout.getByRole('img', { name: /^The cluster in step/ })).toHaveCount(13)
+  await expect(handout.getByRole('heading', { name: 'Answers' })).toBeVisible()
   await page.emulateMedia({ media: 'print' })
-  await expect(sheet).toBeVisible()
+  await expect(handout).toBeVisible()
   await expect(page.locator('#root')).toBeHidden()
 })
 
-test('a new cluster is made without a word of the address, and its link says the same', async ({
+test('the New cluster dialog validates its settings, starts the cluster and updates the URL', async ({
   page,
   site,
 }) => {
@@ -125,59 +126,59 @@ test('a new cluster is made without a word of the address, and its link says the
   await dialog.getByLabel('Election time-out').fill('2000')
   await start.click()
   await expect(dialog).toHaveCount(0)
-  await expect(members(page)).toHaveCount(3)
+  await expect(memberButtons(page)).toHaveCount(3)
   await expect(page).toHaveURL(/&members=3&.*set\.electionMs=2000/)
   await page.reload()
-  await expect(members(page)).toHaveCount(3)
+  await expect(memberButtons(page)).toHaveCount(3)
   await page.goBack()
-  await expect(members(page)).toHaveCount(5)
+  await expect(memberButtons(page)).toHaveCount(5)
 })
 
-test('a term in a sentence says what it is for, closes alone, and leads to where it happens', async ({
+test('a glossary term in a caption opens a definition that closes without leaving the story and links to a demo scene', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#scene=later-term&step=3&motion=reduced`)
-  await told(page)
-  const word = page.locator('[data-said]').getByRole('button', { name: 'vote' })
-  await word.focus()
+  await waitForStep(page)
+  const term = page.locator('[data-said]').getByRole('button', { name: 'vote' })
+  await term.focus()
   await page.keyboard.press('Enter')
   const card = page.getByRole('dialog', { name: 'vote' })
   await expect(card).toContainText('yes to a candidate')
   await page.keyboard.press('Escape')
   await expect(card).toHaveCount(0)
-  await expect(word).toBeFocused()
+  await expect(term).toBeFocused()
   await expect(page).toHaveURL(/#scene=later-term/)
   await page.keyboard.press('Enter')
   await card.getByRole('button', { name: /^See it happen/ }).click()
-  await told(page)
+  await waitForStep(page)
   await expect(page).toHaveURL(/#scene=split-vote&motion=reduced$/)
   await expect(card).toHaveCount(0)
 })
 
-test('one lecture leads from each of its scenes to the next', async ({ page, site }) => {
+test('a playlist advances from one scene to the next', async ({ page, site }) => {
   await page.goto(`${site}#lens=guide&motion=reduced`)
   await page.getByRole('button', { name: /^One lecture/ }).click()
   await page
     .getByRole('region', { name: 'In a row' })
     .getByRole('button', { name: 'Why a majority?' })
     .click()
-  await told(page)
-  for (let stop = 1; stop <= 4; stop++) {
+  await waitForStep(page)
+  for (let step = 1; step <= 4; step++) {
     await next(page).click()
-    await told(page)
+    await waitForStep(page)
   }
   await expect(page).toHaveURL(/#playlist=one-lecture&scene=first-election&motion=reduced$/)
 
-  await test.step('its address alone begins with the first', async () => {
+  await test.step('a playlist URL without a scene starts at the first one', async () => {
     await page.goto('about:blank')
     await page.goto(`${site}#playlist=five-minutes&motion=reduced`)
-    await told(page)
+    await waitForStep(page)
     await expect(page).toHaveURL(/#playlist=five-minutes&scene=two-copies&motion=reduced$/)
   })
 })
 
-test('an exercise is found, solved by pointer, and its link judged by the command line', async ({
+test('an exercise is found by search and solved by pointer, and the CLI grades its link', async ({
   page,
   site,
 }) => {
@@ -196,16 +197,16 @@ test('an exercise is found, solved by pointer, and its link judged by the comman
   await page.getByRole('button', { name: /^n3, follower/ }).click()
   await page.getByRole('tab', { name: 'Members' }).click()
   await page.getByRole('button', { name: 'Hand over to n3' }).click()
-  await advance(page, 2)
+  await advanceTime(page, 2)
   await expect(exercise).toContainText('Solved.', { timeout: 20_000 })
   await exercise.getByRole('button', { name: 'Copy my solution' }).click()
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible()
   const link = await page.evaluate(() => navigator.clipboard.readText())
-  let judged = ''
-  await main(['grade', `Ada ${link}`], { out: (text) => (judged += text), err: () => undefined })
-  expect(judged).toMatch(/^Ada +n3-leads +solved after \S+ s in 1 action\n$/)
+  let gradeOutput = ''
+  await main(['grade', `Ada ${link}`], { out: (text) => (gradeOutput += text), err: () => undefined })
+  expect(gradeOutput).toMatch(/^Ada +n3-leads +solved after \S+ s in 1 action\n$/)
 
-  await test.step('a reload goes on with it, and the guide remembers', async () => {
+  await test.step('a reload keeps the progress, and the guide marks the exercise as solved', async () => {
     await page.reload()
     await expect(exercise).toContainText('Solved.')
     await page.getByRole('banner').getByRole('button', { name: 'Guide' }).click()
@@ -218,7 +219,7 @@ test('an exercise is found, solved by pointer, and its link judged by the comman
 test.describe('on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: 'zh-CN' })
 
-  test('in an exercise the task makes room for what the run says, and for the way back', async ({
+  test('in an exercise, the narration and an undo button replace the instructions after an action', async ({
     page,
     site,
   }) => {
@@ -235,7 +236,7 @@ test.describe('on a phone, in Chinese', () => {
     await expect(exercise.locator('[data-said]')).toBeVisible()
   })
 
-  test('what two taps need in time waits for the second one', async ({ page, site }) => {
+  test('playback waits for the second tap of a time-critical action', async ({ page, site }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.goto(`${site}#exercise=three-disks`)
     await expect(page.locator('[data-exercise=trying]')).toBeVisible()
@@ -244,25 +245,25 @@ test.describe('on a phone, in Chinese', () => {
     await page.getByRole('textbox', { name: '键' }).fill('color')
     await page.getByRole('textbox', { name: '值' }).fill('red')
     await page.getByRole('button', { name: '发送' }).tap()
-    // It has the write, and the answers are on their way.
+    // n3 has appended the write, and the followers' responses are still in flight.
     await page.getByRole('button', { name: /^n3，领导者，.*日志到 13/ }).tap()
     await expect(page.getByText('等你操作')).toBeVisible()
     await page.getByRole('button', { name: '宕机', exact: true }).tap()
     await expect(page.locator('[data-exercise=solved]')).toBeVisible({ timeout: 20_000 })
   })
 
-  test('what a search finds comes into sight', async ({ page, site }) => {
+  test('search results scroll into view', async ({ page, site }) => {
     await page.goto(site)
     await page.getByRole('searchbox').fill('只剩一台还能读吗')
     await expect(page.getByRole('button', { name: '什么时候会读到旧值？' })).toBeInViewport({ ratio: 1 })
   })
 
-  test('a lesson by taps', async ({ page, site }) => {
+  test('a lesson works by touch', async ({ page, site }) => {
     await page.goto(`${site}#lesson=why-a-majority&motion=reduced`)
-    await told(page)
+    await waitForStep(page)
     for (let i = 0; i < 3; i++) {
       await next(page).tap()
-      await told(page)
+      await waitForStep(page)
     }
     const choices = page.getByRole('group', { name: '选项' }).getByRole('button')
     const story = page.getByRole('region', { name: '讲解' })
@@ -274,20 +275,20 @@ test.describe('on a phone, in Chinese', () => {
     await choices.nth(0).tap()
     await expect(story).toContainText('不对：都返回成功')
 
-    await test.step('a phone on its side shows the picture beside the words', async () => {
+    await test.step('a phone in landscape shows the stage beside the caption', async () => {
       await page.setViewportSize({ width: 844, height: 390 })
       await expect.poll(async () => (await page.getByRole('main').boundingBox())?.height).toBeGreaterThan(300)
       await expect(next(page)).toBeInViewport({ ratio: 1 })
       await page.setViewportSize({ width: 390, height: 844 })
     })
 
-    await test.step('whoever leaves it to play alone has a picture as large as a hand needs', async () => {
+    await test.step('leaving the lesson for the playground keeps the stage large enough for touch', async () => {
       await page.getByRole('heading', { level: 2 }).getByRole('button').tap()
       await expect(page.getByText('Esc')).toBeHidden()
       await page.getByRole('button', { name: '从这里自己玩' }).tap()
       await expect(story).toHaveCount(0)
-      const picture = await page.getByRole('main').boundingBox()
-      expect(picture?.height).toBeGreaterThan(280)
+      const stageBox = await page.getByRole('main').boundingBox()
+      expect(stageBox?.height).toBeGreaterThan(280)
     })
   })
 })
@@ -296,26 +297,23 @@ for (const [lang, see, code] of [
   ['en', 'See it happen', 'The code that decided'],
   ['zh', '看演示', '做出决定的代码'],
 ] as const) {
-  test(`a why-card shows the code that decided, and opens the scene that shows the same thing happen (${lang})`, async ({
-    page,
-    site,
-  }) => {
+  test(`a why-card shows the deciding code and opens a demo scene (${lang})`, async ({ page, site }) => {
     await page.goto(`${site}#seed=12&t=1.4s&play=0&motion=reduced&lang=${lang}`)
-    // Of a sentence in the narration.
+    // Wait for the why button of a caption in the narration.
     await page.getByRole('button', { name: /\bw$/ }).waitFor()
     await page.keyboard.press('w')
     await page.getByRole('article').getByRole('button', { name: code }).click()
     await expect(page.getByRole('article').getByRole('figure')).toContainText('this.matchTerm(at)true')
     await page.getByRole('article').getByRole('button', { name: see }).click()
-    await told(page)
+    await waitForStep(page)
     await expect(page).toHaveURL(new RegExp(`#scene=[\\w-]+&lang=${lang}&motion=reduced$`))
     await expect(page.getByRole('article')).toHaveCount(0)
   })
 }
 
-test('a scene and an exercise of the same name are two addresses', async ({ page, site }) => {
+test('a scene and an exercise with the same id have separate URLs', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders&motion=reduced`)
-  await told(page)
+  await waitForStep(page)
   await page.evaluate(() => (location.hash = '#exercise=two-leaders'))
   await expect(page.locator('[data-exercise=trying]')).toBeVisible()
 })

@@ -5,41 +5,41 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-import { bytesSource } from '../src/base/byte-source.ts'
-import { filesIn } from '../src/etcd/datadir/inspect.ts'
-import { DIST, expect, test } from './site.ts'
+import { sourceFromBytes } from '../src/base/byte-source.ts'
+import { expandArchive } from '../src/etcd/datadir/inspect.ts'
+import { DIST_DIR, expect, test } from './site.ts'
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/datadir/', import.meta.url))
 const SAMPLES = ['a-single', 'b-three', 'c-snapshots', 'c2-two-segments']
 
-function lens(page: Page): Locator {
+function inspectPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Inspect', exact: true })
 }
 
-/** A still cluster with the lens open. */
-async function openLens(page: Page, address: string): Promise<void> {
-  await page.goto(`${address}#v=1&seed=7&t=3s&play=0&lens=inspect`)
-  await expect(lens(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
+/** Opens a paused cluster with the Inspect panel showing. */
+async function openInspectPanel(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}#v=1&seed=7&t=3s&play=0&lens=inspect`)
+  await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 }
 
-/** As the pointer drops it: the event with the file in it, wherever on the lens. */
+/** Simulates dropping a file on the Inspect panel. */
 async function drop(page: Page, name: string, bytes: Uint8Array): Promise<void> {
   const data = await page.evaluateHandle(
-    ({ called, base64 }) => {
+    ({ fileName, base64 }) => {
       const transfer = new DataTransfer()
       const binary = atob(base64)
       const content = Uint8Array.from(binary, (character) => character.charCodeAt(0))
-      transfer.items.add(new File([content], called))
+      transfer.items.add(new File([content], fileName))
       return transfer
     },
-    { called: name, base64: Buffer.from(bytes).toString('base64') },
+    { fileName: name, base64: Buffer.from(bytes).toString('base64') },
   )
-  await lens(page).dispatchEvent('drop', { dataTransfer: data })
+  await inspectPanel(page).dispatchEvent('drop', { dataTransfer: data })
 }
 
-/** One sample's files without the zeros of preallocation: small enough for every browser test. */
-function filesOf(sample: string): readonly { readonly path: string; readonly bytes: Uint8Array }[] {
-  const files = filesIn(sample, bytesSource(readFileSync(`${FIXTURES}${sample}.tar.gz`)))
+/** Returns the files of a sample data dir, with the WAL's preallocated zeros trimmed to keep browser tests fast. */
+function readSampleFiles(sample: string): readonly { readonly path: string; readonly bytes: Uint8Array }[] {
+  const files = expandArchive(sample, sourceFromBytes(readFileSync(`${FIXTURES}${sample}.tar.gz`)))
   if (!files.ok) throw new Error(files.error)
   return files.value.map(({ path, source }) => ({
     path,
@@ -47,10 +47,10 @@ function filesOf(sample: string): readonly { readonly path: string; readonly byt
   }))
 }
 
-/** The files as a directory on this machine, for a file dialog. */
-async function directoryOf(sample: string): Promise<string> {
+/** Writes a sample's files to a temporary directory for the file chooser, and returns its path. */
+async function extractSample(sample: string): Promise<string> {
   const root = await mkdtemp(join(tmpdir(), 'etcdscope-inspect-'))
-  for (const { path, bytes } of filesOf(sample)) {
+  for (const { path, bytes } of readSampleFiles(sample)) {
     const target = join(root, path)
     await mkdir(join(target, '..'), { recursive: true })
     await writeFile(target, bytes)
@@ -59,66 +59,65 @@ async function directoryOf(sample: string): Promise<string> {
 }
 
 for (const sample of SAMPLES) {
-  test(`${sample}, dropped on the lens, shows what a real etcd made of it`, async ({ page, site }) => {
+  test(`dropping ${sample} shows the revision at which real etcd started`, async ({ page, site }) => {
     const { verdict } = JSON.parse(readFileSync(`${FIXTURES}${sample}.expected.json`, 'utf8')) as {
       verdict: { boots: boolean; after_boot: { revision: number } }
     }
     expect(verdict.boots).toBe(true)
-    await openLens(page, site)
+    await openInspectPanel(page, site)
     await drop(page, `${sample}.tar.gz`, readFileSync(`${FIXTURES}${sample}.tar.gz`))
-    const card = lens(page).getByRole('article', { name: 'Verdict' })
+    const card = inspectPanel(page).getByRole('article', { name: 'Verdict' })
     await expect(card).toContainText(`starts, at revision ${verdict.after_boot.revision}`, {
       timeout: 60_000,
     })
   })
 }
 
-test('a directory is chosen, its records are walked by keyboard, and it is all given back', async ({
-  page,
-  site,
-}) => {
-  const root = await directoryOf('b-three')
-  await openLens(page, site)
+test('a directory can be opened, browsed by keyboard and closed again', async ({ page, site }) => {
+  const root = await extractSample('b-three')
+  await openInspectPanel(page, site)
   const [chooser] = await Promise.all([
     page.waitForEvent('filechooser'),
-    lens(page).getByRole('button', { name: 'Choose a directory' }).press('Enter'),
+    inspectPanel(page).getByRole('button', { name: 'Choose a directory' }).press('Enter'),
   ])
   await chooser.setFiles(root)
-  await expect(lens(page).getByRole('article', { name: 'Verdict' })).toContainText('start on these disks')
-  await expect(lens(page).getByText('The CRC chain holds')).toBeVisible()
+  await expect(inspectPanel(page).getByRole('article', { name: 'Verdict' })).toContainText(
+    'start on these disks',
+  )
+  await expect(inspectPanel(page).getByText('The CRC chain holds')).toBeVisible()
 
-  await lens(page).getByRole('button', { name: 'Records' }).press('Enter')
-  const grid = lens(page).getByRole('grid')
+  await inspectPanel(page).getByRole('button', { name: 'Records' }).press('Enter')
+  const grid = inspectPanel(page).getByRole('grid')
   await expect(grid.getByRole('row').nth(3)).toBeVisible()
   await grid.focus()
   await page.keyboard.press('End')
   const last = grid.getByRole('row', { selected: true })
   await expect(last).toHaveCount(1)
-  await expect(lens(page).getByText('the chain holds')).toBeVisible()
-  await lens(page).getByLabel('Kind').selectOption('v3:put')
-  await expect(lens(page).getByRole('status')).toContainText(/^\d+ of \d+ records$/)
+  await expect(inspectPanel(page).getByText('the chain holds')).toBeVisible()
+  await inspectPanel(page).getByLabel('Kind').selectOption('v3:put')
+  await expect(inspectPanel(page).getByRole('status')).toContainText(/^\d+ of \d+ records$/)
   await expect(grid.getByRole('row').nth(1)).toContainText('v3:put')
 
-  await lens(page).getByRole('button', { name: 'Compare' }).press('Enter')
-  await expect(lens(page).getByText('they hold the same entries')).toBeVisible()
-  await expect(lens(page).getByText('Held by a majority (2 of 3): up to index 24.')).toBeVisible()
+  await inspectPanel(page).getByRole('button', { name: 'Compare' }).press('Enter')
+  await expect(inspectPanel(page).getByText('they hold the same entries')).toBeVisible()
+  await expect(inspectPanel(page).getByText('Held by a majority (2 of 3): up to index 24.')).toBeVisible()
 
-  await lens(page).getByRole('button', { name: 'Close files' }).press('Enter')
-  await expect(lens(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
+  await inspectPanel(page).getByRole('button', { name: 'Close files' }).press('Enter')
+  await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
   await rm(root, { recursive: true })
 })
 
-test('a flipped byte, a torn tail, rubbish, a cut archive and 50 MB of zeros are each told, and the cluster runs on', async ({
+test('a flipped byte, a torn tail, garbage, a truncated archive and 50 MB of zeros are each reported, and the cluster keeps running', async ({
   page,
   site,
 }) => {
-  await openLens(page, site)
+  await openInspectPanel(page, site)
   const name = '0000000000000000-0000000000000000.wal'
   const wal =
-    filesOf('a-single')
+    readSampleFiles('a-single')
       .find(({ path }) => path.endsWith(name))
       ?.bytes.slice() ?? new Uint8Array(0)
-  const card = lens(page).getByRole('article', { name: 'Verdict' })
+  const card = inspectPanel(page).getByRole('article', { name: 'Verdict' })
 
   const flipped = wal.slice()
   flipped[2900] = (flipped[2900] ?? 0) ^ 0x40
@@ -127,37 +126,37 @@ test('a flipped byte, a torn tail, rubbish, a cut archive and 50 MB of zeros are
 
   await drop(page, name, wal.slice(0, 5484))
   await expect(card).toContainText('after it cut off a torn tail')
-  await expect(lens(page).getByText('The last write is torn at offset 5472')).toBeVisible()
+  await expect(inspectPanel(page).getByText('The last write is torn at offset 5472')).toBeVisible()
 
   await drop(page, 'db', new Uint8Array(9000).fill(7))
   await expect(card).toContainText('db is not a db of etcd: invalid database')
 
   const archive = readFileSync(`${FIXTURES}a-single.tar.gz`)
   await drop(page, 'cut.tar.gz', archive.subarray(0, 20_000))
-  await expect(lens(page).getByRole('alert')).toContainText('the archive ends inside a file')
+  await expect(inspectPanel(page).getByRole('alert')).toContainText('the archive ends inside a file')
 
-  const transfer = await page.evaluateHandle((called) => {
+  const transfer = await page.evaluateHandle((fileName) => {
     const data = new DataTransfer()
-    data.items.add(new File([new Uint8Array(50_000_000)], called))
+    data.items.add(new File([new Uint8Array(50_000_000)], fileName))
     return data
   }, name)
-  await lens(page).dispatchEvent('drop', { dataTransfer: transfer })
+  await inspectPanel(page).dispatchEvent('drop', { dataTransfer: transfer })
   await expect(card).toContainText('holds no record: it begins with zeros', { timeout: 30_000 })
 
   await page.getByRole('contentinfo').getByRole('button', { name: 'Play', exact: true }).click()
   await expect(page.getByText('00:03.000')).toBeHidden()
 })
 
-test('while files are open there are no links and no messages, and closing gives them back', async ({
+test('links and the postMessage API are disabled while files are open, and work again after closing them', async ({
   page,
   site,
 }) => {
-  await openLens(page, site)
-  const db = filesOf('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
+  await openInspectPanel(page, site)
+  const db = readSampleFiles('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
   await drop(page, 'db', db)
-  await expect(lens(page).getByRole('button', { name: 'Close files' })).toBeVisible()
-  await expect(lens(page).getByText('nothing leaves this tab')).toBeVisible()
-  const ask = (): Promise<unknown> =>
+  await expect(inspectPanel(page).getByRole('button', { name: 'Close files' })).toBeVisible()
+  await expect(inspectPanel(page).getByText('nothing leaves this tab')).toBeVisible()
+  const send = (): Promise<unknown> =>
     page.evaluate(
       () =>
         new Promise((done) => {
@@ -173,7 +172,7 @@ test('while files are open there are no links and no messages, and closing gives
           inner.document.body.append(script)
         }),
     )
-  expect(await ask()).toEqual({ etcdscope: 1, id: 1, error: 'private data open' })
+  expect(await send()).toEqual({ etcdscope: 1, id: 1, error: 'private data open' })
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByText('Links are off: files of yours are open in Inspect')).toBeVisible()
   const link = await page.evaluate(() => {
@@ -185,33 +184,33 @@ test('while files are open there are no links and no messages, and closing gives
   })
   expect(link).toContain('private data open')
 
-  await lens(page).getByRole('button', { name: 'Close files' }).click()
-  await expect(lens(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
-  expect(await ask()).toHaveProperty('result')
+  await inspectPanel(page).getByRole('button', { name: 'Close files' }).click()
+  await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
+  expect(await send()).toHaveProperty('result')
 })
 
-test('files are read where the page is itself a file', async ({ page }) => {
-  await openLens(page, `${pathToFileURL(DIST).href}index.html`)
-  const db = filesOf('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
+test('files can be inspected when the page is loaded from a file: URL', async ({ page }) => {
+  await openInspectPanel(page, `${pathToFileURL(DIST_DIR).href}index.html`)
+  const db = readSampleFiles('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
   await drop(page, 'db', db)
-  await expect(lens(page).getByText('app/')).toBeHidden()
-  await lens(page).getByRole('button', { name: 'Space' }).click()
-  await expect(lens(page).getByText('app/', { exact: true })).toBeVisible()
+  await expect(inspectPanel(page).getByText('app/')).toBeHidden()
+  await inspectPanel(page).getByRole('button', { name: 'Space' }).click()
+  await expect(inspectPanel(page).getByText('app/', { exact: true })).toBeVisible()
 })
 
-test('a data dir is replayed in the lab: its members, a leader, its keys in the console; it is private, and can be saved and opened again', async ({
+test('a data dir opens as a running cluster with its members and keys, which cannot be shared but can be saved and reopened', async ({
   page,
   site,
 }) => {
-  await openLens(page, site)
+  await openInspectPanel(page, site)
   await drop(page, 'b-three.tar.gz', readFileSync(`${FIXTURES}b-three.tar.gz`))
-  const replay = lens(page).getByRole('region', { name: 'Replay in the lab' })
+  const replay = inspectPanel(page).getByRole('region', { name: 'Replay in the lab' })
   await expect(replay).toContainText('The files become the run that is shown', { timeout: 60_000 })
-  await lens(page).getByRole('button', { name: 'Open in the lab: 3.4' }).click()
+  await inspectPanel(page).getByRole('button', { name: 'Open in the lab: 3.4' }).click()
   for (const name of ['m1', 'm2', 'm3'])
     await expect(page.getByRole('button', { name: new RegExp(`^${name}, `) })).toBeVisible()
   await expect(page.getByRole('button', { name: /^m\d, leader, term/ })).toBeVisible({ timeout: 60_000 })
-  const ask = (line: string): Promise<{ stdout: string; exit: number }> =>
+  const send = (line: string): Promise<{ stdout: string; exit: number }> =>
     page.evaluate(
       (text) =>
         (
@@ -221,7 +220,7 @@ test('a data dir is replayed in the lab: its members, a leader, its keys in the 
         ).etcdscope.act(text),
       line,
     )
-  expect(await ask('etcdctl endpoint hashkv')).toMatchObject({ exit: 0 })
+  expect(await send('etcdctl endpoint hashkv')).toMatchObject({ exit: 0 })
 
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByText('this run stands on them, and a link would not hold them')).toBeVisible()
@@ -238,60 +237,64 @@ test('a data dir is replayed in the lab: its members, a leader, its keys in the 
   await expect(page.getByRole('region', { name: 'Console', exact: true })).toContainText('term up')
 
   await page.goto('about:blank')
-  await openLens(page, site)
+  await openInspectPanel(page, site)
   await drop(page, file.suggestedFilename(), saved)
   await expect(page.getByRole('button', { name: /^m2, / })).toBeVisible()
 })
 
-test('one member of three starts alone with --force-new-cluster; a damaged one ends with its own last words', async ({
+test('one member of three starts alone with --force-new-cluster, and a corrupted member exits with etcd’s fatal error', async ({
   page,
   site,
 }) => {
-  const only = filesOf('b-three').filter(({ path }) => path.includes('m2/'))
+  const only = readSampleFiles('b-three').filter(({ path }) => path.includes('m2/'))
   const root = await mkdtemp(join(tmpdir(), 'etcdscope-alone-'))
   for (const { path, bytes } of only) {
     await mkdir(join(root, path, '..'), { recursive: true })
     await writeFile(join(root, path), bytes)
   }
-  await openLens(page, site)
+  await openInspectPanel(page, site)
   const [chooser] = await Promise.all([
     page.waitForEvent('filechooser'),
-    lens(page).getByRole('button', { name: 'Choose a directory' }).press('Enter'),
+    inspectPanel(page).getByRole('button', { name: 'Choose a directory' }).press('Enter'),
   ])
   await chooser.setFiles(root)
-  await expect(lens(page).getByRole('heading', { level: 2 })).toHaveText('This member alone answers nobody.')
-  const replay = lens(page).getByRole('region', { name: 'Replay in the lab' })
+  await expect(inspectPanel(page).getByRole('heading', { level: 2 })).toHaveText(
+    'This member alone answers nobody.',
+  )
+  const replay = inspectPanel(page).getByRole('region', { name: 'Replay in the lab' })
   await expect(replay.getByLabel('Who starts')).toHaveValue('0')
-  await lens(page).getByRole('button', { name: 'Open in the lab: 3.4' }).press('Enter')
+  await inspectPanel(page).getByRole('button', { name: 'Open in the lab: 3.4' }).press('Enter')
   await expect(page.getByRole('button', { name: /^m2, leader, term/ })).toBeVisible({ timeout: 60_000 })
 
-  const way = lens(page).getByRole('region', { name: 'The way back, step by step' })
-  await expect(way).toContainText('it ends with 3 members, revision 15 and 12 keys')
-  await way.getByRole('button', { name: 'Play it in the lab' }).press('Enter')
+  const recoveryPlan = inspectPanel(page).getByRole('region', { name: 'The way back, step by step' })
+  await expect(recoveryPlan).toContainText('it ends with 3 members, revision 15 and 12 keys')
+  await recoveryPlan.getByRole('button', { name: 'Play it in the lab' }).press('Enter')
   await expect(page.getByRole('button', { name: /^m1, follower, term/ })).toBeVisible({ timeout: 60_000 })
   await rm(root, { recursive: true })
 
   const name = '0000000000000000-0000000000000000.wal'
   const flipped =
-    filesOf('a-single')
+    readSampleFiles('a-single')
       .find(({ path }) => path.endsWith(name))
       ?.bytes.slice() ?? new Uint8Array(0)
   flipped[2900] = (flipped[2900] ?? 0) ^ 0x40
   await drop(page, name, flipped)
-  await expect(lens(page).getByRole('article', { name: 'Verdict' })).toContainText('walpb: crc mismatch')
-  await lens(page).getByRole('button', { name: 'Open in the lab: 3.4' }).click()
+  await expect(inspectPanel(page).getByRole('article', { name: 'Verdict' })).toContainText(
+    'walpb: crc mismatch',
+  )
+  await inspectPanel(page).getByRole('button', { name: 'Open in the lab: 3.4' }).click()
   await expect(page.getByText('walpb: crc mismatch').first()).toBeVisible()
   await expect(page.getByRole('button', { name: /^solo, down/ })).toBeVisible()
 })
 
-test('before an upgrade: 3.7 would die on this disk, the lab shows how, and how a snapshot by 3.6 heals it', async ({
+test('the upgrade check predicts that 3.7 panics on this data dir, reproduces it, and shows that a snapshot on 3.6 fixes it', async ({
   page,
   site,
 }) => {
   const archive = fileURLToPath(new URL('../tests/fixtures/upgrade/g-35-to-36.tar.gz', import.meta.url))
-  await openLens(page, site)
+  await openInspectPanel(page, site)
   await drop(page, 'g-35-to-36.tar.gz', readFileSync(archive))
-  const card = lens(page).getByRole('article', { name: 'Verdict' })
+  const card = inspectPanel(page).getByRole('article', { name: 'Verdict' })
   await expect(card.getByRole('heading', { level: 2 })).toHaveText(
     '3.6 starts on this disk. 3.7.0 to 3.7.3 would die on it.',
     { timeout: 60_000 },
@@ -314,22 +317,22 @@ test('before an upgrade: 3.7 would die on this disk, the lab shows how, and how 
   await expect(page).toHaveURL(/#v=1&lens=inspect$/)
 })
 
-test('a pasted endpoint status is drawn, and rehearsed with its own names, leader and lag', async ({
+test('pasted endpoint status output is visualized and reproduced with the same names, leader and lag', async ({
   page,
   site,
 }) => {
-  await openLens(page, site)
-  await lens(page).getByLabel('Or paste what you have')
+  await openInspectPanel(page, site)
+  await inspectPanel(page).getByLabel('Or paste what you have')
     .fill(`10.0.0.1:2379, 8e9e05c52164694d, 3.5.33, 25 kB, false, false, 4, 930, 930,
 10.0.0.2:2379, 91bc3c398fb3c146, 3.5.33, 25 kB, true, false, 4, 942, 942,
 Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
 91bc3c398fb3c146, started, east, http://10.0.0.2:2380, http://10.0.0.2:2379, false`)
-  await lens(page).getByRole('button', { name: 'Read it' }).click()
-  await expect(lens(page).getByRole('heading', { level: 2 })).toHaveText(
+  await inspectPanel(page).getByRole('button', { name: 'Read it' }).click()
+  await expect(inspectPanel(page).getByRole('heading', { level: 2 })).toHaveText(
     'east leads, and nobody more may fail.',
   )
-  await expect(lens(page).getByRole('listitem').first()).toContainText('12 entries behind')
-  await lens(page).getByRole('button', { name: 'Rehearse on this cluster' }).click()
+  await expect(inspectPanel(page).getByRole('listitem').first()).toContainText('12 entries behind')
+  await inspectPanel(page).getByRole('button', { name: 'Rehearse on this cluster' }).click()
   await expect(page.getByRole('button', { name: /^east, leader/ })).toBeVisible()
   await expect(page.getByRole('button', { name: /^m3, down/ })).toBeVisible()
 
@@ -340,7 +343,7 @@ Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
   await expect(page).toHaveURL(/#v=1&lens=inspect$/)
 })
 
-test('text is pasted anywhere on the lens, and what is typed outlives another size of the window', async ({
+test('text can be pasted anywhere on the panel, and typed text survives a window resize', async ({
   page,
   site,
 }) => {
@@ -350,10 +353,10 @@ test('text is pasted anywhere on the lens, and what is typed outlives another si
       clipboardData.setData('text', pasted)
       document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
     }, text)
-  await openLens(page, site)
-  const box = lens(page).getByLabel('Or paste what you have')
+  await openInspectPanel(page, site)
+  const box = inspectPanel(page).getByLabel('Or paste what you have')
   await paste('nothing that etcd says')
-  await expect(lens(page).getByRole('alert')).toBeVisible()
+  await expect(inspectPanel(page).getByRole('alert')).toBeVisible()
   await expect(box).toHaveValue('nothing that etcd says')
   await page.setViewportSize({ width: 430, height: 932 })
   await expect(box).toHaveValue('nothing that etcd says')
@@ -361,38 +364,40 @@ test('text is pasted anywhere on the lens, and what is typed outlives another si
   await expect(box).toHaveValue('nothing that etcd says')
   await box.fill('')
   await paste('etcdserver: mvcc: database space exceeded')
-  await expect(lens(page).getByRole('heading', { name: /quota/ })).toBeVisible()
+  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
 
   await page.getByRole('tab', { name: 'Guide' }).click()
   await page.getByRole('searchbox').fill('disk full')
   await page.setViewportSize({ width: 430, height: 932 })
   await expect(page.getByRole('searchbox')).toHaveValue('disk full')
   await page.getByRole('button', { name: 'Inspect it' }).click()
-  await expect(lens(page).getByRole('heading', { name: /quota/ })).toBeVisible()
+  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
 })
 
-test('what was opened stays as it was left, while another lens or another thing is looked at', async ({
+test('opened files keep their view state while another panel or another input is shown', async ({
   page,
   site,
 }) => {
-  await openLens(page, site)
-  const db = filesOf('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
+  await openInspectPanel(page, site)
+  const db = readSampleFiles('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
   await drop(page, 'db', db)
-  await lens(page).getByRole('button', { name: 'Space' }).click()
-  const space = lens(page).getByText('app/', { exact: true })
+  await inspectPanel(page).getByRole('button', { name: 'Space' }).click()
+  const space = inspectPanel(page).getByText('app/', { exact: true })
   await expect(space).toBeVisible()
   await page.getByRole('tab', { name: 'Console' }).click()
   await page.getByRole('tab', { name: 'Inspect' }).click()
   await expect(space).toBeVisible()
 
-  await lens(page).getByRole('button', { name: 'Open another' }).click()
-  await lens(page).getByLabel('Or paste what you have').fill('etcdserver: mvcc: database space exceeded')
-  await lens(page).getByRole('button', { name: 'Read it' }).click()
-  await expect(lens(page).getByRole('heading', { name: /quota/ })).toBeVisible()
-  await lens(page).getByLabel('What is open').selectOption('db')
+  await inspectPanel(page).getByRole('button', { name: 'Open another' }).click()
+  await inspectPanel(page)
+    .getByLabel('Or paste what you have')
+    .fill('etcdserver: mvcc: database space exceeded')
+  await inspectPanel(page).getByRole('button', { name: 'Read it' }).click()
+  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
+  await inspectPanel(page).getByLabel('What is open').selectOption('db')
   await expect(space).toBeVisible()
-  await lens(page).getByRole('button', { name: 'Close files' }).click()
-  await expect(lens(page).getByRole('heading', { name: /quota/ })).toBeVisible()
-  await lens(page).getByRole('button', { name: 'Close the text' }).click()
-  await expect(lens(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
+  await inspectPanel(page).getByRole('button', { name: 'Close files' }).click()
+  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
+  await inspectPanel(page).getByRole('button', { name: 'Close the text' }).click()
+  await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 })

@@ -1,19 +1,19 @@
 import type { Page } from '@playwright/test'
 
 import {
-  advance,
-  entries,
-  factsOf,
-  leadersOf,
-  member,
-  members,
-  newLeader,
-  opensElsewhere,
+  advanceTime,
+  logEntries,
+  readMemberStatuses,
+  readLeaders,
+  memberButton,
+  memberButtons,
+  waitForLeader,
+  openSharedLink,
   tabTo,
-} from './hands.ts'
+} from './user-actions.ts'
 import { expect, test } from './site.ts'
 
-/** The story by keyboard alone: no pointer touches the page. */
+/** Tests the main user flow with the keyboard only. */
 
 /** Presses Space on the timeline, and expects the button to read `then`. */
 async function playOrPause(page: Page, then: 'Play' | 'Pause'): Promise<void> {
@@ -21,7 +21,7 @@ async function playOrPause(page: Page, then: 'Play' | 'Pause'): Promise<void> {
   await expect(page.getByRole('contentinfo').getByRole('button', { name: then, exact: true })).toBeVisible()
 }
 
-/** Writes from the client port: Tab to it, Enter, Tab from field to field, Enter. */
+/** Puts a key through the client card, using only the keyboard. */
 async function write(page: Page, key: string, value: string, to: string | null = null): Promise<void> {
   const form = page.getByRole('form', { name: /you/ })
   if (!(await form.isVisible())) {
@@ -39,45 +39,47 @@ async function write(page: Page, key: string, value: string, to: string | null =
   await page.keyboard.press('Control+a')
   await page.keyboard.type(value)
   await page.keyboard.press('Enter')
-  await advance(page, 0.5)
+  await advanceTime(page, 0.5)
 }
 
-test('the whole story by keyboard alone: crash, write, partition, a stuck write struck, undo, back, and a link', async ({
+test('the main flow works by keyboard: crash, write, partition, undo, truncation of an uncommitted write, rewind and share', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&play=0`)
-  const first = await newLeader(page)
+  const first = await waitForLeader(page)
 
-  await test.step('crash the leader: its number selects it, k kills it', async () => {
+  await test.step('the leader’s number key selects it, and k crashes it', async () => {
     await tabTo(page, /^n\d, /)
     await page.keyboard.press(first.slice(1))
-    await expect(member(page, first)).toBeFocused()
-    await expect(member(page, first)).toHaveAttribute('aria-pressed', 'true')
+    await expect(memberButton(page, first)).toBeFocused()
+    await expect(memberButton(page, first)).toHaveAttribute('aria-pressed', 'true')
     await page.keyboard.press('k')
-    await expect(member(page, first)).toHaveAccessibleName(/, down/)
+    await expect(memberButton(page, first)).toHaveAccessibleName(/, down/)
   })
-  await advance(page, 3)
-  const second = await newLeader(page, [first])
+  await advanceTime(page, 3)
+  const second = await waitForLeader(page, [first])
 
-  await test.step('write to the client', async () => {
+  await test.step('write a key from the client card', async () => {
     await write(page, 'tea', 'green')
-    await expect.poll(() => entries(page, 'tea=green').count()).toBe(4)
+    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(4)
     await page.keyboard.press('Escape')
   })
 
-  await test.step('k brings the crashed member back, and it catches up', async () => {
+  await test.step('k restarts the crashed member, and it catches up', async () => {
     await tabTo(page, /^n\d, /)
     await page.keyboard.press(first.slice(1))
     await page.keyboard.press('k')
-    await advance(page, 2)
-    await expect.poll(() => entries(page, 'tea=green').count()).toBe(5)
+    await advanceTime(page, 2)
+    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(5)
   })
 
-  await test.step('the member that Tab leads to is the one that k crashes, and brings back', async () => {
-    const steps = (await factsOf(page)).findIndex(({ name, role }) => role === 'follower' && name !== first)
-    const other = members(page).nth(steps)
-    await members(page).first().focus()
+  await test.step('k crashes and restarts the member that has focus', async () => {
+    const steps = (await readMemberStatuses(page)).findIndex(
+      ({ name, role }) => role === 'follower' && name !== first,
+    )
+    const other = memberButtons(page).nth(steps)
+    await memberButtons(page).first().focus()
     for (let i = 0; i < steps; i++) await page.keyboard.press('Tab')
     await expect(other).toBeFocused()
     await page.keyboard.press('k')
@@ -85,10 +87,10 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await expect(other).toHaveAttribute('aria-pressed', 'true')
     await page.keyboard.press('k')
     await expect(other).not.toHaveAccessibleName(/, down/)
-    await advance(page, 2)
+    await advanceTime(page, 2)
   })
 
-  await test.step('partition: p, digits, Enter', async () => {
+  await test.step('p, member numbers and Enter create a partition', async () => {
     await tabTo(page, /^n\d, /)
     await page.keyboard.press('p')
     await page.keyboard.press(second.slice(1))
@@ -96,38 +98,38 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await page.keyboard.press('Enter')
   })
 
-  await test.step('a write to the leader that is cut off stays stuck; the others elect another', async () => {
+  await test.step('a write to the partitioned leader stays uncommitted, and the majority elects a new leader', async () => {
     await write(page, 'stuck', 'here', second)
-    await expect(entries(page, 'stuck=here').first()).toBeVisible()
-    await advance(page, 3)
-    await newLeader(page, [first, second])
+    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await advanceTime(page, 3)
+    await waitForLeader(page, [first, second])
   })
-  const third = await newLeader(page, [first, second])
+  const third = await waitForLeader(page, [first, second])
 
-  await test.step('undo takes the write back, redo brings it again', async () => {
+  await test.step('undo removes the write, and redo restores it', async () => {
     await page.keyboard.press('Escape')
     await page.keyboard.press('Control+z')
-    await expect(entries(page, 'stuck=here')).toHaveCount(0)
+    await expect(logEntries(page, 'stuck=here')).toHaveCount(0)
     await page.keyboard.press('Control+Shift+Z')
-    await advance(page, 3)
-    await expect(entries(page, 'stuck=here').first()).toBeVisible()
-    await advance(page, 3)
-    await newLeader(page, [first, second])
+    await advanceTime(page, 3)
+    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await advanceTime(page, 3)
+    await waitForLeader(page, [first, second])
   })
 
-  await test.step('the majority writes on; after healing the stuck entry is struck', async () => {
+  await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
     await write(page, 'shape', 'round', third)
-    await expect.poll(() => entries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(3)
     await page.keyboard.press('Escape')
     await tabTo(page, /^Heal$/)
     await page.keyboard.press('Enter')
-    await advance(page, 3)
-    await expect.poll(() => entries(page, 'shape=round').count()).toBe(5)
-    await expect(entries(page, 'stuck=here')).toHaveCount(0)
-    await expect.poll(async () => (await leadersOf(page)).length).toBe(1)
+    await advanceTime(page, 3)
+    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(5)
+    await expect(logEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 
-  await test.step('the list of keys opens and closes; Home goes back to the start', async () => {
+  await test.step('the shortcuts dialog opens and closes, and Home seeks to the start', async () => {
     await tabTo(page, /^n\d, /)
     await page.keyboard.press('?')
     await expect(page.getByRole('dialog', { name: 'Keys, signs and settings' })).toBeVisible()
@@ -137,12 +139,12 @@ test('the whole story by keyboard alone: crash, write, partition, a stuck write 
     await playOrPause(page, 'Pause')
     await playOrPause(page, 'Play')
     await page.keyboard.press('Home')
-    await expect(members(page).first()).toHaveAccessibleName(/term 1/)
+    await expect(memberButtons(page).first()).toHaveAccessibleName(/term 1/)
   })
 
-  await test.step('their link opens on the same moment elsewhere', async () => {
+  await test.step('the shared link opens the same moment in another page', async () => {
     await tabTo(page, /^Share$/)
     await page.keyboard.press('Enter')
-    await opensElsewhere(page)
+    await openSharedLink(page)
   })
 })

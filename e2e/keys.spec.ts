@@ -1,73 +1,73 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
-import { advance, newLeader, tabTo } from './hands.ts'
+import { advanceTime, waitForLeader, tabTo } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
-/** The Keys lens: keys, revisions, the read line, compaction, watches, and the file's pages. */
+/** Tests the Keys panel: revisions, historical reads, compaction, watches and the pages of the db file. */
 
 const RUN = 'v=1&seed=7&members=3&set.workload=0&t=3s&play=0&lens=keys'
 
-function lens(page: Page): Locator {
+function keysPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Keys' })
 }
 
 function lane(page: Page, key: string): Locator {
-  return lens(page).getByRole('listbox', { name: `Revisions of ${key}` })
+  return keysPanel(page).getByRole('listbox', { name: `Revisions of ${key}` })
 }
 
 function row(page: Page, key: string): Locator {
-  return lens(page)
+  return keysPanel(page)
     .getByRole('row')
     .filter({ has: page.getByRole('rowheader', { name: key, exact: true }) })
 }
 
 function readLine(page: Page): Locator {
-  return lens(page).getByRole('slider', { name: 'Read line' })
+  return keysPanel(page).getByRole('slider', { name: 'Read line' })
 }
 
 function reply(page: Page): Locator {
-  return lens(page).getByRole('group', { name: 'Last answer' })
+  return keysPanel(page).getByRole('group', { name: 'Last answer' })
 }
 
-/** What the read column says of a key; beside the value, where there is room, when it was made and changed. */
-const reads = (value: string): RegExp => new RegExp(`^${value}(create \\d+ · mod \\d+)?$`)
+/** Matches a cell of the read column: the value, followed by its create and mod revisions if there is room for them. */
+const readCellPattern = (value: string): RegExp => new RegExp(`^${value}(create \\d+ · mod \\d+)?$`)
 
-async function ready(page: Page, site: string): Promise<void> {
+async function openKeysPanel(page: Page, site: string): Promise<void> {
   await page.goto(`${site}#${RUN}`)
-  await newLeader(page)
-  await expect(lens(page).getByText(/^No key yet/)).toBeVisible()
+  await waitForLeader(page)
+  await expect(keysPanel(page).getByText(/^No key yet/)).toBeVisible()
 }
 
-/** Sends from the lens's form, and waits for the answer. */
-async function ask(
+/** Sends a request from the panel's form and waits until the response matches `expected`. */
+async function sendRequest(
   page: Page,
   verb: string,
   fields: Readonly<Record<string, string>>,
-  answer: RegExp,
+  expected: RegExp,
 ): Promise<void> {
-  const form = lens(page).getByRole('form')
+  const form = keysPanel(page).getByRole('form')
   await form.getByRole('combobox', { name: 'What to ask' }).selectOption(verb)
   for (const [name, text] of Object.entries(fields)) await form.getByRole('textbox', { name }).fill(text)
   await form.getByRole('button', { name: 'Send' }).click()
-  await advance(page, 1)
-  await expect(reply(page).getByRole('status')).toHaveText(answer)
+  await advanceTime(page, 1)
+  await expect(reply(page).getByRole('status')).toHaveText(expected)
 }
 
 async function put(page: Page, key: string, value: string): Promise<void> {
-  await ask(page, 'put', { key, value }, /^OK$/)
-  await expect(row(page, key).getByRole('cell').last()).toHaveText(reads(value))
+  await sendRequest(page, 'put', { key, value }, /^OK$/)
+  await expect(row(page, key).getByRole('cell').last()).toHaveText(readCellPattern(value))
 }
 
-test('by pointer: two puts, a delete and a put are two generations; the dragged line reads the past; a compaction takes it', async ({
+test('deleting and recreating a key gives two generations, dragging the read line reads old revisions, and compaction removes them', async ({
   page,
   site,
 }) => {
-  await ready(page, site)
+  await openKeysPanel(page, site)
   await put(page, 'a', 'one')
   await put(page, 'a', 'two')
-  await ask(page, 'del', { key: 'a' }, /^1$/)
-  await expect(row(page, 'a').getByRole('cell').last()).toHaveText(reads('–'))
+  await sendRequest(page, 'del', { key: 'a' }, /^1$/)
+  await expect(row(page, 'a').getByRole('cell').last()).toHaveText(readCellPattern('–'))
   await put(page, 'a', 'three')
   await expect(lane(page, 'a').getByRole('option')).toHaveCount(4)
   await expect(lane(page, 'a').getByRole('option').nth(1)).toHaveAccessibleName(
@@ -78,7 +78,7 @@ test('by pointer: two puts, a delete and a put are two generations; the dragged 
     'revision 5: a = three, version 1',
   )
 
-  // From the newest revision back over the tombstone, to the second put.
+  // Drag the read line from the newest revision, past the tombstone, to the second put.
   const [flag, mark] = [
     await readLine(page).boundingBox(),
     await lane(page, 'a').getByRole('option').nth(1).boundingBox(),
@@ -88,33 +88,33 @@ test('by pointer: two puts, a delete and a put are two generations; the dragged 
   await page.mouse.move(mark!.x + mark!.width + 2, flag!.y + 5, { steps: 5 })
   await page.mouse.up()
   await expect(readLine(page)).toHaveAttribute('aria-valuenow', '3')
-  await expect(row(page, 'a').getByRole('cell').last()).toHaveText(reads('two'))
+  await expect(row(page, 'a').getByRole('cell').last()).toHaveText(readCellPattern('two'))
 
-  await ask(page, 'compaction', { Revision: '4' }, /^compacted revision 4$/)
-  await expect(lens(page).getByText('compacted 4', { exact: true })).toBeVisible()
-  await expect(lens(page).getByText(/required revision has been compacted$/)).toHaveText(
+  await sendRequest(page, 'compaction', { Revision: '4' }, /^compacted revision 4$/)
+  await expect(keysPanel(page).getByText('compacted 4', { exact: true })).toBeVisible()
+  await expect(keysPanel(page).getByText(/required revision has been compacted$/)).toHaveText(
     'get --rev=3 → Error: etcdserver: mvcc: required revision has been compacted',
   )
   // Since 3.5.16 a tombstone at the compacted revision survives, so that a watch from there still sees the delete.
   await expect(lane(page, 'a').getByRole('option')).toHaveCount(2)
-  await ask(page, 'compaction', { Revision: '2' }, /^Error: .*required revision has been compacted$/)
+  await sendRequest(page, 'compaction', { Revision: '2' }, /^Error: .*required revision has been compacted$/)
 
-  await ask(
+  await sendRequest(
     page,
     'watch',
     { key: 'a', 'From revision': '2' },
     /^watch was canceled \(etcdserver: mvcc: required revision has been compacted\)$/,
   )
-  await expect(lens(page).getByRole('list', { name: 'Watches' })).toContainText(
+  await expect(keysPanel(page).getByRole('list', { name: 'Watches' })).toContainText(
     'cancelled: etcdserver: mvcc: required revision has been compacted',
   )
 })
 
-test('by keyboard: put, read an older revision, choose a revision of the key, follow it into the log', async ({
+test('the keyboard can put a key, read an older revision, select a revision and jump to its log entry', async ({
   page,
   site,
 }) => {
-  await ready(page, site)
+  await openKeysPanel(page, site)
   // Sending clears the form, so the second put types its key again.
   for (const value of ['red', 'green']) {
     await tabTo(page, /^key$/)
@@ -122,24 +122,24 @@ test('by keyboard: put, read an older revision, choose a revision of the key, fo
     await page.keyboard.press('Tab')
     await page.keyboard.type(value)
     await page.keyboard.press('Enter')
-    await advance(page, 1)
-    await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(reads(value))
+    await advanceTime(page, 1)
+    await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(readCellPattern(value))
   }
 
   await tabTo(page, /^Read line$/)
   await page.keyboard.press('ArrowLeft')
   await expect(readLine(page)).toHaveAttribute('aria-valuetext', 'every key as of revision 2')
-  await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(reads('red'))
+  await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(readCellPattern('red'))
   await page.keyboard.press('End')
   await page.keyboard.press('ArrowRight')
-  await expect(lens(page).getByText(/future revision$/)).toBeVisible()
+  await expect(keysPanel(page).getByText(/future revision$/)).toBeVisible()
 
   await tabTo(page, /^Revisions of colour$/)
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('Enter')
   await expect(readLine(page)).toHaveAttribute('aria-valuenow', '2')
   // Each revision links to the entry that wrote it.
-  const link = lens(page).getByRole('button', { name: /^Show entry/ })
+  const link = keysPanel(page).getByRole('button', { name: /^Show entry/ })
   const index = Number(/\d+/.exec((await link.getAttribute('aria-label')) ?? ''))
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('Enter')
@@ -150,35 +150,40 @@ test('by keyboard: put, read an older revision, choose a revision of the key, fo
   expect(await axeViolations(page)).toEqual([])
 })
 
-test('a transaction is one revision of several keys, a lease drains, and the pages hold the same rows as the index', async ({
+test('a transaction writes several keys in one revision, a lease counts down, and the db pages have the same rows as the index', async ({
   page,
   site,
 }) => {
-  await ready(page, site)
-  const form = lens(page).getByRole('form')
+  await openKeysPanel(page, site)
+  const form = keysPanel(page).getByRole('form')
   await form.getByRole('combobox', { name: 'What to ask' }).selectOption('txn')
   await form.getByRole('group', { name: 'Then' }).getByRole('textbox', { name: 'key' }).fill('a=1 b=2 c=3')
   await form.getByRole('button', { name: 'Send' }).click()
-  await advance(page, 1)
+  await advanceTime(page, 1)
   await expect(reply(page).getByRole('status')).toContainText('SUCCESS')
   for (const key of ['a', 'b', 'c'])
     await expect(lane(page, key).getByRole('option', { name: /^revision 2:/ })).toHaveCount(1)
-  await ask(page, 'lease-grant', { 'Seconds to live': '30' }, /^lease [0-9a-f]+ granted with TTL\(30s\)$/)
-  await expect(lens(page).getByRole('list', { name: 'Leases' })).toContainText(/\d+ s of 30 left/)
+  await sendRequest(
+    page,
+    'lease-grant',
+    { 'Seconds to live': '30' },
+    /^lease [0-9a-f]+ granted with TTL\(30s\)$/,
+  )
+  await expect(keysPanel(page).getByRole('list', { name: 'Leases' })).toContainText(/\d+ s of 30 left/)
   expect(await axeViolations(page)).toEqual([])
 
-  await lens(page).getByRole('button', { name: 'Pages' }).click()
-  await expect(lens(page).getByRole('region', { name: 'B+tree of bucket key' })).toContainText(
+  await keysPanel(page).getByRole('button', { name: 'Pages' }).click()
+  await expect(keysPanel(page).getByRole('region', { name: 'B+tree of bucket key' })).toContainText(
     '3 rows in 1 leaf',
   )
-  await expect(lens(page).getByRole('rowheader', { name: '2_2' })).toBeVisible()
-  await lens(page)
+  await expect(keysPanel(page).getByRole('rowheader', { name: '2_2' })).toBeVisible()
+  await keysPanel(page)
     .getByRole('region', { name: 'treeIndex' })
     .getByRole('button', { name: 'b', exact: true })
     .click()
-  const squares = lens(page).getByRole('list', { name: 'The file, page by page' }).getByRole('listitem')
+  const squares = keysPanel(page).getByRole('list', { name: 'The file, page by page' }).getByRole('listitem')
   const counted = /(\d+) pages/.exec(
-    (await lens(page)
+    (await keysPanel(page)
       .getByText(/pages: \d+ in use/)
       .textContent()) ?? '',
   )

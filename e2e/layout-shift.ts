@@ -1,7 +1,14 @@
 import type { Page } from '@playwright/test'
 
-/** The page's cumulative layout shift when etcdscope's scripts come only after it has been painted. `came` waits for what they do. */
-export async function layoutShift(page: Page, url: string, came: () => Promise<void>): Promise<number> {
+/**
+ * Returns the page's cumulative layout shift when etcdscope's scripts load only after the first paint. `waitForScripts`
+ * must resolve once they have taken effect.
+ */
+export async function measureLayoutShift(
+  page: Page,
+  url: string,
+  waitForScripts: () => Promise<void>,
+): Promise<number> {
   const twoFrames = 'new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))'
   const painted = `new Promise((done) => new PerformanceObserver(done).observe({ type: 'paint', buffered: true })).then(() => ${twoFrames})`
   await page.route(/etcd-(scope|run)\.js$/, async (route) => {
@@ -10,7 +17,7 @@ export async function layoutShift(page: Page, url: string, came: () => Promise<v
     await route.continue()
   })
   await page.goto(url)
-  await came()
+  await waitForScripts()
   await page.evaluate(twoFrames)
   return page.evaluate<number>(`(() => {
     const watch = new PerformanceObserver(() => undefined)

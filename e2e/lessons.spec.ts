@@ -3,11 +3,14 @@ import type { Page } from '@playwright/test'
 import { expect, test } from './site.ts'
 
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
-const told = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
+const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 const choices = (page: Page) => page.getByRole('group', { name: 'Answers' }).getByRole('button')
 
 for (const parts of ['stage+narration', 'stage+log+narration'])
-  test(`in the column of a text every answer can be read: ${parts}`, async ({ page, site }) => {
+  test(`every answer is fully visible in an embed as wide as a text column: ${parts}`, async ({
+    page,
+    site,
+  }) => {
     await page.setViewportSize({ width: 688, height: 459 })
     await page.goto(`${site}#lesson=the-leader-dies&step=4&embed=${parts}&controls=play`)
     await expect(choices(page)).toHaveCount(3)
@@ -17,26 +20,30 @@ for (const parts of ['stage+narration', 'stage+log+narration'])
     }
   })
 
-/** Walks through the lesson that is open, to its end; returns what was said after each step and each answer. */
-async function walk(page: Page, on: () => Promise<void>, choose: (place: number) => Promise<void>) {
-  await told(page)
+/** Steps through the open lesson to its end, and returns the caption shown after each step and each answer. */
+async function completeLesson(
+  page: Page,
+  goNext: () => Promise<void>,
+  choose: (index: number) => Promise<void>,
+) {
+  await waitForStep(page)
   const steps = await page.getByRole('list', { name: 'Steps' }).getByRole('button').count()
-  const said: string[] = []
-  const hear = async () => said.push((await page.locator('[data-said]').textContent()) ?? '')
+  const captions: string[] = []
+  const recordCaption = async () => captions.push((await page.locator('[data-said]').textContent()) ?? '')
   for (let step = 1; step <= steps; step += 1) {
-    await told(page)
+    await waitForStep(page)
     await expect(page.getByRole('banner')).toContainText(`${step} of ${steps}`)
-    await hear()
+    await recordCaption()
     if ((await choices(page).count()) > 0) {
       await choose(0)
-      await told(page)
-      // A wrong answer says something of its own; a right one has led on already.
+      await waitForStep(page)
+      // A wrong answer shows its own feedback, whereas a right answer has already advanced to the next step.
       if ((await page.getByRole('banner').textContent())?.includes(`${step} of ${steps}`) !== true) continue
-      await hear()
+      await recordCaption()
     }
-    await on()
+    await goNext()
   }
-  return said
+  return captions
 }
 
 const LESSONS = [
@@ -46,44 +53,44 @@ const LESSONS = [
 ] as const
 
 for (const [lesson, after] of LESSONS) {
-  test(`all of ${lesson} by pointer, to the lesson behind it`, async ({ page, site }) => {
+  test(`${lesson} can be completed by pointer and leads to the next lesson`, async ({ page, site }) => {
     await page.goto(`${site}#lesson=${lesson}&motion=reduced`)
-    const said = await walk(
+    const captions = await completeLesson(
       page,
       () => next(page).click(),
-      (place) => choices(page).nth(place).click(),
+      (index) => choices(page).nth(index).click(),
     )
-    expect(new Set(said).size).toBe(said.length)
-    await told(page)
+    expect(new Set(captions).size).toBe(captions.length)
+    await waitForStep(page)
     await expect(page).toHaveURL(new RegExp(`#lesson=${after}&motion=reduced$`))
   })
 }
 
-test('all of who-may-lead by keyboard alone', async ({ page, site }) => {
+test('who-may-lead can be completed by keyboard', async ({ page, site }) => {
   await page.goto(`${site}#lesson=who-may-lead&motion=reduced`)
-  const said = await walk(
+  const captions = await completeLesson(
     page,
     () => page.keyboard.press('ArrowRight'),
-    (place) => page.keyboard.press(String(place + 1)),
+    (index) => page.keyboard.press(String(index + 1)),
   )
-  expect(new Set(said).size).toBe(said.length)
-  await told(page)
+  expect(new Set(captions).size).toBe(captions.length)
+  await waitForStep(page)
   await expect(page).toHaveURL(/#lesson=the-network-breaks&motion=reduced$/)
 })
 
-test('a question is asked of other runs until three answers in a row are right', async ({ page, site }) => {
+test('a question repeats with new runs until three answers in a row are correct', async ({ page, site }) => {
   await page.goto(`${site}#lesson=the-life-of-a-write&step=11&motion=reduced`)
-  await told(page)
+  await waitForStep(page)
   await page.getByRole('button', { name: 'Ask me another' }).click()
   for (let right = 1; right <= 3; right += 1) {
     await expect(choices(page)).toHaveCount(2)
-    await told(page)
-    const asked = (await page.locator('[data-said]').textContent()) ?? ''
-    // A reader who has understood: the leader has to know of a majority.
+    await waitForStep(page)
+    const question = (await page.locator('[data-said]').textContent()) ?? ''
+    // Answer correctly: the leader must know that a majority has the entry.
     await choices(page)
-      .nth(/knows of (three|four|five)/.test(asked) ? 0 : 1)
+      .nth(/knows of (three|four|five)/.test(question) ? 0 : 1)
       .click()
-    await told(page)
+    await waitForStep(page)
     await expect(page.getByRole('banner')).toContainText(`${right} of 3 in a row`)
     await next(page).click()
   }

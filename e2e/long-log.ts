@@ -1,5 +1,5 @@
 import { defined } from '../src/base/assert.ts'
-import { utf8 } from '../src/base/bytes.ts'
+import { encodeUtf8 } from '../src/base/bytes.ts'
 import { id64 } from '../src/base/id64.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
 import { Wal } from '../src/etcd/wal/wal.ts'
@@ -10,56 +10,61 @@ import type { Entry } from '../src/model/pb/raftpb.ts'
 import { defaultConfig } from '../src/model/recording/config.ts'
 import type { DataDirMember } from '../src/model/data-dirs/data-dirs.ts'
 import { printDataDirs } from '../src/model/data-dirs/print-data-dirs.ts'
-import { recordingJson } from '../src/model/recording/recording-json.ts'
+import { recordingToJson } from '../src/model/recording/recording-json.ts'
 
 const ENTRIES = 100_000
 const NODES = 200
 
 /**
- * Three members whose logs hold 100,000 entries, as an operator brings them: their data dirs, to be played in the lab. The cluster is
- * one that ran for two seconds; what its log got afterwards are the leases that nodes of a Kubernetes cluster renew.
+ * Returns the JSON of a recording that starts from three data dirs, each with a log of 100,000 entries. They come from
+ * a short run whose logs were then extended with Kubernetes node lease renewals. The result is cached.
  */
-export function longLog(): unknown {
-  made ??= make()
-  return made
+export function getLongLogRecording(): unknown {
+  cached ??= buildRecording()
+  return cached
 }
 
-let made: unknown
+let cached: unknown
 
-function make(): unknown {
+function buildRecording(): unknown {
   const config = { ...defaultConfig(3), snapshotCount: 1_000_000 }
   const sim = Simulation.create(7, config)
   while ((sim.nextAt() ?? Infinity) <= 4_000_000) sim.step()
   const members = sim.members.map(({ name, id, disk }): DataDirMember => {
-    const own = disk.clone()
-    own.crash()
-    const opened = Wal.open(own)
+    const diskCopy = disk.clone()
+    diskCopy.crash()
+    const opened = Wal.open(diskCopy)
     if (!opened.ok) throw new Error(opened.error.error)
     const { wal, hardState, entries } = opened.value
     const last = defined(entries.at(-1), 'a cluster that ran has entries').index
     const { term } = hardState
-    const more = Array.from({ length: ENTRIES - last }, (_, i) => renewal(last + 1 + i, term))
+    const more = Array.from({ length: ENTRIES - last }, (_, i) => leaseRenewalEntry(last + 1 + i, term))
     wal.save({ ...hardState, commit: ENTRIES }, more)
     wal.sync()
-    const files = own
+    const files = diskCopy
       .paths()
       .filter((path) => /\.wal$|\/db$/.test(path))
-      .map((path) => ({ path, bytes: own.read(path) }))
-    return { name, id, standing: 'voter', unstarted: false, files }
+      .map((path) => ({ path, bytes: diskCopy.read(path) }))
+    return { name, id, membership: 'voter', unstarted: false, files }
   })
   const ids = members.map(({ id }) => id).sort()
-  const text = printDataDirs({ clusterId: clusterId(ids), configuredTo: members.length, alone: '', members })
+  const text = printDataDirs({
+    clusterId: clusterId(ids),
+    confChangeIndex: members.length,
+    forceNewClusterMember: '',
+    members,
+  })
   if (!text.ok) throw new Error(text.error)
   const run = { ...config, dataDirs: text.value }
   const request = { verb: 'put', key: 'k', value: '1' } as const
   const put = { kind: 'client', client: 'you', request, to: ['n1'] } as const
   const inputs = [{ pos: { at: 4_000_000, seq: 0 }, input: put }]
-  return recordingJson({ version: 1, seed: 7, config: run, inputs })
+  return recordingToJson({ version: 1, seed: 7, config: run, inputs })
 }
 
-function renewal(index: number, term: number): Entry {
+function leaseRenewalEntry(index: number, term: number): Entry {
   const key = `/registry/leases/node-${index % NODES}`
-  const put = putRequest(utf8(key), utf8(`renewed ${Math.floor(index / NODES)} times`))
+  const put = putRequest(encodeUtf8(key), encodeUtf8(`renewed ${Math.floor(index / NODES)} times`))
   const data = encodeInternalRaftRequest(internalRaftRequest(id64(BigInt(index)), { put }))
   return { type: 'EntryNormal', term, index, data }
 }

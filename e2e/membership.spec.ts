@@ -1,148 +1,156 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
-import { advance, everywhere, factsOf, leadersOf, member, newLeader, tabTo } from './hands.ts'
-import { problemsOf } from './picture-checks.ts'
+import {
+  advanceTime,
+  waitForCommitOnAll,
+  readMemberStatuses,
+  readLeaders,
+  memberButton,
+  waitForLeader,
+  tabTo,
+} from './user-actions.ts'
+import { findVisualProblems } from './visual-checks.ts'
 import { expect, test } from './site.ts'
 
-/** Members come and go on the page: the right way to replace a dead one, and what is said to the wrong way. */
+/** Tests membership changes in the Members panel, including the right and the wrong way to replace a dead member. */
 
 /** After 6 s the members have been connected long enough for etcd to accept a membership change. */
 const RUN = 'v=1&seed=7&members=3&t=6s&play=0'
 
-function lens(page: Page): Locator {
+function membersPanel(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Members' })
 }
 
 function plan(page: Page, head: RegExp): Locator {
-  return lens(page).getByRole('listitem').filter({ hasText: head })
+  return membersPanel(page).getByRole('listitem').filter({ hasText: head })
 }
 
-/** The line in the header: voters, quorum, what may be lost. */
-function cluster(page: Page): Locator {
+/** Locates the cluster summary in the header: voters, quorum and failure tolerance. */
+function clusterSummary(page: Page): Locator {
   return page.getByRole('list', { name: 'The cluster now' })
 }
 
-/** The workload's writes go through: the highest revision rises. */
-async function takesWrites(page: Page): Promise<void> {
+/** Asserts that the workload's writes succeed, by checking that the revision rises. */
+async function expectWritesSucceed(page: Page): Promise<void> {
   const revision = async (): Promise<number> =>
-    Number(/revision (\d+)/.exec((await cluster(page).textContent()) ?? '')?.[1] ?? Number.NaN)
+    Number(/revision (\d+)/.exec((await clusterSummary(page).textContent()) ?? '')?.[1] ?? Number.NaN)
   const before = await revision()
-  await advance(page, 3)
+  await advanceTime(page, 3)
   await expect.poll(revision).toBeGreaterThan(before + 1)
 }
 
-/** The named member has everything that the leader had when this was asked. */
-async function catchesUp(page: Page, name: string): Promise<void> {
-  await advance(page, 1)
-  await expect(member(page, name)).toHaveAccessibleName(/, (follower|leader), /)
+/** Asserts that the named member catches up with the leader's current log. */
+async function expectCatchUp(page: Page, name: string): Promise<void> {
+  await advanceTime(page, 1)
+  await expect(memberButton(page, name)).toHaveAccessibleName(/, (follower|leader), /)
   let log = 0
-  await expect.poll(async () => (log = (await leadersOf(page))[0]?.log ?? 0)).toBeGreaterThan(0)
-  await advance(page, 1)
-  await everywhere(page, log)
-  expect((await factsOf(page)).map((facts) => facts.name)).toContain(name)
+  await expect.poll(async () => (log = (await readLeaders(page))[0]?.log ?? 0)).toBeGreaterThan(0)
+  await advanceTime(page, 1)
+  await waitForCommitOnAll(page, log)
+  expect((await readMemberStatuses(page)).map((status) => status.name)).toContain(name)
 }
 
 /** Presses a button that acts on the cluster, then gives the action a second to take effect. */
 async function perform(button: Locator, how: 'click' | 'tap' = 'click'): Promise<void> {
   await button[how]()
-  await advance(button.page(), 1)
+  await advanceTime(button.page(), 1)
 }
 
-async function aFollower(page: Page): Promise<string> {
-  await newLeader(page)
-  return (await factsOf(page)).find(({ role }) => role === 'follower')!.name
+async function findFollower(page: Page): Promise<string> {
+  await waitForLeader(page)
+  return (await readMemberStatuses(page)).find(({ role }) => role === 'follower')!.name
 }
 
 test('by pointer: a member is added, started and catches up', async ({ page, site }) => {
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }))
-  await expect(lens(page).getByRole('row', { name: /n4.*not started/ })).toBeVisible()
-  await expect(cluster(page)).toContainText('4 voters, quorum 3, can lose 0')
-  await expect(lens(page).getByRole('status')).toContainText(/^Member [0-9a-f]{16} added to cluster/)
-  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
-  await catchesUp(page, 'n4')
-  await expect(cluster(page)).toContainText('4 voters, quorum 3, can lose 1')
-  // As `member list` and `endpoint status` have it.
-  await expect(lens(page).getByRole('row', { name: /^n4 .*3\.7\.\d/ })).toContainText(/ [kM]?B/)
+  await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }))
+  await expect(membersPanel(page).getByRole('row', { name: /n4.*not started/ })).toBeVisible()
+  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 0')
+  await expect(membersPanel(page).getByRole('status')).toContainText(/^Member [0-9a-f]{16} added to cluster/)
+  await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
+  await expectCatchUp(page, 'n4')
+  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 1')
+  // The row shows the same data as `member list` and `endpoint status`.
+  await expect(membersPanel(page).getByRole('row', { name: /^n4 .*3\.7\.\d/ })).toContainText(/ [kM]?B/)
 })
 
 test('by pointer: a learner is added, started and promoted', async ({ page, site }) => {
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await perform(lens(page).getByRole('button', { name: 'Add n4 as learner' }))
-  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
-  await expect(member(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
-  await expect(lens(page).getByText(/100 %; it can be promoted from 90 % on/)).toBeVisible()
-  await expect(cluster(page)).toContainText('3 voters, quorum 2')
-  const quorumBar = lens(page).getByRole('img').filter({ hasText: 'n1' }).first()
+  await perform(membersPanel(page).getByRole('button', { name: 'Add n4 as learner' }))
+  await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
+  await expect(memberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
+  await expect(membersPanel(page).getByText(/100 %; it can be promoted from 90 % on/)).toBeVisible()
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2')
+  const quorumBar = membersPanel(page).getByRole('img').filter({ hasText: 'n1' }).first()
   await expect(quorumBar).toHaveText('n1n2n3')
-  await perform(lens(page).getByRole('button', { name: 'Promote n4' }))
+  await perform(membersPanel(page).getByRole('button', { name: 'Promote n4' }))
   await expect(quorumBar).toHaveText('n1n2n3n4')
-  await expect(cluster(page)).toContainText('4 voters, quorum 3')
-  await catchesUp(page, 'n4')
+  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3')
+  await expectCatchUp(page, 'n4')
 })
 
-test('by pointer: a dead member is removed, then another added, and the cluster works at every step', async ({
+test('by pointer: a dead member is removed and then replaced, and writes succeed at every step', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
-  const dead = await aFollower(page)
-  await member(page, dead).click()
+  const dead = await findFollower(page)
+  await memberButton(page, dead).click()
   await perform(
     page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
   )
   await page.getByRole('tab', { name: 'Members' }).click()
-  await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 0')
-  await takesWrites(page)
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 0')
+  await expectWritesSucceed(page)
 
   await perform(
     plan(page, new RegExp(`Remove ${dead} first: allowed`)).getByRole('button', { name: `Remove ${dead}` }),
   )
-  await expect(cluster(page)).toContainText('2 voters, quorum 2, can lose 0')
-  await expect(lens(page).getByRole('row', { name: new RegExp(`${dead}.*removed`) })).toBeVisible()
-  await takesWrites(page)
+  await expect(clusterSummary(page)).toContainText('2 voters, quorum 2, can lose 0')
+  await expect(membersPanel(page).getByRole('row', { name: new RegExp(`${dead}.*removed`) })).toBeVisible()
+  await expectWritesSucceed(page)
 
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }))
-  await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 0')
-  await takesWrites(page)
+  await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }))
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 0')
+  await expectWritesSucceed(page)
 
-  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
-  await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 1')
-  await catchesUp(page, 'n4')
-  await takesWrites(page)
+  await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 1')
+  await expectCatchUp(page, 'n4')
+  await expectWritesSucceed(page)
 })
 
-test('by pointer: adding first is refused with its reason; without the check it takes the quorum', async ({
+test('by pointer: adding before removing is rejected with a reason, and loses the quorum when the strict check is off', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  const dead = await aFollower(page)
-  await member(page, dead).click()
+  const dead = await findFollower(page)
+  await memberButton(page, dead).click()
   await perform(
     page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
   )
   await expect(plan(page, /Add n4 first: refused/)).toContainText(
     new RegExp(`Not connected to n\\d: ${dead}\\.`),
   )
-  await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }))
-  await expect(lens(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
-  await expect(lens(page).getByRole('status')).toBeInViewport()
-  await expect(lens(page)).toContainText(
+  await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }))
+  await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
+  await expect(membersPanel(page).getByRole('status')).toBeInViewport()
+  await expect(membersPanel(page)).toContainText(
     new RegExp(`refuses to add n4: ${dead} has not been connected to it for 5 s`),
   )
-  await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 0')
-  await takesWrites(page)
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 0')
+  await expectWritesSucceed(page)
 
-  await lens(page).getByRole('button', { name: 'why?' }).click()
+  await membersPanel(page).getByRole('button', { name: 'why?' }).click()
   const card = page.getByRole('article', { name: /refuse to add n4/ })
   await expect(card).toContainText('2 of 3 voters have been connected for 5 s')
   await expect(card).toContainText('etcdserver: unhealthy cluster')
@@ -150,92 +158,96 @@ test('by pointer: adding first is refused with its reason; without the check it 
   await page.keyboard.press('Escape')
   await expect(card).toHaveCount(0)
 
-  await perform(lens(page).getByRole('checkbox', { name: 'Strict check' }))
-  await expect(lens(page).getByRole('checkbox', { name: 'Strict check: off in this run' })).not.toBeChecked()
-  await expect(cluster(page)).toContainText('Rule off: “no change of members that could stop the cluster”')
-  // The same run: there the addition went through, and ended the quorum that had let it.
-  await expect(cluster(page)).toContainText('4 voters, quorum 3, no majority')
-  await expect(lens(page)).toContainText('no majority: 2 up and in touch, 3 are needed')
-  await advance(page, 3)
-  await expect.poll(async () => (await leadersOf(page)).length).toBe(0)
+  await perform(membersPanel(page).getByRole('checkbox', { name: 'Strict check' }))
+  await expect(
+    membersPanel(page).getByRole('checkbox', { name: 'Strict check: off in this run' }),
+  ).not.toBeChecked()
+  await expect(clusterSummary(page)).toContainText(
+    'Rule off: “no change of members that could stop the cluster”',
+  )
+  // The same run is replayed without the check: the member is now added, and the cluster loses its quorum.
+  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, no majority')
+  await expect(membersPanel(page)).toContainText('no majority: 2 up and in touch, 3 are needed')
+  await advanceTime(page, 3)
+  await expect.poll(async () => (await readLeaders(page)).length).toBe(0)
   await expect(plan(page, new RegExp(`Remove ${dead} first: cannot be committed`))).toBeVisible()
 })
 
-test('by pointer: the address of a member is updated, and a leader hands over', async ({ page, site }) => {
+test('by pointer: a member’s peer URL is updated, and leadership is transferred', async ({ page, site }) => {
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
-  const first = await newLeader(page)
-  const other = await aFollower(page)
-  await lens(page).getByRole('button', { name: other, exact: true }).click()
-  await lens(page)
+  const first = await waitForLeader(page)
+  const other = await findFollower(page)
+  await membersPanel(page).getByRole('button', { name: other, exact: true }).click()
+  await membersPanel(page)
     .getByRole('button', { name: `Update ${other}…` })
     .click()
-  const field = lens(page).getByRole('textbox', { name: `Peer URL of ${other}` })
+  const field = membersPanel(page).getByRole('textbox', { name: `Peer URL of ${other}` })
   await field.fill('http://10.0.0.42:2380')
-  await perform(lens(page).getByRole('button', { name: 'Update', exact: true }))
-  await expect(lens(page).getByRole('status')).toContainText('updated in cluster')
-  await expect(lens(page).getByText('peer URL http://10.0.0.42:2380')).toBeVisible()
-  await perform(lens(page).getByRole('button', { name: `Hand over to ${other}` }))
-  await expect.poll(async () => (await leadersOf(page))[0]?.name).toBe(other)
+  await perform(membersPanel(page).getByRole('button', { name: 'Update', exact: true }))
+  await expect(membersPanel(page).getByRole('status')).toContainText('updated in cluster')
+  await expect(membersPanel(page).getByText('peer URL http://10.0.0.42:2380')).toBeVisible()
+  await perform(membersPanel(page).getByRole('button', { name: `Hand over to ${other}` }))
+  await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(other)
   expect(other).not.toBe(first)
 })
 
-test('by pointer: several members at once go through a joint configuration, which two majorities decide', async ({
+test('by pointer: changing several members at once uses a joint configuration that needs two majorities', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  const gone = await aFollower(page)
-  await lens(page).getByText('Several at once (joint consensus)').click()
-  await expect(lens(page)).toContainText('etcd’s API offers one at a time')
-  const voters = lens(page).getByRole('group', { name: 'Voters to be' })
-  for (const name of [gone, 'n4', 'n5']) await voters.getByRole('checkbox', { name }).click()
-  await expect(lens(page).getByText('incoming: 3 of 4 needed, 2 up and in touch')).toBeVisible()
-  await perform(lens(page).getByRole('button', { name: 'Enter the joint configuration' }))
-  await expect(cluster(page)).toContainText('joint: majority of 4 and of 3')
+  const removed = await findFollower(page)
+  await membersPanel(page).getByText('Several at once (joint consensus)').click()
+  await expect(membersPanel(page)).toContainText('etcd’s API offers one at a time')
+  const voters = membersPanel(page).getByRole('group', { name: 'Voters to be' })
+  for (const name of [removed, 'n4', 'n5']) await voters.getByRole('checkbox', { name }).click()
+  await expect(membersPanel(page).getByText('incoming: 3 of 4 needed, 2 up and in touch')).toBeVisible()
+  await perform(membersPanel(page).getByRole('button', { name: 'Enter the joint configuration' }))
+  await expect(clusterSummary(page)).toContainText('joint: majority of 4 and of 3')
   await expect(
-    lens(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 2 up and in touch' }),
+    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 2 up and in touch' }),
   ).toBeVisible()
   await expect(
-    lens(page).getByRole('img', { name: 'outgoing: 2 of 3 needed, 3 up and in touch' }),
+    membersPanel(page).getByRole('img', { name: 'outgoing: 2 of 3 needed, 3 up and in touch' }),
   ).toBeVisible()
-  await perform(lens(page).getByRole('button', { name: 'Start n4' }))
-  await perform(lens(page).getByRole('button', { name: 'Start n5' }))
+  await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
+  await perform(membersPanel(page).getByRole('button', { name: 'Start n5' }))
   await expect(
-    lens(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 4 up and in touch' }),
+    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 4 up and in touch' }),
   ).toBeVisible()
-  await takesWrites(page)
-  await perform(lens(page).getByRole('button', { name: 'Leave the joint configuration' }))
-  await expect(cluster(page)).toContainText('4 voters, quorum 3, can lose 1')
-  await expect(lens(page).getByRole('row', { name: new RegExp(`${gone}.*removed`) })).toBeVisible()
-  await catchesUp(page, 'n5')
+  await expectWritesSucceed(page)
+  await perform(membersPanel(page).getByRole('button', { name: 'Leave the joint configuration' }))
+  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 1')
+  await expect(membersPanel(page).getByRole('row', { name: new RegExp(`${removed}.*removed`) })).toBeVisible()
+  await expectCatchUp(page, 'n5')
 })
 
-test('by pointer: a removed member is added again under its name, on an empty data dir', async ({
+test('by pointer: a removed member rejoins under the same name with an empty data dir', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  const gone = await aFollower(page)
-  await lens(page).getByRole('button', { name: gone, exact: true }).click()
-  await perform(lens(page).getByRole('button', { name: `Remove ${gone}` }))
-  await expect(cluster(page)).toContainText('2 voters, quorum 2')
+  const removed = await findFollower(page)
+  await membersPanel(page).getByRole('button', { name: removed, exact: true }).click()
+  await perform(membersPanel(page).getByRole('button', { name: `Remove ${removed}` }))
+  await expect(clusterSummary(page)).toContainText('2 voters, quorum 2')
   // A removed member takes a moment to shut down.
-  await advance(page, 2)
-  await perform(lens(page).getByRole('button', { name: `Delete ${gone}’s data dir` }))
-  await perform(lens(page).getByRole('button', { name: `Add ${gone} again` }))
-  await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 0')
-  await perform(lens(page).getByRole('button', { name: `Start ${gone}` }))
-  await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 1')
-  await catchesUp(page, gone)
+  await advanceTime(page, 2)
+  await perform(membersPanel(page).getByRole('button', { name: `Delete ${removed}’s data dir` }))
+  await perform(membersPanel(page).getByRole('button', { name: `Add ${removed} again` }))
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 0')
+  await perform(membersPanel(page).getByRole('button', { name: `Start ${removed}` }))
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 1')
+  await expectCatchUp(page, removed)
 })
 
-/** To the row of tabs, and along it. */
-async function lensByKeyboard(page: Page): Promise<void> {
+/** Tabs to the tab list and selects the Members panel with the arrow keys. */
+async function selectMembersTab(page: Page): Promise<void> {
   await tabTo(page, /^Log$/)
   const tab = page.getByRole('tab', { name: 'Members' })
   for (let i = 0; i < 6 && (await tab.getAttribute('aria-selected')) !== 'true'; i++) {
@@ -243,85 +255,86 @@ async function lensByKeyboard(page: Page): Promise<void> {
   }
 }
 
-/** From the address by keyboard to the lens, once a change would be let through. */
+/** Opens the page and the Members panel by keyboard, and waits until a membership change is allowed. */
 async function openByKeyboard(page: Page, site: string): Promise<void> {
   await page.goto(`${site}#${RUN}`)
-  await newLeader(page)
-  await lensByKeyboard(page)
+  await waitForLeader(page)
+  await selectMembersTab(page)
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
 }
 
 async function pressButton(page: Page, name: RegExp): Promise<void> {
   await tabTo(page, name)
   await page.keyboard.press('Enter')
-  await advance(page, 1)
+  await advanceTime(page, 1)
 }
 
 test('by keyboard: a learner is added, started and promoted', async ({ page, site }) => {
   await openByKeyboard(page, site)
   await pressButton(page, /^Add n4 as learner$/)
-  await expect(lens(page).getByRole('button', { name: 'Start n4' })).toBeVisible()
+  await expect(membersPanel(page).getByRole('button', { name: 'Start n4' })).toBeVisible()
   await pressButton(page, /^Start n4$/)
-  await expect(lens(page).getByText(/100 %; it can be promoted from 90 % on/)).toBeVisible()
+  await expect(membersPanel(page).getByText(/100 %; it can be promoted from 90 % on/)).toBeVisible()
   await pressButton(page, /^Promote n4$/)
-  await expect(cluster(page)).toContainText('4 voters, quorum 3, can lose 1')
-  await catchesUp(page, 'n4')
+  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 1')
+  await expectCatchUp(page, 'n4')
 })
 
-test('by keyboard: a dead member is not replaced by adding first, but by removing first', async ({
-  page,
-  site,
-}) => {
+test('by keyboard: a dead member must be removed before its replacement is added', async ({ page, site }) => {
   await openByKeyboard(page, site)
-  const dead = await aFollower(page)
+  const dead = await findFollower(page)
 
-  await test.step('its number selects a follower, k kills it', async () => {
+  await test.step('a follower’s number key selects it, and k crashes it', async () => {
     await page.keyboard.press(dead.slice(1))
     await page.keyboard.press('k')
-    await expect(member(page, dead)).toHaveAccessibleName(/, down/)
+    await expect(memberButton(page, dead)).toHaveAccessibleName(/, down/)
   })
 
-  await test.step('adding first is refused', async () => {
+  await test.step('adding a member first is rejected', async () => {
     await pressButton(page, /^Add n4$/)
-    await expect(lens(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
-    await expect(lens(page)).toContainText(`refuses to add n4: ${dead} has not been connected to it for 5 s`)
+    await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
+    await expect(membersPanel(page)).toContainText(
+      `refuses to add n4: ${dead} has not been connected to it for 5 s`,
+    )
   })
 
-  await test.step('removed first it is replaced', async () => {
+  await test.step('removing the dead member first allows the replacement', async () => {
     await pressButton(page, new RegExp(`^Remove ${dead}$`))
-    await expect(cluster(page)).toContainText('2 voters, quorum 2, can lose 0')
+    await expect(clusterSummary(page)).toContainText('2 voters, quorum 2, can lose 0')
     await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
     await pressButton(page, /^Add n4$/)
-    await expect(lens(page).getByRole('button', { name: 'Start n4' })).toBeVisible()
+    await expect(membersPanel(page).getByRole('button', { name: 'Start n4' })).toBeVisible()
     await pressButton(page, /^Start n4$/)
-    await catchesUp(page, 'n4')
-    await expect(cluster(page)).toContainText('3 voters, quorum 2, can lose 1')
+    await expectCatchUp(page, 'n4')
+    await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 1')
   })
 })
 
-test('by keyboard: an address is updated, and the strict check switched off', async ({ page, site }) => {
+test('by keyboard: a peer URL is updated, and the strict check is turned off', async ({ page, site }) => {
   await openByKeyboard(page, site)
-  const other = await aFollower(page)
+  const other = await findFollower(page)
   await pressButton(page, new RegExp(`^${other}$`))
   await pressButton(page, new RegExp(`^Update ${other}…$`))
-  await expect(lens(page).getByRole('textbox', { name: `Peer URL of ${other}` })).toBeFocused()
+  await expect(membersPanel(page).getByRole('textbox', { name: `Peer URL of ${other}` })).toBeFocused()
   await page.keyboard.press('Control+a')
   await page.keyboard.type('http://10.0.0.55:2380')
   await page.keyboard.press('Enter')
-  await advance(page, 1)
-  await expect(lens(page).getByText('peer URL http://10.0.0.55:2380')).toBeVisible()
+  await advanceTime(page, 1)
+  await expect(membersPanel(page).getByText('peer URL http://10.0.0.55:2380')).toBeVisible()
   await tabTo(page, /^Strict check$/)
   await page.keyboard.press('Space')
-  await expect(cluster(page)).toContainText('Rule off: “no change of members that could stop the cluster”')
+  await expect(clusterSummary(page)).toContainText(
+    'Rule off: “no change of members that could stop the cluster”',
+  )
 })
 
-test('by pointer: a member’s server log, from its action row, and a line leads to its moment', async ({
+test('by pointer: a member’s action row opens its server log, and a log line seeks to its time', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
-  const leader = await newLeader(page)
-  await member(page, leader).click()
+  const leader = await waitForLeader(page)
+  await memberButton(page, leader).click()
   await page
     .getByRole('toolbar', { name: /^Actions/ })
     .getByRole('button', { name: 'Server log' })
@@ -331,9 +344,9 @@ test('by pointer: a member’s server log, from its action row, and a line leads
   await expect(elected).toBeVisible()
   await expect(log.getByRole('listitem').filter({ hasText: 'published' })).toHaveCount(1)
   await elected.getByRole('button', { name: /^Go to/ }).click()
-  // At that moment nothing later was logged, and the term’s first entry is not committed yet.
+  // At that moment no later lines exist, and the first entry of the term is not yet committed.
   await expect(log.getByRole('listitem').filter({ hasText: 'published' })).toHaveCount(0)
-  await expect(member(page, leader)).toHaveAccessibleName(/leader, term 2/)
+  await expect(memberButton(page, leader)).toHaveAccessibleName(/leader, term 2/)
   await page.getByRole('combobox', { name: 'of' }).selectOption('everybody')
   await expect(
     page
@@ -343,10 +356,13 @@ test('by pointer: a member’s server log, from its action row, and a line leads
   ).not.toHaveCount(0)
 })
 
-test('by keyboard: the server logs, filtered, with names for ids', async ({ page, site }) => {
+test('by keyboard: the server logs can be filtered and can show names instead of ids', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#${RUN}`)
-  const leader = await newLeader(page)
-  await lensByKeyboard(page)
+  const leader = await waitForLeader(page)
+  await selectMembersTab(page)
   await tabTo(page, /^Server logs$/)
   await page.keyboard.press('Enter')
   const all = page.getByRole('list', { name: 'Server logs' })
@@ -359,7 +375,10 @@ test('by keyboard: the server logs, filtered, with names for ids', async ({ page
   await expect(page.getByRole('list', { name: `Server log of ${leader}` })).toBeVisible()
 })
 
-test('the lens fits every screen, and can be read and hit, in both languages', async ({ browser, site }) => {
+test('the Members panel passes the visual checks on every screen size, in both languages', async ({
+  browser,
+  site,
+}) => {
   for (const [width, height, theme, lang] of [
     [1440, 900, 'night', 'en'],
     [1366, 768, 'paper', 'zh'],
@@ -378,15 +397,15 @@ test('the lens fits every screen, and can be read and hit, in both languages', a
     )
     const tab = page.getByRole('tabpanel')
     await expect(tab.getByRole('row')).toHaveCount(5)
-    const look = `${width}×${height} ${theme} ${lang}`
-    expect.soft(await problemsOf(page, touch), look).toEqual([])
+    const displayName = `${width}×${height} ${theme} ${lang}`
+    expect.soft(await findVisualProblems(page, touch), displayName).toEqual([])
     await tab
       .getByRole('button', { name: lang === 'zh' ? '服务器日志' : 'Server logs' })
       .first()
       .click()
     await expect(tab.getByRole('listitem').first()).toBeAttached()
-    expect.soft(await problemsOf(page, touch), `${look}, server logs`).toEqual([])
-    expect.soft(await axeViolations(page), look).toEqual([])
+    expect.soft(await findVisualProblems(page, touch), `${displayName}, server logs`).toEqual([])
+    expect.soft(await axeViolations(page), displayName).toEqual([])
     await context.close()
   }
 })
@@ -394,35 +413,35 @@ test('the lens fits every screen, and can be read and hit, in both languages', a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('by touch: adding first is refused on the screen; removed first, another comes', async ({
+  test('by touch: adding first shows a visible error, and removing first allows the replacement', async ({
     page,
     site,
   }) => {
     await page.goto(`${site}#${RUN}`)
     await page.getByRole('tab', { name: 'Members' }).tap()
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
-    const dead = await aFollower(page)
-    await member(page, dead).tap()
+    const dead = await findFollower(page)
+    await memberButton(page, dead).tap()
     await perform(
       page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
       'tap',
     )
     await page.getByRole('button', { name: 'Close', exact: true }).tap()
-    await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
-    await expect(lens(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
-    await expect(lens(page).getByRole('status')).toBeInViewport()
+    await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
+    await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
+    await expect(membersPanel(page).getByRole('status')).toBeInViewport()
     await perform(
       plan(page, new RegExp(`Remove ${dead} first: allowed`)).getByRole('button', { name: `Remove ${dead}` }),
       'tap',
     )
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
-    await perform(lens(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
-    await perform(lens(page).getByRole('button', { name: 'Start n4' }), 'tap')
-    await catchesUp(page, 'n4')
+    await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
+    await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }), 'tap')
+    await expectCatchUp(page, 'n4')
   })
 })
 
-test('by pointer: three members go to the next etcd, one after the other, and the cluster follows', async ({
+test('by pointer: a rolling upgrade moves three members to the next release, one at a time', async ({
   page,
   site,
 }) => {
@@ -432,9 +451,9 @@ test('by pointer: three members go to the next etcd, one after the other, and th
     const next = list.getByRole('button', { name: /^Upgrade n\d$/ })
     await expect(next).toBeEnabled()
     await next.click()
-    await advance(page, 10)
+    await advanceTime(page, 10)
     if (left > 0) await expect(list.getByText(/will run 3\.7/)).toHaveCount(left)
   }
-  // All run the newest: there is nothing left to do.
+  // All members run the newest release, so the upgrade checklist is gone.
   await expect(list).toHaveCount(0)
 })

@@ -1,12 +1,12 @@
 import { test as base, type Browser, type Page } from '@playwright/test'
 
 import { serve } from '../tools/serve.mjs'
-import { openPicturePage } from './picture-page.ts'
-import { DIST, expect } from './site.ts'
+import { openVisualTestPage } from './visual-page.ts'
+import { DIST_DIR, expect } from './site.ts'
 
 export { expect }
 
-/** Pages that stay open from test to test, for tests that only change the address. This saves loading the site for each of them. */
+/** Pages that stay open between tests that only change the URL hash, to avoid loading the site for each test. */
 class SharedPages {
   readonly errors: string[] = []
   private readonly pages = new Map<string, Page>()
@@ -20,7 +20,7 @@ class SharedPages {
   async page(key: string): Promise<Page> {
     const known = this.pages.get(key)
     if (known !== undefined) return known
-    const page = await openPicturePage(this.browser)
+    const page = await openVisualTestPage(this.browser)
     page.on('pageerror', ({ message }) => this.errors.push(message))
     this.pages.set(key, page)
     return page
@@ -34,11 +34,13 @@ class SharedPages {
   }
 }
 
-/** An uncaught error in a shared page fails the test that is running. */
+/**
+ * Playwright `test` with a `shared` fixture of reusable pages. An uncaught error in one of them fails the running test.
+ */
 export const sharedPageTest = base.extend<{ shared: SharedPages }, { sharedPages: SharedPages }>({
   sharedPages: [
     async ({ browser }, use) => {
-      const served = await serve({ root: DIST })
+      const served = await serve({ root: DIST_DIR })
       const pages = new SharedPages(browser, served.url)
       await use(pages)
       await pages.close()

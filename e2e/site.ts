@@ -6,11 +6,12 @@ import { fileURLToPath } from 'node:url'
 
 import { serve } from '../tools/serve.mjs'
 
-export const DIST = fileURLToPath(new URL('../dist/', import.meta.url))
+export const DIST_DIR = fileURLToPath(new URL('../dist/', import.meta.url))
 
 /**
- * `site`: address of the built page, served for this test alone. Any page error fails the test. `visits`: whether it is a reader's first
- * visit; whoever comes again sees everything at once.
+ * Playwright `test` with the project's fixtures. `site` is the URL of the built page, served for this test only.
+ * `visits` selects a first visit or a returning user, who starts with full detail. Any uncaught page error fails the
+ * test.
  */
 export const test = base.extend<{
   site: string
@@ -21,13 +22,13 @@ export const test = base.extend<{
   visits: ['again', { option: true }],
   known: [
     async ({ context, visits }, use) => {
-      if (visits === 'again') await context.addInitScript(rememberAll)
+      if (visits === 'again') await context.addInitScript(RETURNING_VISITOR_SCRIPT)
       await use(undefined)
     },
     { auto: true },
   ],
   site: async ({}, use) => {
-    const served = await serve({ root: DIST })
+    const served = await serve({ root: DIST_DIR })
     await use(served.url)
     await served.close()
   },
@@ -42,34 +43,37 @@ export const test = base.extend<{
   ],
 })
 
-/** In the page. */
-const rememberAll = `try { localStorage.setItem('etcdscope.shows', localStorage.getItem('etcdscope.shows') ?? 'all') } catch {}`
+/** Init script that marks the user as a returning visitor, unless a preference is already stored. */
+const RETURNING_VISITOR_SCRIPT = `try { localStorage.setItem('etcdscope.shows', localStorage.getItem('etcdscope.shows') ?? 'all') } catch {}`
 
 export { expect }
 
-/** Somebody's page, on an origin of its own, which `html` may name. The built page lies beside it, in `etcdscope/`. */
-export async function docsOf(
+/**
+ * Serves `html` as a third-party host page on its own origin, with the built site under `etcdscope/`. If `html` is a
+ * function, it receives that origin.
+ */
+export async function serveHostPage(
   html: string | ((origin: string) => string),
   headers: Readonly<Record<string, string>> = {},
 ) {
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
-  await symlink(DIST, join(folder, 'etcdscope'), 'junction')
+  await symlink(DIST_DIR, join(folder, 'etcdscope'), 'junction')
   const { url, close } = await serve({ root: folder, headers })
   const text = typeof html === 'string' ? html : html(new URL(url).origin)
   await writeFile(join(folder, 'index.html'), text)
   return { url, folder, close: () => Promise.all([close(), rm(folder, { recursive: true })]) }
 }
 
-/** The member that the page shows as leader, by name. */
-export async function leaderOf(page: Page): Promise<string> {
+/** Waits for a leader to appear on the page, and returns its name. */
+export async function readLeaderName(page: Page): Promise<string> {
   const button = page.getByRole('button', { name: /^n\d, leader/ }).first()
   await expect(button).toBeVisible()
   const name = (await button.getAttribute('aria-label')) ?? ''
   return name.slice(0, name.indexOf(','))
 }
 
-/** The running hash of the run up to the playhead, as the page's API tells it. */
-export function traceHashOf(page: Page): Promise<string> {
+/** Returns the trace hash of the run up to the playhead, from `window.etcdscope`. */
+export function readTraceHash(page: Page): Promise<string> {
   return page.evaluate(() => {
     const api = (window as unknown as { etcdscope: { traceHash(): string } }).etcdscope
     return api.traceHash()

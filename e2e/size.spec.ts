@@ -3,9 +3,12 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
 import { serve } from '../tools/serve.mjs'
-import { DIST, expect, test } from './site.ts'
+import { DIST_DIR, expect, test } from './site.ts'
 
-/** Scripts, workers and styles that a first visit loads, gzipped. 1 kB is 1000 bytes. It includes lazy chunks and the painter worker (19 kB). */
+/**
+ * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes). Includes lazy chunks
+ * and the painter worker (19 kB).
+ */
 const RECORDED_KB = 451
 const ALLOWED_GROWTH = 1.05
 
@@ -13,7 +16,7 @@ test.use({ visits: 'first' })
 
 test('a first visit loads at most 5% more than the recorded size', async ({ page }) => {
   const requested = new Set<string>()
-  const site = await serve({ root: DIST, heard: (path) => requested.add(path) })
+  const site = await serve({ root: DIST_DIR, onRequest: (path) => requested.add(path) })
   // The painter worker is the last script to load: it starts after the cluster has played for a second.
   const painter = page.waitForEvent('worker', (worker) => worker.url().includes('/painter-'))
   await page.goto(site.url)
@@ -23,7 +26,7 @@ test('a first visit loads at most 5% more than the recorded size', async ({ page
 
   const files = [...requested]
     .filter((path) => /\.(js|css)$/.test(path))
-    .map((path) => ({ path, kB: gzipSync(readFileSync(join(DIST, path)), { level: 9 }).length / 1000 }))
+    .map((path) => ({ path, kB: gzipSync(readFileSync(join(DIST_DIR, path)), { level: 9 }).length / 1000 }))
     .sort((a, b) => b.kB - a.kB)
   const total = files.reduce((sum, { kB }) => sum + kB, 0)
   const message = [

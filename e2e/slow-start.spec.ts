@@ -1,5 +1,5 @@
 import { holdRequests } from './hold-requests.ts'
-import { expect, leaderOf, test } from './site.ts'
+import { expect, readLeaderName, test } from './site.ts'
 
 const WORKER_SCRIPT = '**/assets/worker-*.js'
 
@@ -32,7 +32,7 @@ test('a worker that throws while it starts is replaced by the fallback', async (
     await route.fulfill({ contentType: 'text/javascript', body: `self.MessageChannel = undefined;${script}` })
   })
   await page.goto(`${site}#t=2s&play=0`)
-  await leaderOf(page)
+  await readLeaderName(page)
 })
 
 test('a lazy panel appears as soon as its chunk arrives, without waiting for a timer', async ({
@@ -40,9 +40,9 @@ test('a lazy panel appears as soon as its chunk arrives, without waiting for a t
   site,
 }) => {
   await page.clock.install({ time: 0 })
-  const release = await holdRequests(page, /part-InspectLens/)
+  const release = await holdRequests(page, /part-InspectPanel/)
   await page.goto(`${site}#t=2s&play=0`)
-  await leaderOf(page)
+  await readLeaderName(page)
   await page.clock.pauseAt(3_600_000)
   await page.getByRole('tab', { name: 'Inspect' }).click()
   release()
@@ -53,7 +53,7 @@ test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 
   test('a page script that throws replaces the poster with an error', async ({ context, site }) => {
-    // A page of its own, because an uncaught error in the usual one fails the test.
+    // Use a separate page, because an uncaught error in the default page fails the test.
     const page = await context.newPage()
     await page.route('**/assets/page-*.js', (route) =>
       route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("broken")' }),

@@ -1,10 +1,18 @@
-import { advance, entries, leadersOf, member, members, newLeader, opensElsewhere } from './hands.ts'
+import {
+  advanceTime,
+  logEntries,
+  readLeaders,
+  memberButton,
+  memberButtons,
+  waitForLeader,
+  openSharedLink,
+} from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-/** The story by taps alone, on a phone. */
-test('on a phone: an election, a crash, writes, a partition, a stuck write struck, undo, back, and a link', async ({
+/** Tests the main user flow on a phone, with taps only. */
+test('the main flow works by touch: election, crash, writes, partition, truncation of an uncommitted write, undo, rewind and share', async ({
   page,
   site,
 }) => {
@@ -17,77 +25,80 @@ test('on a phone: an election, a crash, writes, a partition, a stuck write struc
     await form.getByLabel('Value').fill(value)
     if (to !== undefined) await form.getByLabel('To').selectOption(to)
     await form.getByRole('button', { name: /send/i }).tap()
-    await advance(page, 0.5)
+    await advanceTime(page, 0.5)
   }
 
   await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&play=0`)
-  await expect(members(page)).toHaveCount(5)
-  const first = await newLeader(page)
+  await expect(memberButtons(page)).toHaveCount(5)
+  const first = await waitForLeader(page)
 
-  await test.step('they tap the leader and crash it; another one is elected', async () => {
-    await member(page, first).tap()
+  await test.step('the user crashes the leader, and a new one is elected', async () => {
+    await memberButton(page, first).tap()
     await tapButton('Crash')
-    await expect(member(page, first)).toHaveAccessibleName(/, down/)
+    await expect(memberButton(page, first)).toHaveAccessibleName(/, down/)
   })
-  await advance(page, 3)
-  const second = await newLeader(page, [first])
+  await advanceTime(page, 3)
+  const second = await waitForLeader(page, [first])
 
-  await test.step('a write reaches every running member, and the crashed one when it is back', async () => {
+  await test.step('a write reaches every running member, and the crashed member after it restarts', async () => {
     await write('tea', 'green')
-    await expect.poll(() => entries(page, 'tea=green').count()).toBe(4)
-    await member(page, first).tap()
+    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(4)
+    await memberButton(page, first).tap()
     await tapButton('Restart')
-    await advance(page, 2)
-    await expect.poll(() => entries(page, 'tea=green').count()).toBe(5)
+    await advanceTime(page, 2)
+    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(5)
   })
 
-  await test.step('a partition leaves the leader with one other member, and its write stuck', async () => {
+  await test.step('a partition leaves the leader with one other member, so its write stays uncommitted', async () => {
     await tapButton('Tools')
     await tapButton('Partition')
-    await member(page, second).tap()
-    await member(page, first).tap()
+    await memberButton(page, second).tap()
+    await memberButton(page, first).tap()
     await tapButton('Draw wall')
     await write('stuck', 'here', second)
-    await expect(entries(page, 'stuck=here').first()).toBeVisible()
-    await advance(page, 3)
-    await newLeader(page, [first, second])
+    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await advanceTime(page, 3)
+    await waitForLeader(page, [first, second])
   })
-  const third = await newLeader(page, [first, second])
+  const third = await waitForLeader(page, [first, second])
 
-  await test.step('the majority writes on; after healing the stuck entry is struck', async () => {
+  await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
     await write('shape', 'round', third)
-    await expect.poll(() => entries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(3)
     await tapButton('Tools')
     await tapButton('Heal')
-    await advance(page, 3)
-    await expect.poll(() => entries(page, 'shape=round').count()).toBe(5)
-    await expect(entries(page, 'stuck=here')).toHaveCount(0)
-    await expect.poll(async () => (await leadersOf(page)).length).toBe(1)
+    await advanceTime(page, 3)
+    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(5)
+    await expect(logEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 
-  await test.step('undo: the wall stands again', async () => {
+  await test.step('undo restores the partition', async () => {
     await tapButton('Undo')
-    await expect(entries(page, 'stuck=here').first()).toBeVisible()
+    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
   })
 
-  await test.step('a tap on the tape goes back to before the write', async () => {
-    const tape = page.getByRole('slider', { name: 'Time tape' })
-    const box = (await tape.boundingBox())!
-    await tape.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
-    await expect(entries(page, 'tea=green')).toHaveCount(0)
+  await test.step('tapping the timeline seeks to before the write', async () => {
+    const timeline = page.getByRole('slider', { name: 'Time tape' })
+    const box = (await timeline.boundingBox())!
+    await timeline.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
+    await expect(logEntries(page, 'tea=green')).toHaveCount(0)
     await tapButton('Play')
     await page.getByRole('button', { name: 'Pause', exact: true }).last().tap()
   })
 
-  await test.step('their link opens on the same moment elsewhere', async () => {
+  await test.step('the shared link opens the same moment in another page', async () => {
     await page.getByRole('button', { name: 'Share' }).tap()
-    await opensElsewhere(page)
+    await openSharedLink(page)
   })
 })
 
-test('the sheet with the lens grows and shrinks by its handle', async ({ page, site }) => {
+test('the panel sheet is resized with its handle, and keeps its height after a reload', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#v=1&play=0`)
-  await expect(members(page)).toHaveCount(5)
+  await expect(memberButtons(page)).toHaveCount(5)
   const handle = page.getByRole('separator', { name: 'Height of the lens' })
   const before = Number(await handle.getAttribute('aria-valuenow'))
   await handle.press('ArrowUp')

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { FIRST_SEED, FUZZ_SCALE } from '../tests/support/seeds.ts'
-import { advance, member, members } from './hands.ts'
+import { advanceTime, memberButton, memberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 declare const etcdscope: Etcdscope
@@ -71,7 +71,7 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   ...Object.fromEntries(HASHES.map((hash) => [`open #${hash}`, (page: Page) => setHash(page, hash)])),
   'crash n2': (page) => page.evaluate(() => etcdscope.act('crash n2')),
   put: (page) => page.evaluate(() => etcdscope.act('etcdctl put a 1')),
-  wait: (page) => advance(page, 0.7),
+  wait: (page) => advanceTime(page, 0.7),
   undo: (page) => page.keyboard.press('Control+z'),
   'select a member': click('main button[data-member]'),
   'switch panel': click('[role=tablist] [aria-selected=false]:nth-of-type(4)'),
@@ -141,24 +141,24 @@ test('a changed segment size survives a reload, and running a script changes the
 
 test('Compare opens and closes with the URL', async ({ page, site }) => {
   await page.goto(`${site}#seed=8`)
-  await expect(members(page)).toHaveCount(5)
+  await expect(memberButtons(page)).toHaveCount(5)
   await setHash(page, 'seed=8&again=preVote:false')
-  await expect(members(page)).toHaveCount(10)
+  await expect(memberButtons(page)).toHaveCount(10)
   await setHash(page, 'seed=8')
-  await expect(members(page)).toHaveCount(5)
+  await expect(memberButtons(page)).toHaveCount(5)
 })
 
 test('the language and the undo stack survive a reload', async ({ page, site }) => {
   await page.goto(`${site}#seed=8&t=3s&lang=en`)
-  await member(page, 'n2').click()
+  await memberButton(page, 'n2').click()
   await button(page, 'Crash').click()
   await button(page, '中文').click()
   await expect(page).toHaveURL(/lang=zh.*&r=/)
   await page.reload()
   await button(page, 'English').click()
-  await expect(member(page, 'n2')).toHaveAccessibleName(/down/)
+  await expect(memberButton(page, 'n2')).toHaveAccessibleName(/down/)
   await button(page, 'Undo').click()
-  await expect(member(page, 'n2')).not.toHaveAccessibleName(/down/)
+  await expect(memberButton(page, 'n2')).not.toHaveAccessibleName(/down/)
 })
 
 test('leaving a drill early leaves its URL, and Back returns to it', async ({ page, site }) => {
@@ -176,7 +176,7 @@ test.describe('on a first visit', () => {
     await page.goto(site)
     const tour = page.locator('section[data-opening]')
     await expect(tour).toBeVisible()
-    await advance(page, 0.5)
+    await advanceTime(page, 0.5)
     expect((await settled(page)).url).toBe(site)
     await page.evaluate(() => etcdscope.act('crash n2'))
     const before = await settled(page)

@@ -4,65 +4,68 @@ import { expect, test } from 'vitest'
 import { CHECKERS } from '../src/sim/cluster/checkers/index.ts'
 import { CommittedLog } from '../src/sim/cluster/checkers/committed-log.ts'
 import { Player } from '../src/sim/cluster/player.ts'
-import { stateOf } from './state-of.ts'
-import { Alerts } from '../src/model/metrics/alerts.ts'
-import { Scrapes } from '../src/model/metrics/scrapes.ts'
-import { endOf, type Pos } from '../src/model/position.ts'
+import { snapshotState } from './state-snapshot.ts'
+import { AlertEvaluator } from '../src/model/metrics/alerts.ts'
+import { MetricsScraper } from '../src/model/metrics/metrics-scraper.ts'
+import { endOfInstant, type Pos } from '../src/model/position.ts'
 import { defaultConfig } from '../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
-import { MINORS } from '../src/model/releases/release-name.ts'
-import { Outcomes } from '../src/model/explain/outcomes.ts'
-import { RunWatch } from '../src/worker/watch-run.ts'
-import { openedOf, recorded } from './recordings/play.ts'
+import { MINOR_VERSIONS } from '../src/model/releases/release-name.ts'
+import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
+import { RunAnalyzer } from '../src/worker/run-analyzer.ts'
+import { parseGoldenRecording, readGoldenRecordings } from './recordings/play.ts'
 
-const RECORDINGS = recorded().filter((_, place) => place % 40 === 0)
+const RECORDINGS = readGoldenRecordings().filter((_, index) => index % 40 === 0)
 
-type Cloned = Record<string, unknown> & { clone(of?: unknown): Cloned }
+type Cloneable = Record<string, unknown> & { clone(of?: unknown): Cloneable }
 
-/** Whatever is asked of it, it is itself: a value that every copy can be made of, and found in. */
-const MARK: unknown = new Proxy(() => MARK, {
-  get: (_, name) => (name === Symbol.toPrimitive ? () => 1 : MARK),
+/**
+ * A sentinel that returns itself for every property and call, so that it survives any way of copying and can be found
+ * in the copy.
+ */
+const SENTINEL: unknown = new Proxy(() => SENTINEL, {
+  get: (_, name) => (name === Symbol.toPrimitive ? () => 1 : SENTINEL),
 })
 
-/** What no clone takes over, and why. */
-const MADE_ANEW: readonly string[] = [
-  // Of one step, and empty behind it.
+/** Fields that `clone` deliberately does not copy, grouped by reason. */
+const UNCOPIED_FIELDS: readonly string[] = [
+  // Used only within a step, and empty afterward.
   'Cluster.unreachable',
-  'Cluster.dying',
-  // Made of the members, who are clones themselves.
+  'Cluster.pendingExits',
+  // Rebuilt from the cloned members.
   'Cluster.hosts',
   'Cluster.byName',
   'Cluster.byId',
-  // Made of the configuration.
-  'LedStretches.window',
+  // Derived from the config.
+  'LeaderIntervalTracker.window',
 ]
 
-test('every field of whatever has a clone is in its clone', () => {
-  // Some classes are those of one release.
-  const runs = MINORS.map((release) => {
+test('every class with a clone method copies all of its fields', () => {
+  // Some classes are used only by one release, so run them all.
+  const runs = MINOR_VERSIONS.map((release) => {
     const config = defaultConfig(3, release)
-    const run = new Watched({ version: RECORDING_VERSION, seed: 1, config, inputs: [] })
-    run.runTo(endOf(5_000_000))
+    const run = new ObservedRun({ version: RECORDING_VERSION, seed: 1, config, inputs: [] })
+    run.runTo(endOfInstant(5_000_000))
     return run
   })
-  const all = reachable([...runs, new CommittedLog(), new Alerts()])
-  const found = new Map<string, Cloned>()
-  for (const thing of all) if (isCloned(thing)) found.set(thing.constructor.name, thing)
-  found.delete(Watched.name)
+  const all = reachable([...runs, new CommittedLog(), new AlertEvaluator()])
+  const found = new Map<string, Cloneable>()
+  for (const object of all) if (isCloneable(object)) found.set(object.constructor.name, object)
+  found.delete(ObservedRun.name)
   expect([...found.keys()].sort()).toEqual(classesWithClone())
-  expect([...found.values()].flatMap(forgotten).sort()).toEqual([...MADE_ANEW].sort())
+  expect([...found.values()].flatMap(findUncopiedFields).sort()).toEqual([...UNCOPIED_FIELDS].sort())
 })
 
-test('a clone and its original never notice each other, and go on alike', () => {
+test('a clone is independent of its original and continues identically', () => {
   for (const { recording } of RECORDINGS) {
-    const { end, ...opened } = openedOf(recording)
-    const original = new Watched(opened)
+    const { end, ...opened } = parseGoldenRecording(recording)
+    const original = new ObservedRun(opened)
     original.runTo({ at: Math.floor(end.at / 2), seq: 0 })
     const clone = original.clone()
-    const then = clone.state()
-    expect(then).toEqual(original.state())
+    const stateAtClone = clone.state()
+    expect(stateAtClone).toEqual(original.state())
     original.runTo(end)
-    expect(clone.state()).toEqual(then)
+    expect(clone.state()).toEqual(stateAtClone)
     const last = original.state()
     clone.runTo(end)
     expect(clone.state()).toEqual(last)
@@ -70,14 +73,14 @@ test('a clone and its original never notice each other, and go on alike', () => 
   }
 })
 
-/** A run, and all that looks on. */
-class Watched {
+/** A run together with all of its observers. */
+class ObservedRun {
   constructor(
     recording: Recording,
     private readonly player = Player.start(recording),
-    private readonly watch = RunWatch.start(recording, CHECKERS),
-    private readonly scrapes = new Scrapes(recording.config),
-    private readonly outcomes = new Outcomes(),
+    private readonly watch = RunAnalyzer.start(recording, CHECKERS),
+    private readonly scrapes = new MetricsScraper(recording.config),
+    private readonly outcomes = new WriteOutcomeIndex(),
   ) {}
 
   runTo(pos: Pos): void {
@@ -90,69 +93,69 @@ class Watched {
     })
   }
 
-  clone(): Watched {
+  clone(): ObservedRun {
     const { player, watch, scrapes, outcomes } = this
-    return new Watched(player.recording, player.clone(), watch.clone(), scrapes.clone(), outcomes.clone())
+    return new ObservedRun(player.recording, player.clone(), watch.clone(), scrapes.clone(), outcomes.clone())
   }
 
   state(): unknown {
-    return stateOf([this.player.sim, this.watch.episodes, this.scrapes, this.outcomes])
+    return snapshotState([this.player.sim, this.watch.episodes, this.scrapes, this.outcomes])
   }
 }
 
-/** Fields whose value a clone does not have, whatever it is. */
-function forgotten(thing: Cloned): readonly string[] {
-  return Object.keys(thing)
+/** Returns the fields of an object that its `clone` method fails to copy. */
+function findUncopiedFields(object: Cloneable): readonly string[] {
+  return Object.keys(object)
     .filter((name) => {
-      const was = thing[name]
+      const was = object[name]
       const survives = (mark: unknown): boolean => {
-        thing[name] = mark
+        object[name] = mark
         try {
-          return isMarked(thing.clone(MARK)[name], mark)
+          return isMarked(object.clone(SENTINEL)[name], mark)
         } catch {
           return false
         } finally {
-          thing[name] = was
+          object[name] = was
         }
       }
       return typeof was === 'boolean' ? ![true, false].every(survives) : !marksLike(was).some(survives)
     })
-    .map((name) => `${thing.constructor.name}.${name}`)
+    .map((name) => `${object.constructor.name}.${name}`)
 }
 
 function marksLike(value: unknown): readonly unknown[] {
   if (typeof value === 'number') return [4321]
   if (typeof value === 'bigint') return [4321n]
   if (typeof value === 'string') return ['marked']
-  if (Array.isArray(value)) return [[MARK]]
-  if (value instanceof Map) return [new Map([[MARK, MARK]])]
-  if (value instanceof Set) return [new Set([MARK])]
-  if (typeof value !== 'object' || value === null) return [MARK]
-  return [MARK, { ...value }, Object.fromEntries(Object.keys(value).map((name) => [name, MARK]))]
+  if (Array.isArray(value)) return [[SENTINEL]]
+  if (value instanceof Map) return [new Map([[SENTINEL, SENTINEL]])]
+  if (value instanceof Set) return [new Set([SENTINEL])]
+  if (typeof value !== 'object' || value === null) return [SENTINEL]
+  return [SENTINEL, { ...value }, Object.fromEntries(Object.keys(value).map((name) => [name, SENTINEL]))]
 }
 
-/** The mark itself, or a copy of it with the same parts. */
+/** Returns whether `value` is the sentinel, or a copy that contains only the sentinel. */
 function isMarked(value: unknown, mark: unknown): boolean {
-  if (value === mark || value === MARK) return true
+  if (value === mark || value === SENTINEL) return true
   if (typeof value !== 'object' || value === null) return false
   const parts = value instanceof Map || value instanceof Set ? [...value.keys()] : Object.values(value)
-  return parts.length > 0 && parts.every((part) => part === MARK)
+  return parts.length > 0 && parts.every((part) => part === SENTINEL)
 }
 
-function isCloned(thing: object): thing is Cloned {
-  return 'clone' in thing && Object.getPrototypeOf(thing) !== Object.prototype
+function isCloneable(object: object): object is Cloneable {
+  return 'clone' in object && Object.getPrototypeOf(object) !== Object.prototype
 }
 
 function reachable(roots: readonly object[]): ReadonlySet<object> {
   const found = new Set<object>()
   const next: unknown[] = [...roots]
   while (next.length > 0) {
-    const thing = next.pop()
-    if (typeof thing !== 'object' || thing === null || found.has(thing)) continue
-    found.add(thing)
-    if (thing instanceof Map) next.push(...thing.keys(), ...thing.values())
-    else if (thing instanceof Set) next.push(...thing)
-    else if (!ArrayBuffer.isView(thing)) next.push(...(Object.values(thing) as unknown[]))
+    const object = next.pop()
+    if (typeof object !== 'object' || object === null || found.has(object)) continue
+    found.add(object)
+    if (object instanceof Map) next.push(...object.keys(), ...object.values())
+    else if (object instanceof Set) next.push(...object)
+    else if (!ArrayBuffer.isView(object)) next.push(...(Object.values(object) as unknown[]))
   }
   return found
 }

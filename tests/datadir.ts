@@ -1,8 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 
-/** The files of one archive of `fixtures/datadir`, made by a real etcd 3.4.23: `<member>/member/wal/…` → bytes. */
-export function readDatadir(name: string): Map<string, Uint8Array> {
+/**
+ * Reads an archive from `fixtures/datadir`, written by a real etcd 3.4.23, as a map from paths such as
+ * `<member>/member/wal/…` to bytes.
+ */
+export function readDataDirFixture(name: string): Map<string, Uint8Array> {
   const tar = gunzipSync(readFileSync(fixture(`${name}.tar.gz`)))
   const files = new Map<string, Uint8Array>()
   for (let at = 0; at + 512 <= tar.length && tar[at] !== 0;) {
@@ -15,12 +18,15 @@ export function readDatadir(name: string): Map<string, Uint8Array> {
   return files
 }
 
-/** What the facts' own readers found in it (its README says in what shape). */
-export function readExpected(name: string): ExpectedDatadir {
-  return JSON.parse(readFileSync(fixture(`${name}.expected.json`), 'utf8')) as ExpectedDatadir
+/**
+ * Reads the expected contents of a data dir fixture, as found by independent parsers. The fixtures' README describes
+ * the format.
+ */
+export function readExpectedDataDir(name: string): ExpectedDataDir {
+  return JSON.parse(readFileSync(fixture(`${name}.expected.json`), 'utf8')) as ExpectedDataDir
 }
 
-export interface ExpectedDatadir {
+export interface ExpectedDataDir {
   readonly dirs: Readonly<Record<string, ExpectedMember>>
 }
 

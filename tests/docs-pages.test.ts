@@ -2,23 +2,27 @@ import { expect, test } from 'vitest'
 
 import { PageSession } from '../src/sim/code-blocks/page-session.ts'
 import type { Release } from '../src/model/releases/releases.ts'
-import { blocksOfPage, differenceOf, DOCS_PAGES, TYPED } from './docs-pages.ts'
+import { getDocsPageBlocks, diffAgainstCapture, DOCS_PAGES, PROMPT_RESPONSES } from './docs-pages.ts'
 
-test.each(Object.entries(DOCS_PAGES))('the blocks of %s are answered as real servers did', (name, page) => {
-  const blocks = blocksOfPage(name)
-  const session = new PageSession(blocks, page.release as Release)
-  const differences = blocks.flatMap(({ number, runs }, block) => {
-    if (!runs) return []
-    session.act({ does: 'run', block })
-    for (const text of TYPED[`${name} ${number}`] ?? []) session.act({ does: 'type', block, text })
-    const { lines } = session.act({ does: 'stop', block }).find((one) => one.block === block)!
-    const printed = lines.map(({ command, pieces }) => {
-      const of = (to: string): string =>
-        pieces.map((piece) => (piece.to === to && 'text' in piece ? piece.text : '')).join('')
-      return { command, stdout: of('out'), stderr: of('err') }
+test.each(Object.entries(DOCS_PAGES))(
+  'the code blocks of %s print the output captured from real servers',
+  (name, page) => {
+    const blocks = getDocsPageBlocks(name)
+    const session = new PageSession(blocks, page.release as Release)
+    const differences = blocks.flatMap(({ number, runnable }, block) => {
+      if (!runnable) return []
+      session.act({ action: 'run', block })
+      for (const text of PROMPT_RESPONSES[`${name} ${number}`] ?? [])
+        session.act({ action: 'type', block, text })
+      const { lines } = session.act({ action: 'stop', block }).find((one) => one.block === block)!
+      const printed = lines.map(({ command, pieces }) => {
+        const of = (to: string): string =>
+          pieces.map((piece) => (piece.to === to && 'text' in piece ? piece.text : '')).join('')
+        return { command, stdout: of('out'), stderr: of('err') }
+      })
+      const difference = diffAgainstCapture(name, number, printed)
+      return difference ? [`block ${number}: ${difference}`] : []
     })
-    const difference = differenceOf(name, number, printed)
-    return difference ? [`block ${number}: ${difference}`] : []
-  })
-  expect(differences.join('')).toBe('')
-})
+    expect(differences.join('')).toBe('')
+  },
+)

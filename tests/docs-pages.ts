@@ -1,22 +1,23 @@
 import { readFileSync } from 'node:fs'
 
 import type { EtcdctlCase } from './support/etcdctl-transcript/etcdctl-case.ts'
-import { normalise } from './support/etcdctl-transcript/etcdctl-normal.ts'
-import { commandOf } from '../src/embed/code-blocks/page-blocks.ts'
-import { JOINS, type PageBlock } from '../src/model/blocks.ts'
+import { normalizeCaseOutput } from './support/etcdctl-transcript/normalize-output.ts'
+import { findFirstEtcdCommand } from '../src/embed/code-blocks/find-code-blocks.ts'
+import { JOIN_CLUSTER_PATTERN, type DocBlock } from '../src/model/doc-blocks.ts'
 
 /**
- * The commands of 18 pages of etcd's documentation, with what real servers answered to them from top to bottom. Three answers are of a later
- * session (3.6.17 under goreman 0.3.12): goreman's two, and `snapshot status` after the page's own loop, which the first session had replaced.
+ * The commands of one of 18 pages of etcd's documentation, with the output captured by running them in order on real
+ * servers. Three outputs come from a later session (3.6.17 under goreman 0.3.12): goreman's two, and `snapshot status`
+ * after the page's own loop, which the first session had replaced.
  */
 export interface DocsPage {
   readonly release: string
-  /** The typed lines, by the number of their fence in the page's source. */
+  /** The command lines of each block, keyed by the number of its code fence in the page's source. */
   readonly blocks: Readonly<Record<string, readonly string[]>>
-  readonly cases: readonly Captured[]
+  readonly cases: readonly CapturedCommand[]
 }
 
-interface Captured {
+interface CapturedCommand {
   readonly block: number
   readonly line: string
   readonly argv: readonly string[]
@@ -31,32 +32,42 @@ export const DOCS_PAGES = JSON.parse(
   readFileSync(new URL('fixtures/docs-pages.json', import.meta.url), 'utf8'),
 ) as Readonly<Record<string, DocsPage>>
 
-/** Servers that were started and stopped by hand when the answers were captured. */
-const BY_HAND: Readonly<Record<string, string>> = {
+/**
+ * Steps that were performed manually during the capture, such as starting or stopping a server, keyed by page and
+ * block.
+ */
+const MANUAL_STEPS: Readonly<Record<string, string>> = {
   'op-guide/maintenance 8': 'stop infra3',
   'op-guide/maintenance 10': 'start infra3',
   'op-guide/runtime-configuration 7': 'member update 9bf1b35fc7761a23 --peer-urls=http://127.0.0.1:42380',
   'op-guide/runtime-configuration 14': 'start 9bf1b35fc7761a23; member promote 9bf1b35fc7761a23',
 }
 
-/** What the reader types when he is asked, in its order. */
-export const TYPED: Readonly<Record<string, readonly string[]>> = {
+/** The user's responses to interactive prompts, in order, keyed by page and block. */
+export const PROMPT_RESPONSES: Readonly<Record<string, readonly string[]>> = {
   'demo 1': ['rootpw', 'rootpw', '123', '123'],
   'op-guide/maintenance 8': ['infra3.etcd'],
 }
 
-/** A block's `data-before`: the keys of which the page says that they are there. */
-export function beforeOf(name: string, block: number): string | null {
+/**
+ * Returns a block's `data-before` value: the setup that the page assumes has already happened. Null if there is none.
+ */
+export function getBlockSetup(name: string, block: number): string | null {
   return (
-    BY_HAND[`${name} ${block}`] ?? DOCS_PAGES[name]?.cases.find((one) => one.block === block)?.before ?? null
+    MANUAL_STEPS[`${name} ${block}`] ??
+    DOCS_PAGES[name]?.cases.find((one) => one.block === block)?.before ??
+    null
   )
 }
 
-/** The block as such a page shows it: with prompts, what is typed to a command and beside it, and the id that `member add` gave. */
-export function textOf(name: string, block: number): string {
+/**
+ * Reconstructs a block's text as a documentation page shows it: with prompts, stdin, commands run in other terminals,
+ * and the id printed by `member add`.
+ */
+export function buildBlockText(name: string, block: number): string {
   const { blocks, cases } = DOCS_PAGES[name] as DocsPage
-  const own = cases.filter((one) => one.block === block)
-  const beside = own.flatMap(({ stdin = '', during = [], before, argv }, i) => {
+  const captured = cases.filter((one) => one.block === block)
+  const beside = captured.flatMap(({ stdin = '', during = [], before, argv }, i) => {
     if (argv.includes('txn') && argv[0] === 'etcdctl') return [stdin]
     if (!argv.includes('watch'))
       return argv.includes('member') && argv.includes('add') ? ['Member 9bf1b35fc7761a23 added'] : []
@@ -68,81 +79,99 @@ export function textOf(name: string, block: number): string {
     return [...aside(i > 0 ? (before?.split('; ') ?? []) : []), ...typed, ...aside(during)]
   })
   const typed = (blocks[block] ?? []).map((line) => (/^\s/.test(line) ? line : `$ ${line}`))
-  const token = own.some(({ line }) => line.includes('/authenticate'))
+  const token = captured.some(({ line }) => line.includes('/authenticate'))
     ? ['{"token":"sssvIpwfnLAcWAQH.9"}']
     : []
   return [...typed, ...beside, ...token].join('\n')
 }
 
-/** The blocks of a page as `etcd-run.js` finds them, each with its number. */
-export function blocksOfPage(name: string): readonly (PageBlock & { readonly number: number })[] {
+/** Returns a page's code blocks as `etcd-run.js` would find them, each with its fence number. */
+export function getDocsPageBlocks(name: string): readonly (DocBlock & { readonly number: number })[] {
   return Object.keys((DOCS_PAGES[name] as DocsPage).blocks)
     .map(Number)
     .map((number) => {
-      const [text, supposed] = [textOf(name, number), beforeOf(name, number)]
-      const before = supposed === null ? null : { wrapper: number, text: supposed }
-      return { number, text, runs: commandOf(text) !== undefined, before }
+      const [text, setup] = [buildBlockText(name, number), getBlockSetup(name, number)]
+      const before = setup === null ? null : { wrapper: number, text: setup }
+      return { number, text, runnable: findFirstEtcdCommand(text) !== undefined, before }
     })
 }
 
-/** What a block was seen to print: for each command its two streams. */
-export interface Printed {
-  /** '' where the block has only one. */
+/** The stdout and stderr of one command in a code block. */
+export interface BlockCommandOutput {
+  /** The command line, or '' if the block has only one command. */
   readonly command: string
   readonly stdout: string
   readonly stderr: string
 }
 
-/** How the answers of a block differ from the captured ones; '' when they do not, null when none was captured. */
-export function differenceOf(name: string, block: number, printed: readonly Printed[]): string | null {
+/**
+ * Describes how a block's output differs from the captured output. Returns '' if they match, and null if none was
+ * captured.
+ */
+export function diffAgainstCapture(
+  name: string,
+  block: number,
+  printed: readonly BlockCommandOutput[],
+): string | null {
   const { blocks, cases } = DOCS_PAGES[name] as DocsPage
-  const words = (line: string): string => line.replace(/\s+/g, ' ').trim()
-  // After a server was started, the capture looked at the members with a line that the page does not have.
-  let own = JOINS.test(textOf(name, block)) ? [] : cases.filter((one) => one.block === block)
-  // The same commands once more.
-  if (own.length === 0)
-    own = (blocks[block] ?? []).flatMap(
-      (line) => cases.findLast((one) => sorted(one.line) === sorted(line)) ?? [],
+  const collapseSpaces = (line: string): string => line.replace(/\s+/g, ' ').trim()
+  // For a block that starts a server, the capture listed the members with a command that is not on the page.
+  let captured = JOIN_CLUSTER_PATTERN.test(buildBlockText(name, block))
+    ? []
+    : cases.filter((one) => one.block === block)
+  // A block that repeats earlier commands is compared with their captured output.
+  if (captured.length === 0)
+    captured = (blocks[block] ?? []).flatMap(
+      (line) => cases.findLast((one) => sortWords(one.line) === sortWords(line)) ?? [],
     )
-  if (own.length === 0) return null
-  if (own.length > 1 && own.every(({ argv }) => argv.includes('watch')))
-    own = [{ ...(own[0] as Captured), stdout: own.map(({ stdout }) => stdout).join('') }]
+  if (captured.length === 0) return null
+  if (captured.length > 1 && captured.every(({ argv }) => argv.includes('watch')))
+    captured = [
+      { ...(captured[0] as CapturedCommand), stdout: captured.map(({ stdout }) => stdout).join('') },
+    ]
   const left = printed.filter(({ command, stdout, stderr }) => command + stdout + stderr !== '')
-  return own
+  return captured
     .map((one) => {
-      // Its answer goes into a variable, and is seen in the next command's.
+      // This output goes into a variable, and is checked through the next command.
       if (one.line.startsWith('rev=')) return ''
       const at = left.findIndex(
-        ({ command }) => command === '' || sorted(words(command)) === sorted(words(one.line)),
+        ({ command }) =>
+          command === '' || sortWords(collapseSpaces(command)) === sortWords(collapseSpaces(one.line)),
       )
       const [got = { stdout: '', stderr: '' }] = at < 0 ? [] : left.splice(at, 1)
-      const [want, have] = [normal(one, one), normal(one, got)]
+      const [want, have] = [normalizeOutput(one, one), normalizeOutput(one, got)]
       return want === have ? '' : `${one.line}\n  captured: ${want}\n  answered: ${have}\n`
     })
     .join('')
 }
 
-function sorted(line: string): string {
+function sortWords(line: string): string {
   return line.split(' ').sort().join(' ')
 }
 
-/** Beside what may differ in every session: ids and tokens, who leads, and what the capture called the members that it added. */
-function normal({ argv, line }: Captured, output: Pick<Printed, 'stdout' | 'stderr'>): string {
+/**
+ * Normalizes what varies between sessions, and also ids, tokens, the current leader and the names of members added
+ * during the capture.
+ */
+function normalizeOutput(
+  { argv, line }: CapturedCommand,
+  output: Pick<BlockCommandOutput, 'stdout' | 'stderr'>,
+): string {
   let stdout = output.stdout
     .replace(
       /\b(?!8211f1d0f64f3269|91bc3c398fb3c146|fd422379fda50e48|ef37ad9dc622a7c4)(?=\d*[a-f])[0-9a-f]{15,16}\b/g,
       '<id>',
     )
-    // Whoever was asked too much raises the alarm: the capture asked all three.
+    // Only a member that exceeds its quota raises the alarm, and the capture wrote to all three.
     .replace(/^\|[ |]*(memberID:\d+|alarm:NOSPACE ,?) [ |]*\n/gm, '')
     .replace(/^Member +/m, 'Member ')
     .replace(/"token":"\w{16}\.\d+"/, '<token>')
     .replace(/^(etcd_server_is_leader) [01]$/m, '$1 <who>')
     .replace(/^(ETCD_NAME|ETCD_INITIAL_ADVERTISE_PEER_URLS)=.*/gm, '$1=<added>')
     .replace(/(?<=^ETCD_INITIAL_CLUSTER="(?:.*,)?)(?!infra[12]=http:\/\/127)[^,"\n]+/gm, '<added>')
-  // All series were too many to keep.
+  // The capture omits the full list of metrics, which was too long.
   if (line.includes('grep -v debugging')) stdout = /^$|^# HELP(?![^]*debugging)/.test(stdout) ? '' : stdout
-  const { stdout: out, stderr } = normalise(
+  const { stdout: out, stderr } = normalizeCaseOutput(
     { argv, exit: 0 } as EtcdctlCase,
     { stdout, stderr: output.stderr, exit: 0 },
     {},

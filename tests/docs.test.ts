@@ -7,13 +7,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { main } from '../src/node/cli/main.ts'
 import { parseHash } from '../src/web/api/url-state.ts'
-import { readGuide } from '../src/node/cli/our-pages.ts'
+import { readGuide } from '../src/node/cli/read-guide.ts'
 import { LAB_VERBS } from '../src/model/script/lab-script.ts'
-import { plainText, splitWords } from '../src/model/script/lab-words.ts'
+import { literalText, tokenizeLabLine } from '../src/model/script/lab-words.ts'
 import { SETTING_KEYS } from '../src/model/recording/settings.ts'
 import { devtool } from './support/devtool.ts'
 
-/** What the documentation says is there, works. */
+/** Checks that the links, paths, commands and settings mentioned in the documentation exist and work. */
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const read = (file: string): string => readFileSync(join(root, file), 'utf8')
@@ -23,30 +23,30 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
 })
   .split('\n')
   .filter((file) => existsSync(join(root, file)) && !file.startsWith('tests/fixtures/'))
-/** Files that a reader is to write, or a test makes. */
-const THE_READERS = ['outage.md', 'FILE.md', 'story.md']
-/** Stories are held against their runs, by `etcdscope story`. */
-const papers = files.filter((file) => file.endsWith('.md') && !file.startsWith('guide/'))
+/** File names that the docs use as examples, or that a test creates, and that therefore need not exist. */
+const EXAMPLE_FILES = ['outage.md', 'FILE.md', 'story.md']
+/** The Markdown documents to check. Stories in `guide/` are verified by `etcdscope story` instead. */
+const documents = files.filter((file) => file.endsWith('.md') && !file.startsWith('guide/'))
 
-test('every link of a paper leads to a file that is there, and to a heading of it', () => {
-  const links = papers.flatMap((file) =>
+test('every relative link in the docs points to an existing file and heading', () => {
+  const links = documents.flatMap((file) =>
     [...read(file).matchAll(/\]\(([^)\s]+)\)/g)].map(([, to = '']) => ({ file, to })),
   )
   expect(links.length).toBeGreaterThan(30)
-  expect(links.filter(({ file, to }) => !/^https?:/.test(to) && !leads(file, to))).toEqual([])
+  expect(links.filter(({ file, to }) => !/^https?:/.test(to) && !linkResolves(file, to))).toEqual([])
 })
 
-test('every path that a paper names is there', () => {
-  const named = papers.flatMap((file) =>
+test('every path mentioned in the docs exists', () => {
+  const named = documents.flatMap((file) =>
     [...withoutBlocks(read(file)).matchAll(/`([\w.-]+(?:\/[\w.-]+)*\/?)`/g)]
       .map(([, path = '']) => ({ file, path }))
       .filter(({ path }) => /^(src|scripts|tests|e2e|docs|bench)\/|\.(ts|tsx|mjs|md)$/.test(path)),
   )
   expect(named.length).toBeGreaterThan(100)
-  expect(named.filter(({ file, path }) => !isThere(file, path))).toEqual([])
+  expect(named.filter(({ file, path }) => !pathExists(file, path))).toEqual([])
 })
 
-test('every paper that the code names is there', () => {
+test('every document mentioned in the code exists', () => {
   const code = files.filter((file) => /\.(ts|tsx|mjs)$/.test(file) && file !== 'tests/docs.test.ts')
   const named = code.flatMap((file) =>
     [...read(file).matchAll(/\b((?:docs\/(?:[\w-]+\/)*)?[\w-]+\.md)\b/g)].map(([, path = '']) => ({
@@ -55,42 +55,42 @@ test('every paper that the code names is there', () => {
     })),
   )
   expect(named.length).toBeGreaterThan(3)
-  expect(named.filter(({ file, path }) => !isThere(file, path))).toEqual([])
+  expect(named.filter(({ file, path }) => !pathExists(file, path))).toEqual([])
 })
 
-test('every npm script that a paper names is there', () => {
+test('every npm script mentioned in the docs exists', () => {
   const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
-  const named = papers.flatMap((file) =>
+  const named = documents.flatMap((file) =>
     [...read(file).matchAll(/npm run (?:-s )?([\w:]+)/g)].map(([, name = '']) => name),
   )
   expect(named.length).toBeGreaterThan(5)
   expect(named.filter((name) => !(name in scripts))).toEqual([])
 })
 
-test('every address that a paper gives opens what it names', () => {
-  const hashes = papers.flatMap((file) =>
+test('every URL hash in the docs parses without errors or warnings', () => {
+  const hashes = documents.flatMap((file) =>
     [...read(file).matchAll(/#((?:v=1|scene=|lesson=)[^\s`"<]*)/g)].map(([, hash = '']) => hash),
   )
   expect(hashes.length).toBeGreaterThan(8)
   const wrong = hashes.filter((hash) => {
-    const { notes, refusals } = parseHash(hash)
-    return notes.length + refusals.length > 0
+    const { warnings, errors } = parseHash(hash)
+    return warnings.length + errors.length > 0
   })
   expect(wrong).toEqual([])
 })
 
-test('every scene that is proposed for the pages of etcd is there', () => {
+test('every scene proposed for etcd’s website exists', () => {
   const names = [...read('docs/etcd-website.md').matchAll(/`([\w-]+)` \|$/gm)].map(([, name = '']) => name)
   expect(names.length).toBeGreaterThan(10)
   expect(names.filter((name) => !readGuide('en').cards.has(name))).toEqual([])
 })
 
-test('every verb of lab script is explained', () => {
-  const told = read('docs/lab-script.md')
-  expect(LAB_VERBS.filter((name) => !new RegExp(`\`${name}[\` ]`).test(told))).toEqual([])
+test('every lab script verb is documented', () => {
+  const reference = read('docs/lab-script.md')
+  expect(LAB_VERBS.filter((name) => !new RegExp(`\`${name}[\` ]`).test(reference))).toEqual([])
 })
 
-test('the settings that the address is said to take are those that it takes', () => {
+test('the documented URL settings match the supported ones', () => {
   const [, table = ''] = read('docs/address.md').split('## Settings')
   const listed = [...table.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name),
@@ -98,38 +98,38 @@ test('the settings that the address is said to take are those that it takes', ()
   expect(listed.sort()).toEqual([...SETTING_KEYS].sort())
 })
 
-describe('every example can be run as it stands:', () => {
+describe('every example command runs successfully:', () => {
   const here = process.cwd()
-  const place = mkdtempSync(join(tmpdir(), 'etcdscope-docs-'))
+  const dir = mkdtempSync(join(tmpdir(), 'etcdscope-docs-'))
   beforeAll(() => {
-    for (const folder of ['src', 'tests']) symlinkSync(join(root, folder), join(place, folder))
-    for (const text of papers.flatMap((file) => blocks(file, 'lab')))
-      writeFileSync(join(place, /^# ([\w-]+\.lab)\n/.exec(text)?.[1] ?? 'unnamed.lab'), text)
-    process.chdir(place)
+    for (const folder of ['src', 'tests']) symlinkSync(join(root, folder), join(dir, folder))
+    for (const text of documents.flatMap((file) => blocks(file, 'lab')))
+      writeFileSync(join(dir, /^# ([\w-]+\.lab)\n/.exec(text)?.[1] ?? 'unnamed.lab'), text)
+    process.chdir(dir)
   })
   afterAll(() => {
     process.chdir(here)
-    rmSync(place, { recursive: true })
+    rmSync(dir, { recursive: true })
   })
 
-  const commands = papers.flatMap((file) => blocks(file, 'sh').flatMap((text) => text.trim().split('\n')))
+  const commands = documents.flatMap((file) => blocks(file, 'sh').flatMap((text) => text.trim().split('\n')))
   test.each([...new Set(commands)])('%s', async (command) => {
     const [, tool, line = ''] = /^npm run -s (etcdscope|devtool) -- (.+)$/.exec(command) ?? []
-    const words = splitWords(line)
+    const words = tokenizeLabLine(line)
     const argv = words.ok
-      ? words.value.map((token) => (token.kind === 'word' ? (plainText(token.word) ?? '') : token.text))
+      ? words.value.map((token) => (token.kind === 'word' ? (literalText(token.word) ?? '') : token.text))
       : []
     let [out, err] = ['', '']
     const run = tool === 'devtool' ? devtool : main
     const exit = await run(argv, { out: (text) => void (out += text), err: (text) => void (err += text) })
     expect({ exit, err: exit === 0 ? '' : err }).toEqual({ exit: 0, err: '' })
     expect(out).not.toBe('')
-    // A line of a lab script that failed.
+    // `run` prints this for a lab script line that failed.
     expect(out).not.toMatch(/\(exit \d+\)/)
   })
 })
 
-/** Fenced blocks of a language. */
+/** Returns the contents of a file's fenced code blocks in the given language. */
 function blocks(file: string, language: string): readonly string[] {
   return [...read(file).matchAll(/^```(\w*)\n([^]*?)^```$/gm)].flatMap(([, of, text = '']) =>
     of === language ? [text] : [],
@@ -140,24 +140,27 @@ function withoutBlocks(text: string): string {
   return text.replace(/^```[^]*?^```$/gm, '')
 }
 
-/** From the root, or beside whoever names it; a file may be named without its folder. */
-function isThere(from: string, path: string): boolean {
+/**
+ * Returns whether `path` exists relative to the repository root or to the file `from`, or as the end of any file's
+ * path.
+ */
+function pathExists(from: string, path: string): boolean {
   return (
-    THE_READERS.includes(path) ||
-    [path, join(dirname(from), path)].some((place) => existsSync(join(root, place))) ||
+    EXAMPLE_FILES.includes(path) ||
+    [path, join(dirname(from), path)].some((dir) => existsSync(join(root, dir))) ||
     files.some((file) => file.endsWith(`/${path}`))
   )
 }
 
-function leads(from: string, to: string): boolean {
+function linkResolves(from: string, to: string): boolean {
   const [path = '', heading] = to.split('#')
   const file = path === '' ? from : join(dirname(from), path)
   if (!existsSync(join(root, file))) return false
   const headings = heading === undefined ? [] : [...read(file).matchAll(/^#+ (.+)$/gm)]
-  return heading === undefined || headings.some(([, text = '']) => anchorOf(text) === heading)
+  return heading === undefined || headings.some(([, text = '']) => headingToAnchor(text) === heading)
 }
 
-function anchorOf(heading: string): string {
+function headingToAnchor(heading: string): string {
   return heading
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N} -]/gu, '')

@@ -6,21 +6,24 @@ import { Simulation } from '../src/sim/cluster/simulation.ts'
 import { defaultConfig, type ClusterConfig } from '../src/model/recording/config.ts'
 import { parseLabScript } from '../src/model/script/lab-script.ts'
 import type { Episode, EpisodeKind } from '../src/model/pacing/episode.ts'
-import { OPENING } from '../src/model/recording/opening.ts'
-import { makePacing, type DirectorReason, type Pacing } from '../src/model/pacing/pacing.ts'
-import { endOf, type SimMicros } from '../src/model/position.ts'
+import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
+import { makePacing, type PacingReason, type Pacing } from '../src/model/pacing/pacing.ts'
+import { endOfInstant, type SimMicros } from '../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import type { TraceEvent } from '../src/model/events/trace.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 
-/** What the director promises (docs/pacing.md), on whole runs with the segments that the worker gives the page. */
+/**
+ * Checks the guarantees of auto speed (docs/pacing.md) on whole runs, using the segments that the worker sends to the
+ * page.
+ */
 
 const SECOND = 1_000_000
 const END = 25 * SECOND
-/** A flight shorter than this to the viewer is no glyph. */
-const SEEN_MS = 120
+/** A flight that lasts fewer real ms than this is not drawn as a moving message. */
+const MIN_VISIBLE_MS = 120
 
-function played(seed: number, members: number, script: string, change: Partial<ClusterConfig> = {}) {
+function recordScript(seed: number, members: number, script: string, change: Partial<ClusterConfig> = {}) {
   const config = { ...defaultConfig(members), ...change }
   const runner = new LabRunner(Simulation.create(seed, config))
   const lines = parseLabScript(script)
@@ -33,94 +36,102 @@ function played(seed: number, members: number, script: string, change: Partial<C
 }
 
 const SCRIPTS = {
-  'a leader crashes and comes back': played(
+  'a leader crashes and comes back': recordScript(
     3,
     5,
     'wait until leader\nwait 2s\ncrash leader\nwait 3s\netcdctl put k v\nwait 4s\nrestart n1',
     { workload: 1 },
   ),
-  'two are cut off from three': played(
+  'two are cut off from three': recordScript(
     7,
     5,
     'wait until leader\nwait 2s\npartition n1 n2 | n3 n4 n5\netcdctl put k v &\nwait 5s\nheal\nwait 3s\netcdctl get k',
     { workload: 2 },
   ),
-  'three members': played(
+  'three members': recordScript(
     21,
     3,
     'wait until leader\nwait 1s\netcdctl put a 1\nwait 2s\ncrash follower\nwait 2s\netcdctl put a 2',
     {},
   ),
-  'seven members': played(5, 7, 'wait until leader\nwait 2s\ncrash leader\nwait 3s\netcdctl put a 1', {
+  'seven members': recordScript(5, 7, 'wait until leader\nwait 2s\ncrash leader\nwait 3s\netcdctl put a 1', {
     workload: 3,
   }),
-  'a tenth of all messages is lost': played(
+  'a tenth of all messages is lost': recordScript(
     11,
     5,
     'wait until leader\nwait 1s\nloss 10%\nwait 2s\netcdctl put a 1\nwait 3s\nloss 0%',
     { workload: 2 },
   ),
-  'a slow disk': played(13, 3, 'wait until leader\nslow-disk leader 80ms\nwait 2s\netcdctl put a 1', {}),
-  'the reader writes, reads and deletes': played(
+  'a slow disk': recordScript(
+    13,
+    3,
+    'wait until leader\nslow-disk leader 80ms\nwait 2s\netcdctl put a 1',
+    {},
+  ),
+  'the user writes, reads and deletes': recordScript(
     17,
     5,
     'wait until leader\nwait 2s\netcdctl put a 1\nwait 2s\netcdctl get a\nwait 2s\netcdctl del a',
     {},
   ),
-  'a follower campaigns': played(
+  'a follower campaigns': recordScript(
     19,
     5,
     'wait until leader\nwait 2s\ncampaign follower\nwait 3s\netcdctl put a 1',
     {},
   ),
-  'pre-vote, and a paused leader': played(
+  'pre-vote, and a paused leader': recordScript(
     23,
     5,
     'wait until leader\nwait 2s\npause leader\nwait 4s\netcdctl put a 1 &\nwait 4s',
     { preVote: true, workload: 1 },
   ),
-  'slow links': played(29, 5, 'wait until leader\njitter 20ms\nwait 2s\netcdctl put a 1', {
+  'slow links': recordScript(29, 5, 'wait until leader\njitter 20ms\nwait 2s\netcdctl put a 1', {
     latencyMs: 60,
     jitterMs: 10,
     preVote: false,
   }),
-  'a member is added, and the leader hands over': played(
+  'a member is added, and the leader hands over': recordScript(
     37,
     3,
     'wait until healthy\nwait 9s\netcdctl member add n4 --peer-urls=http://127.0.0.1:42380\nstart n4\nwait 2s\ntransfer follower\nwait 2s',
     { workload: 2, snapshotCount: 10, snapshotCatchUpEntries: 2 },
   ),
-  'nothing is done': played(31, 5, 'wait 1s', {}),
+  'nothing is done': recordScript(31, 5, 'wait 1s', {}),
 } satisfies Readonly<Record<string, Recording>>
 
-const RUNS: readonly (readonly [string, Recording])[] = [['the opening', OPENING], ...Object.entries(SCRIPTS)]
+const RUNS: readonly (readonly [string, Recording])[] = [
+  ['the default run', DEFAULT_RECORDING],
+  ...Object.entries(SCRIPTS),
+]
 
-interface Watched {
-  readonly course: SeekableRun
+interface PacedRun {
+  readonly seekable: SeekableRun
   readonly events: readonly TraceEvent[]
   readonly pacing: Pacing
 }
 
-const watched = new Map<Recording, Watched>()
+const pacedRuns = new Map<Recording, PacedRun>()
 
-function watch(recording: Recording): Watched {
-  const known = watched.get(recording)
+function paceRun(recording: Recording): PacedRun {
+  const known = pacedRuns.get(recording)
   if (known !== undefined) return known
-  const course = new SeekableRun(recording, [])
-  course.moveTo(endOf(END))
-  const events = course.sim.trace.since(0)
-  const pacing = makePacing(course.segments, recording, 1)
-  const made = { course, events, pacing }
-  watched.set(recording, made)
+  const seekable = new SeekableRun(recording, [])
+  seekable.moveTo(endOfInstant(END))
+  const events = seekable.sim.trace.since(0)
+  const pacing = makePacing(seekable.segments, recording, 1)
+  const made = { seekable, events, pacing }
+  pacedRuns.set(recording, made)
   return made
 }
 
-function secondsOf({ pacing }: Watched, a: SimMicros, b: SimMicros): number {
+function viewerSeconds({ pacing }: PacedRun, a: SimMicros, b: SimMicros): number {
   return (pacing.viewMs(b) - pacing.viewMs(a)) / 1000
 }
 
-test.each(RUNS)('%s: one microsecond more is always later to the viewer', (_, recording) => {
-  const { pacing } = watch(recording)
+test.each(RUNS)('%s: viewer time strictly increases with simulated time', (_, recording) => {
+  const { pacing } = paceRun(recording)
   const bad: SimMicros[] = []
   let before = -1
   for (let at = 0; at < END; at += 4999) {
@@ -136,101 +147,104 @@ test.each(RUNS)('%s: one microsecond more is always later to the viewer', (_, re
   expect(bad).toEqual([])
 })
 
-test('in the opening the first leader stands after 4 to 9 seconds, its trial vote included', () => {
-  const { events, pacing } = watch(OPENING)
+test('in the default run, the first leader is elected after 4 to 9 real seconds, including the pre-vote', () => {
+  const { events, pacing } = paceRun(DEFAULT_RECORDING)
   const won = events.find((event) => event.kind === 'election' && event.result === 'won')
   expect(pacing.viewMs(won?.at ?? 0) / 1000).toBeGreaterThan(4)
   expect(pacing.viewMs(won?.at ?? 0) / 1000).toBeLessThan(9)
 })
 
-/** The first episode of a kind in the run and after each action, that was seen to its end. */
-function firsts({ course }: Watched, kind: EpisodeKind): readonly Episode[] {
-  return course.segments.flatMap(({ from, to, episodes }) => {
+/** Returns the first completed episode of a kind in the run and after each user action. */
+function firstEpisodes({ seekable }: PacedRun, kind: EpisodeKind): readonly Episode[] {
+  return seekable.segments.flatMap(({ from, to, episodes }) => {
     const until = Math.min(to?.at ?? END, END - 2 * SECOND)
-    const first = episodes.find(({ kind: its, a }) => its === kind && a >= from.at && a < until)
+    const first = episodes.find(({ kind: its, start }) => its === kind && start >= from.at && start < until)
     return first === undefined ? [] : [first]
   })
 }
 
-function endOfEpisode({ a, b }: Episode): SimMicros {
-  return Math.min(b ?? Infinity, a + SECOND)
+function endOfEpisode({ start, end }: Episode): SimMicros {
+  return Math.min(end ?? Infinity, start + SECOND)
 }
 
-test.each(RUNS)('%s: each first election takes 4 to 8 seconds', (_, recording) => {
-  const run = watch(recording)
-  const elections = firsts(run, 'election')
+test.each(RUNS)('%s: each first election takes 4 to 8 real seconds', (_, recording) => {
+  const run = paceRun(recording)
+  const elections = firstEpisodes(run, 'election')
   expect(elections.length).toBeGreaterThan(0)
   for (const one of elections) {
-    const taken = secondsOf(run, one.a, endOfEpisode(one))
-    expect(taken, `the one of ${one.a}`).toBeGreaterThan(4)
-    expect(taken, `the one of ${one.a}`).toBeLessThan(8)
+    const taken = viewerSeconds(run, one.start, endOfEpisode(one))
+    expect(taken, `the one of ${one.start}`).toBeGreaterThan(4)
+    expect(taken, `the one of ${one.start}`).toBeLessThan(8)
   }
 })
 
 test.each(RUNS.filter(([name]) => name !== 'nothing is done'))(
-  '%s: each first write takes 4 to 6 seconds, and what the reader just sent',
+  "%s: each first write, including the user's, takes 4 to 6 real seconds",
   (_, recording) => {
-    const run = watch(recording)
-    const elections = run.course.segments
+    const run = paceRun(recording)
+    const elections = run.seekable.segments
       .flatMap(({ episodes }) => episodes)
       .filter(({ kind }) => kind === 'election')
-    // A write that waits for a leader is told by the election that makes one.
-    const writes = firsts(run, 'write').filter(
-      ({ a, b, byReader }) =>
-        byReader || !elections.some((one) => one.a < (b ?? Infinity) && endOfEpisode(one) > a),
+    // A write that waits for a leader is paced by the election instead.
+    const writes = firstEpisodes(run, 'write').filter(
+      ({ start, end, byUser }) =>
+        byUser || !elections.some((one) => one.start < (end ?? Infinity) && endOfEpisode(one) > start),
     )
-    expect(writes.some(({ byReader }) => byReader)).toBe(true)
+    expect(writes.some(({ byUser }) => byUser)).toBe(true)
     for (const one of writes) {
-      const taken = secondsOf(run, one.a, endOfEpisode(one))
-      expect(taken, `the one of ${one.a}`).toBeGreaterThan(4)
-      expect(taken, `the one of ${one.a}`).toBeLessThan(6)
+      const taken = viewerSeconds(run, one.start, endOfEpisode(one))
+      expect(taken, `the one of ${one.start}`).toBeGreaterThan(4)
+      expect(taken, `the one of ${one.start}`).toBeLessThan(6)
     }
   },
 )
 
-test.each(RUNS)('%s: no calm lasts 15 seconds without a heartbeat that is seen', (_, recording) => {
-  const { events, pacing } = watch(recording)
-  const seen = events.flatMap((event) => {
-    if (event.kind !== 'sent' || event.type !== 'MsgHeartbeat') return []
-    const [left, lands] = [pacing.viewMs(event.at), pacing.viewMs(event.arrivesAt)]
-    return lands - left >= SEEN_MS ? [left] : []
-  })
-  const calm = (reason: DirectorReason): boolean =>
-    reason === 'calm' || reason === 'leaderless' || reason === 'after-action'
-  let from: SimMicros | null = null
-  for (const piece of pacing.pieces) {
-    if (!calm(piece.reason)) {
-      from = null
-      continue
+test.each(RUNS)(
+  '%s: an idle period never goes 15 real seconds without a visible heartbeat',
+  (_, recording) => {
+    const { events, pacing } = paceRun(recording)
+    const seen = events.flatMap((event) => {
+      if (event.kind !== 'sent' || event.type !== 'MsgHeartbeat') return []
+      const [left, lands] = [pacing.viewMs(event.at), pacing.viewMs(event.arrivesAt)]
+      return lands - left >= MIN_VISIBLE_MS ? [left] : []
+    })
+    const isIdle = (reason: PacingReason): boolean =>
+      reason === 'calm' || reason === 'leaderless' || reason === 'after-action'
+    let from: SimMicros | null = null
+    for (const piece of pacing.pieces) {
+      if (!isIdle(piece.reason)) {
+        from = null
+        continue
+      }
+      from ??= piece.t0
+      const [start, end] = [pacing.viewMs(from), pacing.viewMs(Math.min(piece.t1, END))]
+      const beats = [start, ...seen.filter((ms) => ms > start && ms < end), end]
+      const longest = beats.slice(1).reduce((max, ms, i) => Math.max(max, ms - (beats[i] ?? 0)), 0)
+      expect(longest, `from ${from}`).toBeLessThan(15_000)
     }
-    from ??= piece.t0
-    const [start, end] = [pacing.viewMs(from), pacing.viewMs(Math.min(piece.t1, END))]
-    const beats = [start, ...seen.filter((ms) => ms > start && ms < end), end]
-    const longest = beats.slice(1).reduce((most, ms, i) => Math.max(most, ms - (beats[i] ?? 0)), 0)
-    expect(longest, `from ${from}`).toBeLessThan(15_000)
-  }
-})
+  },
+)
 
-test.each(RUNS)('%s: breakpoints stay after a seek back, and when the run goes on', (_, recording) => {
-  const whole = watch(recording).pacing.pieces
-  const course = new SeekableRun(recording, [])
-  for (const at of [4, 2, 9, 1, 12]) course.moveTo(endOf(at * SECOND))
-  const part = makePacing(course.segments, recording, 1).pieces
+test.each(RUNS)('%s: the speed curve is the same after seeking back and continuing', (_, recording) => {
+  const whole = paceRun(recording).pacing.pieces
+  const seekable = new SeekableRun(recording, [])
+  for (const at of [4, 2, 9, 1, 12]) seekable.moveTo(endOfInstant(at * SECOND))
+  const part = makePacing(seekable.segments, recording, 1).pieces
   const until = 12 * SECOND - 1.1 * SECOND
   const known = (pieces: typeof whole) => pieces.filter(({ t1 }) => t1 <= until)
   expect(known(part).length).toBeGreaterThan(1)
   expect(known(part)).toEqual(known(whole))
 })
 
-test.each(RUNS)('%s: what pacing looks at changes nothing', (_, recording) => {
+test.each(RUNS)('%s: pacing does not affect the simulation', (_, recording) => {
   const player = Player.start(recording)
-  player.runTo(endOf(END))
-  expect(watch(recording).course.sim.hash()).toBe(player.sim.hash())
+  player.runTo(endOfInstant(END))
+  expect(paceRun(recording).seekable.sim.hash()).toBe(player.sim.hash())
 })
 
-test('a handover’s one message and a snapshot’s box take their time: a glance is not enough to understand them', () => {
+test('MsgTimeoutNow and MsgSnap each stay in flight for more than a real second', () => {
   const recording = SCRIPTS['a member is added, and the leader hands over']
-  const { events, pacing } = watch(recording)
+  const { events, pacing } = paceRun(recording)
   const arrivals = new Map(
     events.flatMap((event) => (event.kind === 'received' ? [[event.sent, event.at]] : [])),
   )

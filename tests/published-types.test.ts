@@ -7,17 +7,17 @@ import { afterAll, expect, test } from 'vitest'
 
 import { makePackage } from '../tools/release/npm-package.mjs'
 
-/** Somebody else's project, with the package as a release makes it. */
+/** A third-party project in a temporary directory, with the package installed as it would be released. */
 
 const modules = fileURLToPath(new URL('../node_modules', import.meta.url))
-const place = mkdtempSync(join(tmpdir(), 'etcdscope-types-'))
-mkdirSync(join(place, 'node_modules/etcdscope'), { recursive: true })
-makePackage(join(place, 'node_modules/etcdscope'))
+const projectDir = mkdtempSync(join(tmpdir(), 'etcdscope-types-'))
+mkdirSync(join(projectDir, 'node_modules/etcdscope'), { recursive: true })
+makePackage(join(projectDir, 'node_modules/etcdscope'))
 for (const name of ['react', 'csstype', '@types'])
-  symlinkSync(join(modules, name), join(place, 'node_modules', name))
+  symlinkSync(join(modules, name), join(projectDir, 'node_modules', name))
 const options = { module: 'preserve', jsx: 'react-jsx', strict: true, noEmit: true, types: [] }
-writeFileSync(join(place, 'tsconfig.json'), JSON.stringify({ compilerOptions: options }))
-afterAll(() => rmSync(place, { recursive: true }))
+writeFileSync(join(projectDir, 'tsconfig.json'), JSON.stringify({ compilerOptions: options }))
+afterAll(() => rmSync(projectDir, { recursive: true }))
 
 const RIGHT = `
   import type { MomentSnapshot } from 'etcdscope'
@@ -33,11 +33,11 @@ const WRONG = `
   await document.querySelector('etcd-scope')!.step(1, 'second')
   export const page = <etcd-scope theme="dark" />`
 
-test('who embeds a cluster is helped by the compiler, also in React', () => {
-  writeFileSync(join(place, 'right.tsx'), RIGHT)
-  writeFileSync(join(place, 'wrong.tsx'), WRONG)
+test('the published types accept correct embedding code and reject mistakes, including in JSX', () => {
+  writeFileSync(join(projectDir, 'right.tsx'), RIGHT)
+  writeFileSync(join(projectDir, 'wrong.tsx'), WRONG)
   const { stdout } = spawnSync(process.execPath, [join(modules, '.bin/tsgo')], {
-    cwd: place,
+    cwd: projectDir,
     encoding: 'utf8',
   })
   expect(stdout.match(/^\S.*error.*/gm)).toEqual([

@@ -4,7 +4,7 @@ import { basename, dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-/** The house's habits that no linter checks (CONTRIBUTING.md). */
+/** Checks the project conventions that no linter covers (CONTRIBUTING.md). */
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
@@ -19,25 +19,27 @@ const code = files.filter(
 const source = code.filter((file) => /^(src|tests\/support)\//.test(file))
 const read = (file: string): string => readFileSync(root + file, 'utf8')
 
-/** Files that are longer than they should be, and known to be: only ever shorter. A line here is a debt. */
+/**
+ * Line limits for files that are known to be too long. A limit may only be lowered, and each entry is technical debt.
+ */
 const KNOWN_LONG: Readonly<Record<string, number>> = {}
 
-/** Tables of texts and geometry may be long. */
-const FREE = /(^src\/web\/i18n\/|tokens\.css$)/
+/** Text catalogs and design tokens are exempt from the length limit. */
+const LENGTH_EXEMPT = /(^src\/web\/i18n\/|tokens\.css$)/
 
-test('the tidy test sees the source', () => {
+test('the convention checks find the source files', () => {
   expect(source.length).toBeGreaterThan(20)
 })
 
-test('no source file is longer than 500 lines, no test longer than 800', () => {
+test('no source file is longer than 500 lines, and no test file longer than 800', () => {
   const tooLong = source
-    .filter((file) => !FREE.test(file))
+    .filter((file) => !LENGTH_EXEMPT.test(file))
     .map((file) => ({ file, lines: read(file).split('\n').length - 1 }))
     .filter(({ file, lines }) => lines > (KNOWN_LONG[file] ?? (file.includes('.test.') ? 800 : 500)))
   expect(tooLong).toEqual([])
 })
 
-test('nothing is switched off, put off or silenced in a comment', () => {
+test('no comment defers work or suppresses a lint or type error', () => {
   const word = [
     'TO' + 'DO',
     'FIX' + 'ME',
@@ -49,20 +51,20 @@ test('nothing is switched off, put off or silenced in a comment', () => {
   expect(code.filter((file) => word.some((banned) => read(file).includes(banned)))).toEqual([])
 })
 
-test('a file is named after its concept', () => {
+test('no file has a vague name such as utils or helpers', () => {
   const vague = /^(utils?|helpers?|common|types|misc|index)\.tsx?$/
   const lists = /^src\/(web\/ui\/panels|sim\/cluster\/(faults|checkers))\/index\.ts$/
   expect(source.filter((file) => vague.test(basename(file)) && !lists.test(file))).toEqual([])
 })
 
-test('files are kebab-case, components are named as the component', () => {
+test('file names are kebab-case, or PascalCase for components', () => {
   const wellNamed =
     /^([a-z0-9]+(-[a-z0-9]+)*(\.(test|d|module))?\.(ts|tsx|css)|[A-Z][A-Za-z0-9]*(\.(module|test))?\.(tsx|css))$/
   const names = source.filter((file) => /\.(ts|tsx|css)$/.test(file))
   expect(names.filter((file) => !wellNamed.test(basename(file)))).toEqual([])
 })
 
-test('every folder of the engine says what it models', () => {
+test('every folder of the engine has a README', () => {
   const folders = ['src/etcd', 'src/sim'].flatMap((top) =>
     readdirSync(root + top).map((name) => `${top}/${name}`),
   )
@@ -72,7 +74,7 @@ test('every folder of the engine says what it models', () => {
 test.each([
   ['src/sim/cluster/faults', /satisfies Partial<Faults>/],
   ['src/sim/cluster/checkers', /: CheckerKind = /],
-])('every file of %s that holds one is on the list', (folder, one) => {
+])('every definition in %s is listed in its index.ts', (folder, one) => {
   const list = read(`${folder}/index.ts`)
   const entries = source
     .filter((file) => dirname(file) === folder && !/(index|\.test)\.ts$/.test(file) && one.test(read(file)))
@@ -81,14 +83,14 @@ test.each([
   expect(entries.filter((name) => !list.includes(`./${name}`))).toEqual([])
 })
 
-test('both languages have a catalogue for the same areas', () => {
+test('both languages have catalogs for the same areas', () => {
   const areas = (lang: string): string[] =>
     source.filter((file) => dirname(file) === `src/web/i18n/${lang}`).map((file) => basename(file))
   expect(areas('en').length).toBeGreaterThan(0)
   expect(areas('zh')).toEqual(areas('en'))
 })
 
-test('no machine, no registry host and no path of a workplace is named', () => {
+test("no file mentions a registry host or a developer's local path", () => {
   const banned = /\/work\/(main|shared)|registry\.npmjs|\/root\/|localhost:\d{4}\/repository/
   expect(
     files
@@ -106,7 +108,7 @@ test('every file in bench/ is a benchmark that npm run bench can start', async (
   }
 })
 
-test('stripes are mixed in srgb: between colours of oklch Firefox knows no hard edge', () => {
+test('stripes interpolate in srgb, because Firefox blurs hard stops between oklch colors', () => {
   const stripes = source.flatMap((file) =>
     [...read(file).matchAll(/repeating-linear-gradient\([^,]*/g)].map(([begins]) => `${file}: ${begins}`),
   )
@@ -114,8 +116,8 @@ test('stripes are mixed in srgb: between colours of oklch Firefox knows no hard 
   expect(stripes.filter((one) => !one.endsWith('in srgb'))).toEqual([])
 })
 
-test('links name the version that is released', async () => {
-  const { ETCDSCOPE_VERSION } = await import('../src/model/recording/expected.ts')
+test('the version in links matches package.json and the changelog', async () => {
+  const { ETCDSCOPE_VERSION } = await import('../src/model/recording/link-fingerprint.ts')
   expect(JSON.parse(read('package.json'))).toMatchObject({ version: ETCDSCOPE_VERSION })
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
 })

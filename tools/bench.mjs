@@ -5,8 +5,8 @@ import { register } from 'tsx/esm/api'
 import { build } from 'vite'
 
 /**
- * Runs every `bench/<topic>.ts` (each exports `run()`), prints a table, writes `bench/latest.json`. `npm run bench -- keys raft` runs those
- * topics only, and writes nothing.
+ * Runs every `bench/<topic>.ts` (each exports `run()`), prints a table and writes `bench/latest.json`.
+ * `npm run bench -- keys raft` runs only those topics and writes nothing.
  */
 register()
 const root = fileURLToPath(new URL('..', import.meta.url))

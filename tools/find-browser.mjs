@@ -4,17 +4,17 @@ import { createRequire } from 'node:module'
 import { promisify } from 'node:util'
 
 const run = promisify(execFile)
-/** A whole Chromium builds these panels of its window's bar anew for every context, at half a second each. */
-const WINDOW_PANELS = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup'
+/** Full Chromium rebuilds these address bar popups for every browser context, at half a second each. */
+const OMNIBOX_FEATURES = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup'
 export const BROWSER_ARGS = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-dev-shm-usage',
-  `--disable-features=${WINDOW_PANELS}`,
+  `--disable-features=${OMNIBOX_FEATURES}`,
 ]
-/** Debian's Chromium without windows: it costs a fraction of the whole one. */
+/** Debian's headless Chromium, which uses a fraction of the resources of the full browser. */
 const BROWSER_PACKAGE = 'chromium-headless-shell'
-const SYSTEM = [
+const SYSTEM_BROWSERS = [
   BROWSER_PACKAGE,
   'chromium',
   'chromium-browser',
@@ -27,22 +27,22 @@ const SYSTEM = [
 ]
 
 /**
- * Path of a Chromium that really starts: `CHROMIUM_PATH`, Playwright's own, the system's; else one is installed
- * (on Debian as root by apt, or by Playwright). Throws with one sentence when there is none to be had.
- * @param {(text: string) => void} say
+ * Returns the path of a Chromium that starts successfully, trying `CHROMIUM_PATH`, Playwright's copy and the system's.
+ * Otherwise installs one, with apt as root on Debian or with Playwright. Throws if none can be found or installed.
+ * @param {(text: string) => void} say Receives progress messages.
  * @returns {Promise<string>}
  */
 export async function findBrowser(say = () => {}) {
-  for (const path of candidates()) if (await starts(path)) return path
+  for (const path of candidates()) if (await canLaunch(path)) return path
   say('No browser found: installing one.')
-  if (aptInstall([BROWSER_PACKAGE, 'fonts-noto-cjk']) && (await starts(which(BROWSER_PACKAGE))))
+  if (aptInstall([BROWSER_PACKAGE, 'fonts-noto-cjk']) && (await canLaunch(which(BROWSER_PACKAGE))))
     return which(BROWSER_PACKAGE)
   spawnSync(process.execPath, [playwrightCli(), 'install', 'chromium'], { stdio: 'ignore', timeout: 120_000 })
-  if (await starts(playwrightPath())) return playwrightPath()
+  if (await canLaunch(playwrightPath())) return playwrightPath()
   throw new Error('No Chromium could be found or installed: set CHROMIUM_PATH to one.')
 }
 
-/** Whether Debian's packages could be installed: that takes its root. */
+/** Installs Debian packages, which requires root. Returns whether it succeeded. */
 function aptInstall(packages) {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false
   const apt = (...args) => spawnSync('apt-get', args, { stdio: 'ignore', timeout: 600_000 }).status === 0
@@ -51,7 +51,10 @@ function aptInstall(packages) {
 }
 
 function candidates() {
-  return [process.env.CHROMIUM_PATH, playwrightPath(), ...SYSTEM].filter(Boolean).map(which).filter(Boolean)
+  return [process.env.CHROMIUM_PATH, playwrightPath(), ...SYSTEM_BROWSERS]
+    .filter(Boolean)
+    .map(which)
+    .filter(Boolean)
 }
 
 function which(name) {
@@ -60,7 +63,7 @@ function which(name) {
   return found.status === 0 ? found.stdout.split('\n')[0].trim() : null
 }
 
-async function starts(path) {
+async function canLaunch(path) {
   if (path === null || path === undefined) return false
   try {
     const { stdout } = await run(path, ['--headless', ...BROWSER_ARGS, '--dump-dom', 'about:blank'], {

@@ -9,16 +9,17 @@ import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serve } from './serve.mjs'
 
 /**
- * Fixed moments × sizes × themes × languages of the built page, into `screens/`, and one contact sheet of them.
- * The ways through a first visit and a calm embed are among them. `--only election,opening,embed` takes some,
- * `--quick` only one look of each size, `--no-build` the dist there is.
- * `--readme` draws the README's picture instead.
+ * Takes screenshots of the built page for every fixed moment, size, theme and language, and writes them with a contact
+ * sheet to `screens/`. They include the first-visit tour and a reduced-detail embed.
+ *
+ * `--only election,opening,embed` selects some, `--quick` takes one theme and language per size, `--no-build` uses the
+ * existing `dist/`, and `--readme` takes the README's screenshot instead.
  */
 register()
-const { MOMENTS } = await import('../e2e/moments.ts')
-const { firstVisit, WAYS, FIRST_SCREENS } = await import('../e2e/first-visit.ts')
-const { addressOf } = await import('../e2e/moment-address.ts')
-const { openPicturePage, showMoment, turnTo } = await import('../e2e/picture-page.ts')
+const { VISUAL_SCENARIOS } = await import('../e2e/visual-scenarios.ts')
+const { walkTour, TOUR_PATHS, TOUR_VIEWPORTS } = await import('../e2e/tour-walkthrough.ts')
+const { resolveScenario } = await import('../e2e/resolve-scenario.ts')
+const { openVisualTestPage, showScenario, setDisplay } = await import('../e2e/visual-page.ts')
 const { values } = parseArgs({
   options: {
     only: { type: 'string' },
@@ -35,12 +36,12 @@ const SIZES = [
   { width: 820, height: 1180, touch: true },
   { width: 390, height: 844, touch: true },
 ]
-const EMBEDDED = [
+const EMBED_SIZES = [
   { width: 320, height: 280, touch: true },
   { width: 640, height: 427, touch: false },
 ]
-/** A few words and a wall, as an article would show them. */
-const IN_AN_ARTICLE = {
+/** A few keys and a partition, as an article would embed them. */
+const ARTICLE_EMBED = {
   name: 'embed',
   run: 'seed=12&members=3&set.workload=0',
   lines: [
@@ -53,7 +54,7 @@ const IN_AN_ARTICLE = {
   ],
   seeks: [],
 }
-/** @type {Pick<import('../e2e/picture-page.ts').Look, 'theme' | 'lang'>[]} */
+/** @type {Pick<import('../e2e/visual-page.ts').DisplaySettings, 'theme' | 'lang'>[]} */
 const LOOKS = [
   { theme: 'night', lang: 'en' },
   { theme: 'paper', lang: 'zh' },
@@ -71,40 +72,47 @@ const browser = await chromium.launch({
   args: [...BROWSER_ARGS, '--force-color-profile=srgb'],
 })
 const shots = []
-if (values.readme) await readmePicture()
-else await allPictures()
+if (values.readme) await captureReadmeImage()
+else await captureAll()
 await browser.close()
 await site.close()
 
-async function allPictures() {
+async function captureAll() {
   rmSync(out, { recursive: true, force: true })
   mkdirSync(out, { recursive: true })
-  for (const moment of MOMENTS) await pictureMoment(moment, SIZES)
-  await pictureMoment(IN_AN_ARTICLE, EMBEDDED, '&embed=stage+narration&controls=play')
-  for (const [name, way] of Object.entries(WAYS).filter(([name]) => isWanted(name))) {
-    const page = await openPicturePage(browser)
-    let place = 0
-    for await (const sentence of firstVisit(page, site.url, way, { ...SIZES[0], ...LOOKS[0] }))
-      await shoot(page, `${name}-${place++}-${sentence}`, FIRST_SCREENS)
+  for (const moment of VISUAL_SCENARIOS) await captureMoment(moment, SIZES)
+  await captureMoment(ARTICLE_EMBED, EMBED_SIZES, '&embed=stage+narration&controls=play')
+  for (const [name, way] of Object.entries(TOUR_PATHS).filter(([name]) => isWanted(name))) {
+    const page = await openVisualTestPage(browser)
+    let index = 0
+    for await (const sentence of walkTour(page, site.url, way, { ...SIZES[0], ...LOOKS[0] }))
+      await shoot(page, `${name}-${index++}-${sentence}`, TOUR_VIEWPORTS)
     await page.context().close()
   }
-  await sheet()
+  await writeContactSheet()
   console.log(`${shots.length} pictures and contact.png are in screens/`)
 }
 
-async function pictureMoment(moment, sizes, more = '') {
+async function captureMoment(moment, sizes, more = '') {
   if (!isWanted(moment.name)) return
-  const page = await openPicturePage(browser)
-  await showMoment(page, site.url, moment, await addressOf(moment), { ...sizes[0], ...LOOKS[0] }, more)
+  const page = await openVisualTestPage(browser)
+  await showScenario(
+    page,
+    site.url,
+    moment,
+    await resolveScenario(moment),
+    { ...sizes[0], ...LOOKS[0] },
+    more,
+  )
   await shoot(page, moment.name, sizes)
   await page.context().close()
 }
 
-/** What the page shows now, in each size and look. */
+/** Takes screenshots of the current page in each size, theme and language. */
 async function shoot(page, name, sizes) {
   for (const [i, size] of sizes.entries())
     for (const look of values.quick ? [LOOKS[i % LOOKS.length]] : LOOKS) {
-      await turnTo(page, { ...size, ...look })
+      await setDisplay(page, { ...size, ...look })
       const file = `${name}-${size.width}-${look.theme}-${look.lang}.png`
       await page.screenshot({ path: `${out}${file}` })
       shots.push({ file, ...size })
@@ -112,20 +120,20 @@ async function shoot(page, name, sizes) {
   console.log(name)
 }
 
-/** A divided network: two members lead, one of them in vain, and both logs are on the page. */
-async function readmePicture() {
-  const moment = MOMENTS.find(({ name }) => name === (values.only ?? 'partition'))
-  const page = await openPicturePage(browser)
+/** Takes the README's screenshot: a partition with two leaders, one of them stale, and both logs visible. */
+async function captureReadmeImage() {
+  const moment = VISUAL_SCENARIOS.find(({ name }) => name === (values.only ?? 'partition'))
+  const page = await openVisualTestPage(browser)
   if (moment === undefined) throw new Error(`there is no moment ${values.only}`)
-  /** @type {import('../e2e/picture-page.ts').Look} */
+  /** @type {import('../e2e/visual-page.ts').DisplaySettings} */
   const look = { width: 1440, height: 900, touch: false, theme: 'paper', lang: 'en' }
-  await showMoment(page, site.url, moment, await addressOf(moment), look)
+  await showScenario(page, site.url, moment, await resolveScenario(moment), look)
   await page.screenshot({ path: `${root}docs/picture.png` })
   console.log('docs/picture.png is drawn')
 }
 
-/** Every picture at a third of its size, with its name under it. */
-async function sheet() {
+/** Writes a contact sheet with every screenshot at a third of its size, captioned with its file name. */
+async function writeContactSheet() {
   const figures = shots.map(
     ({ file, width }) =>
       `<figure><img src="${file}" width="${Math.round(width / 3)}" alt=""><figcaption>${file}</figcaption></figure>`,

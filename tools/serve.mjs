@@ -2,7 +2,7 @@ import { createServer } from 'node:http'
 import { readFile, stat } from 'node:fs/promises'
 import { extname, join, normalize, resolve, sep } from 'node:path'
 
-const TYPES = {
+const MIME_TYPES = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -14,15 +14,18 @@ const TYPES = {
 }
 
 /**
- * A static server on loopback. `prefix` is the sub-path that the folder answers under ('/' for none); `headers` go
- * with every answer; `heard` is told of each path that is asked for. Resolves to `{ url, close }`; a taken port moves on to the next free one.
- * @param {{ root: string, port?: number, prefix?: string, headers?: Readonly<Record<string, string>>, heard?: (path: string) => void }} options
+ * Starts a static file server on loopback. `prefix` is the URL path that the folder is served under ('/' for none),
+ * `headers` are sent with every response, and `onRequest` is called with each requested path. If the port is taken, uses
+ * the next free one.
+ * @param
+ * {{ root: string, port?: number, prefix?: string, headers?: Readonly<Record<string, string>>, onRequest?: (path: string) => void }}
+ * options
  * @returns {Promise<{ url: string, close: () => Promise<void> }>}
  */
-export async function serve({ root, port = 0, prefix = '/', headers = {}, heard = () => undefined }) {
+export async function serve({ root, port = 0, prefix = '/', headers = {}, onRequest = () => undefined }) {
   const server = createServer((request, response) => {
-    heard(request.url ?? '/')
-    void answer(root, prefix, headers, request, response)
+    onRequest(request.url ?? '/')
+    void handleRequest(root, prefix, headers, request, response)
   })
   const bound = await listen(server, port)
   return {
@@ -35,7 +38,7 @@ export async function serve({ root, port = 0, prefix = '/', headers = {}, heard 
   }
 }
 
-async function answer(root, prefix, headers, request, response) {
+async function handleRequest(root, prefix, headers, request, response) {
   const path = decodePath(request.url)
   if (path === null || !path.startsWith(prefix)) return fail(response, 404, headers)
   const relative = normalize(path.slice(prefix.length)).replace(/^([/\\]|\.\.)+/, '')
@@ -46,7 +49,7 @@ async function answer(root, prefix, headers, request, response) {
     if ((await stat(file)).isDirectory()) file = join(file, 'index.html')
     const body = await readFile(file)
     response.writeHead(200, {
-      'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
+      'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream',
       ...headers,
     })
     response.end(request.method === 'HEAD' ? undefined : body)

@@ -1,15 +1,15 @@
 import type { ByteSource } from '../../src/base/byte-source.ts'
-import { concatBytes, utf8 } from '../../src/base/bytes.ts'
+import { concatBytes, encodeUtf8 } from '../../src/base/bytes.ts'
 import { ID_NONE } from '../../src/base/id64.ts'
 import {
   BRANCH_PAGE,
   BUCKET_FLAG,
   BUCKET_HEADER_BYTES,
-  ELEMENT_BYTES,
-  FORMAT_VERSION,
+  PAGE_ELEMENT_BYTES,
+  BOLT_FORMAT_VERSION,
   fnv64a,
   LEAF_PAGE,
-  MAGIC,
+  BOLT_MAGIC,
   META_BYTES,
   META_PAGE,
   NO_FREELIST,
@@ -19,37 +19,43 @@ import { encodeKeyValue } from '../../src/model/pb/mvccpb.ts'
 
 const PAGE = 4096
 const KEY_BYTES = 17
-/** Children of a branch page. */
-const FAN = 100
+/** Number of children per branch page. */
+const FANOUT = 100
 const FIRST_LEAF = 3
 
 /**
- * A db of `rows` revisions, each on a page of its own that its value fills, whose pages are made when they are read: so that a large
- * file can be weighed without one. Two metas, a root leaf with the bucket `key`, the leaves, and branches above them to the top.
+ * Returns a virtual bbolt file with `rows` revisions, one per leaf page. Pages are generated as they are read, so a
+ * large db can be benchmarked without a real file. Layout: two meta pages, a root leaf with the `key` bucket, the
+ * leaves, then each level of branch pages.
  */
-export function largeDb(rows: number): ByteSource {
-  /** Number of pages, and the first one, of each level: leaves, branches of leaves, branches of those. */
+export function createLargeDb(rows: number): ByteSource {
+  /** First page id and page count of each B+tree level, from the leaves up. */
   const levels = [{ first: FIRST_LEAF, pages: rows }]
   for (let below = levels[0]; below !== undefined && below.pages > 1; below = levels.at(-1)) {
-    levels.push({ first: below.first + below.pages, pages: Math.ceil(below.pages / FAN) })
+    levels.push({ first: below.first + below.pages, pages: Math.ceil(below.pages / FANOUT) })
   }
   const top = levels.at(-1)?.first ?? FIRST_LEAF
   const size = (top + 1) * PAGE
-  const value = new Uint8Array(PAGE - PAGE_HEADER_BYTES - ELEMENT_BYTES - KEY_BYTES - 60).fill(120)
+  const value = new Uint8Array(PAGE - PAGE_HEADER_BYTES - PAGE_ELEMENT_BYTES - KEY_BYTES - 60).fill(120)
   const page = (id: number): Uint8Array => {
     if (id < 2) return metaPage(id, top + 1)
-    if (id === 2) return leafPage(id, utf8('key'), bucketAt(top), BUCKET_FLAG)
+    if (id === 2) return leafPage(id, encodeUtf8('key'), encodeBucketHeader(top), BUCKET_FLAG)
     const level = levels.findLastIndex(({ first }) => first <= id)
-    const place = id - (levels[level]?.first ?? 0)
+    const indexInLevel = id - (levels[level]?.first ?? 0)
     if (level === 0) {
-      const main = place + 2
-      const kv = { key: utf8(`key/${main % 5000}`), createRevision: main, modRevision: main, version: 1 }
-      return leafPage(id, revision(main), encodeKeyValue({ ...kv, value, lease: ID_NONE }), 0)
+      const main = indexInLevel + 2
+      const kv = {
+        key: encodeUtf8(`key/${main % 5000}`),
+        createRevision: main,
+        modRevision: main,
+        version: 1,
+      }
+      return leafPage(id, encodeRevisionKey(main), encodeKeyValue({ ...kv, value, lease: ID_NONE }), 0)
     }
     const below = levels[level - 1] ?? { first: 0, pages: 0 }
-    const from = place * FAN
-    return branchPage(id, Math.min(FAN, below.pages - from), (i) => ({
-      key: revision((from + i) * FAN ** (level - 1) + 2),
+    const from = indexInLevel * FANOUT
+    return branchPage(id, Math.min(FANOUT, below.pages - from), (i) => ({
+      key: encodeRevisionKey((from + i) * FANOUT ** (level - 1) + 2),
       child: below.first + from + i,
     }))
   }
@@ -65,7 +71,7 @@ export function largeDb(rows: number): ByteSource {
   }
 }
 
-function blank(id: number, flags: number, count: number): { bytes: Uint8Array; view: DataView } {
+function createPage(id: number, flags: number, count: number): { bytes: Uint8Array; view: DataView } {
   const bytes = new Uint8Array(PAGE)
   const view = new DataView(bytes.buffer)
   view.setBigUint64(0, BigInt(id), true)
@@ -75,10 +81,10 @@ function blank(id: number, flags: number, count: number): { bytes: Uint8Array; v
 }
 
 function metaPage(id: number, highWater: number): Uint8Array {
-  const { bytes, view } = blank(id, META_PAGE, 0)
+  const { bytes, view } = createPage(id, META_PAGE, 0)
   const at = PAGE_HEADER_BYTES
-  view.setUint32(at, MAGIC, true)
-  view.setUint32(at + 4, FORMAT_VERSION, true)
+  view.setUint32(at, BOLT_MAGIC, true)
+  view.setUint32(at + 4, BOLT_FORMAT_VERSION, true)
   view.setUint32(at + 8, PAGE, true)
   view.setBigUint64(at + 16, 2n, true)
   view.setBigUint64(at + 32, NO_FREELIST, true)
@@ -89,14 +95,14 @@ function metaPage(id: number, highWater: number): Uint8Array {
 }
 
 function leafPage(id: number, key: Uint8Array, value: Uint8Array, flags: number): Uint8Array {
-  const { bytes, view } = blank(id, LEAF_PAGE, 1)
+  const { bytes, view } = createPage(id, LEAF_PAGE, 1)
   const at = PAGE_HEADER_BYTES
   view.setUint32(at, flags, true)
-  view.setUint32(at + 4, ELEMENT_BYTES, true)
+  view.setUint32(at + 4, PAGE_ELEMENT_BYTES, true)
   view.setUint32(at + 8, key.length, true)
   view.setUint32(at + 12, value.length, true)
-  bytes.set(key, at + ELEMENT_BYTES)
-  bytes.set(value, at + ELEMENT_BYTES + key.length)
+  bytes.set(key, at + PAGE_ELEMENT_BYTES)
+  bytes.set(value, at + PAGE_ELEMENT_BYTES + key.length)
   return bytes
 }
 
@@ -105,11 +111,11 @@ function branchPage(
   count: number,
   element: (i: number) => { readonly key: Uint8Array; readonly child: number },
 ): Uint8Array {
-  const { bytes, view } = blank(id, BRANCH_PAGE, count)
+  const { bytes, view } = createPage(id, BRANCH_PAGE, count)
   for (let i = 0; i < count; i++) {
     const { key, child } = element(i)
-    const at = PAGE_HEADER_BYTES + i * ELEMENT_BYTES
-    const data = PAGE_HEADER_BYTES + count * ELEMENT_BYTES + i * KEY_BYTES
+    const at = PAGE_HEADER_BYTES + i * PAGE_ELEMENT_BYTES
+    const data = PAGE_HEADER_BYTES + count * PAGE_ELEMENT_BYTES + i * KEY_BYTES
     view.setUint32(at, data - at, true)
     view.setUint32(at + 4, key.length, true)
     view.setBigUint64(at + 8, BigInt(child), true)
@@ -118,13 +124,13 @@ function branchPage(
   return bytes
 }
 
-function bucketAt(root: number): Uint8Array {
+function encodeBucketHeader(root: number): Uint8Array {
   const view = new DataView(new ArrayBuffer(BUCKET_HEADER_BYTES))
   view.setBigUint64(0, BigInt(root), true)
   return new Uint8Array(view.buffer)
 }
 
-function revision(main: number): Uint8Array {
+function encodeRevisionKey(main: number): Uint8Array {
   const view = new DataView(new ArrayBuffer(KEY_BYTES))
   view.setBigUint64(0, BigInt(main))
   view.setUint8(8, 0x5f)

@@ -1,8 +1,8 @@
 import { assert } from './assert.ts'
 
 /**
- * A list that only grows and never changes: `push` gives a longer list. Lists share one array as long as they are
- * the same history, so a push and a copy are both cheap; the first list to leave the common past copies it.
+ * An immutable, append-only list: `push` returns a longer list. Lists with the same history share one backing array, so
+ * pushing and copying are cheap. A list copies the array only when it diverges from that history.
  */
 export class AppendList<T> implements Iterable<T> {
   private constructor(
@@ -15,8 +15,8 @@ export class AppendList<T> implements Iterable<T> {
   }
 
   static from<T>(items: Iterable<T>): AppendList<T> {
-    const own = [...items]
-    return new AppendList(own, own.length)
+    const copy = [...items]
+    return new AppendList(copy, copy.length)
   }
 
   push(item: T): AppendList<T> {
@@ -30,18 +30,21 @@ export class AppendList<T> implements Iterable<T> {
     return this.items[i] as T
   }
 
-  /** From `from` on, up to and without `to`. */
+  /** Returns the items from index `from` (inclusive) to `to` (exclusive). */
   slice(from = 0, to = this.length): T[] {
     return this.items.slice(from, Math.min(to, this.length))
   }
 
-  /** How many leading items satisfy `is`, which must hold for a prefix and for nothing behind it. */
-  prefixWhere(is: (item: T) => boolean): number {
+  /**
+   * Returns the number of leading items that satisfy `predicate`, by binary search. The predicate must be true for a
+   * prefix of the list and false for the rest.
+   */
+  partitionPoint(predicate: (item: T) => boolean): number {
     let low = 0
     let high = this.length
     while (low < high) {
       const middle = (low + high) >>> 1
-      if (is(this.items[middle] as T)) low = middle + 1
+      if (predicate(this.items[middle] as T)) low = middle + 1
       else high = middle
     }
     return low

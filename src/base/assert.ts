@@ -1,20 +1,20 @@
-/** Thrown when the program itself is wrong: a broken invariant, never a hard world. */
+/** Thrown for a programming error such as a violated internal invariant, never for a simulated fault or bad input. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError'
 }
 
-/** Halts when `ok` is false. `claim` states what should have been true, as a sentence. */
-export function assert(ok: boolean, claim: string): asserts ok {
-  if (!ok) throw new AssertionError(claim)
+/** Throws an `AssertionError` if `ok` is false. `message` is a sentence stating what should have been true. */
+export function assert(ok: boolean, message: string): asserts ok {
+  if (!ok) throw new AssertionError(message)
 }
 
-/** Closes every switch over a tagged union: a new member is a compile error here. */
+/** Exhaustiveness check for a switch over a tagged union: an unhandled variant is a compile error. */
 export function assertNever(value: never): never {
   throw new AssertionError(`unreachable: ${JSON.stringify(value)}`)
 }
 
-/** The value, when it is there. `claim` says why it must be. */
-export function defined<T>(value: T | undefined | null, claim: string): T {
-  if (value === undefined || value === null) throw new AssertionError(claim)
+/** Returns `value`, or throws an `AssertionError` if it is null or undefined. `message` says why it must exist. */
+export function defined<T>(value: T | undefined | null, message: string): T {
+  if (value === undefined || value === null) throw new AssertionError(message)
   return value
 }

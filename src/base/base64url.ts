@@ -1,6 +1,6 @@
 const BASE64URL = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 
-/** Without padding. */
+/** Encodes bytes as base64url, without padding. */
 export function toBase64url(bytes: Uint8Array): string {
   let text = ''
   for (let i = 0; i < bytes.length; i += 3) {
@@ -11,20 +11,20 @@ export function toBase64url(bytes: Uint8Array): string {
   return text
 }
 
-/** null when it is not base64url; padding is taken too. */
+/** Decodes base64url, with or without padding. Returns null for empty or invalid input. */
 export function fromBase64url(padded: string): Uint8Array | null {
   const text = padded.trim().replace(/=+$/, '')
   if (text === '' || text.length % 4 === 1 || !/^[A-Za-z0-9_-]+$/.test(text)) return null
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4))
-  let held = 0
+  let accumulator = 0
   let bits = 0
   let at = 0
   for (let i = 0; i < text.length; i++) {
-    held = ((held << 6) | BASE64URL.indexOf(text.charAt(i))) & 0xffff
+    accumulator = ((accumulator << 6) | BASE64URL.indexOf(text.charAt(i))) & 0xffff
     bits += 6
     if (bits >= 8) {
       bits -= 8
-      bytes[at++] = (held >> bits) & 0xff
+      bytes[at++] = (accumulator >> bits) & 0xff
     }
   }
   return bytes

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { bcrypt, bcryptMatches } from './bcrypt.ts'
 
-/** Made by a real etcd 3.4.23 for the password `rt`, at its default cost. */
+/** A hash of the password `rt`, produced by a real etcd 3.4.23 at its default cost. */
 const REAL = '$2a$10$H8RxLYcB9npvSprKSkA8ledrfMXYcqu3NSb3l.45Oaz.mpdyJ.b2S'
 
-test('a hash that a real etcd made is of its password, and what is no hash is of none', () => {
+test('a hash from a real etcd matches its password, and a malformed hash matches nothing', () => {
   expect([bcryptMatches('rt', REAL), bcryptMatches('rt', 'rt')]).toEqual([true, false])
 })
 
-test('known hashes come out again, whatever the password', () => {
+test('reproduces known hashes for empty, short, non-ASCII and long passwords', () => {
   const salt = Uint8Array.from({ length: 16 }, (_, i) => i * 13 + 5)
   const hashes = ['', 'pw', 'пароль', 'x'.repeat(80)].map((password) => bcrypt(password, salt, 4))
   expect(hashes).toEqual([

@@ -1,51 +1,52 @@
-import { concatBytes, utf8 } from './bytes.ts'
+import { concatBytes, encodeUtf8 } from './bytes.ts'
 
 /**
- * bcrypt, as golang.org/x/crypto has it: `$2a$04$` and the salt, then the hash, in a base64 of its own. It is synchronous, because a
- * simulation step cannot wait. Blowfish's tables are computed from the digits of π.
+ * bcrypt, compatible with golang.org/x/crypto: a prefix such as `$2a$04$`, then the salt and the hash in bcrypt's own
+ * base64. It is synchronous because a simulation step cannot await. The Blowfish tables are computed from the digits of
+ * π.
  */
 const ALPHABET = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 const SALT_BYTES = 16
 const HASH_BYTES = 23
-const SALT_AT = 7
-const HASH_AT = SALT_AT + 22
+const SALT_OFFSET = 7
+const HASH_OFFSET = SALT_OFFSET + 22
 
-/** `salt` has 16 bytes; every step of `cost` takes twice as long as the one before. */
+/** Hashes a password with a 16-byte `salt`. Each increment of `cost` doubles the running time. */
 export function bcrypt(password: string, salt: Uint8Array, cost: number): string {
-  const key = wordsOf(concatBytes([utf8(password), Uint8Array.of(0)]), KEYS)
-  const salts = wordsOf(salt, SALT_BYTES / 4)
+  const key = cycleWords(concatBytes([encodeUtf8(password), Uint8Array.of(0)]), KEYS)
+  const salts = cycleWords(salt, SALT_BYTES / 4)
   const box = new Blowfish()
-  box.mix(key, salts)
-  const nothing = new Int32Array(salts.length)
+  box.expandKey(key, salts)
+  const zeroSalt = new Int32Array(salts.length)
   for (let round = 0; round < 2 ** cost; round++) {
-    box.mix(key, nothing)
-    box.mix(wordsOf(salt, KEYS), nothing)
+    box.expandKey(key, zeroSalt)
+    box.expandKey(cycleWords(salt, KEYS), zeroSalt)
   }
-  const text = wordsOf(utf8('OrpheanBeholderScryDoubt'), 6)
+  const text = cycleWords(encodeUtf8('OrpheanBeholderScryDoubt'), 6)
   for (let at = 0; at < text.length; at += 2) for (let i = 0; i < 64; i++) box.encipher(text, at)
   const hash = new DataView(new ArrayBuffer(4 * text.length))
   for (const [i, word] of text.entries()) hash.setInt32(4 * i, word)
   const bytes = new Uint8Array(hash.buffer, 0, HASH_BYTES)
-  return `$2a$${String(cost).padStart(2, '0')}$${encoded(salt)}${encoded(bytes)}`
+  return `$2a$${String(cost).padStart(2, '0')}$${encodeBase64(salt)}${encodeBase64(bytes)}`
 }
 
-/** Whether `hash` is of this password. */
+/** Returns whether `password` matches the bcrypt `hash`. */
 export function bcryptMatches(password: string, hash: string): boolean {
   const cost = /^\$2[abxy]?\$(\d\d)\$[./A-Za-z0-9]{53}$/.exec(hash)?.[1]
   if (cost === undefined) return false
-  const own = bcrypt(password, decoded(hash.slice(SALT_AT, HASH_AT)), Number(cost))
-  return own.slice(SALT_AT) === hash.slice(SALT_AT)
+  const computed = bcrypt(password, decodeSalt(hash.slice(SALT_OFFSET, HASH_OFFSET)), Number(cost))
+  return computed.slice(SALT_OFFSET) === hash.slice(SALT_OFFSET)
 }
 
 const KEYS = 18
 const BOXES = 4 * 256
 
-/** The cipher's state: 18 keys, and behind them four boxes of 256 words. */
+/** Blowfish cipher state: 18 subkeys followed by four S-boxes of 256 words. */
 class Blowfish {
   private readonly words = digitsOfPi().slice()
 
-  /** Takes in the key, then encrypts the state with itself, and `salts` between. */
-  mix(key: Int32Array, salts: Int32Array): void {
+  /** Runs the key schedule: XORs `key` into the subkeys, then re-encrypts the whole state, mixing in `salts`. */
+  expandKey(key: Int32Array, salts: Int32Array): void {
     const { words } = this
     for (let i = 0; i < KEYS; i++) words[i] = (words[i] as number) ^ (key[i] as number)
     const pair = new Int32Array(2)
@@ -57,7 +58,7 @@ class Blowfish {
     }
   }
 
-  /** Two words at `at`, in place. */
+  /** Encrypts the two words at index `at` in place. */
   encipher(text: Int32Array, at: number): void {
     const { words } = this
     let left = (text[at] as number) ^ (words[0] as number)
@@ -77,7 +78,10 @@ class Blowfish {
 
 let pi: Int32Array | null = null
 
-/** Behind the point, 32 bits a word: by Machin's formula, π = 16 arctan 1/5 − 4 arctan 1/239. It takes 20 ms, once. */
+/**
+ * Returns the fractional digits of π as 32-bit words, using Machin's formula, π = 16 arctan 1/5 − 4 arctan 1/239. The
+ * first call takes 20 ms; the result is cached.
+ */
 function digitsOfPi(): Int32Array {
   if (pi !== null) return pi
   const spare = 64n
@@ -96,8 +100,8 @@ function digitsOfPi(): Int32Array {
   return pi
 }
 
-/** The bytes again and again, big-endian. */
-function wordsOf(bytes: Uint8Array, length: number): Int32Array {
+/** Returns `length` big-endian words, cycling through `bytes` as often as needed. */
+function cycleWords(bytes: Uint8Array, length: number): Int32Array {
   const byte = (i: number): number => bytes[i % bytes.length] as number
   return Int32Array.from(
     { length },
@@ -105,7 +109,7 @@ function wordsOf(bytes: Uint8Array, length: number): Int32Array {
   )
 }
 
-function encoded(bytes: Uint8Array): string {
+function encodeBase64(bytes: Uint8Array): string {
   let out = ''
   for (let bit = 0; bit < 8 * bytes.length; bit += 6) {
     const pair = ((bytes[bit >> 3] as number) << 8) | (bytes[(bit >> 3) + 1] ?? 0)
@@ -114,8 +118,8 @@ function encoded(bytes: Uint8Array): string {
   return out
 }
 
-/** 22 letters are 16 bytes, with four bits left over. */
-function decoded(text: string): Uint8Array {
+/** Decodes a 22-character salt into 16 bytes, dropping the four extra bits. */
+function decodeSalt(text: string): Uint8Array {
   const bits = Array.from(text, (letter) => ALPHABET.indexOf(letter).toString(2).padStart(6, '0')).join('')
   return Uint8Array.from({ length: SALT_BYTES }, (_, i) => parseInt(bits.slice(8 * i, 8 * i + 8), 2))
 }

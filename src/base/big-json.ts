@@ -1,6 +1,6 @@
-import { ok, refuse, type Result } from './result.ts'
+import { ok, err, type Result } from './result.ts'
 
-/** JSON whose whole numbers may exceed what a JavaScript number holds: those are bigints. */
+/** A JSON value in which integers outside the safe range are bigints. */
 export type Json =
   | null
   | boolean
@@ -10,14 +10,14 @@ export type Json =
   | readonly Json[]
   | { readonly [name: string]: Json }
 
-const DEPTH_MOST = 64
+const MAX_DEPTH = 64
 
 export function parseBigJson(text: string): Result<Json> {
   try {
     const parser = new Parser(text)
     return ok(parser.document())
   } catch (error) {
-    return error instanceof SyntaxError ? refuse(error.message) : refuse('not JSON')
+    return error instanceof SyntaxError ? err(error.message) : err('not JSON')
   }
 }
 
@@ -44,27 +44,27 @@ class Parser {
 
   document(): Json {
     const value = this.value(0)
-    this.space()
+    this.skipWhitespace()
     if (this.at < this.text.length) throw new SyntaxError('text after the end of JSON')
     return value
   }
 
   private value(depth: number): Json {
-    if (depth > DEPTH_MOST) throw new SyntaxError('JSON is nested too deeply')
-    this.space()
+    if (depth > MAX_DEPTH) throw new SyntaxError('JSON is nested too deeply')
+    this.skipWhitespace()
     const next = this.text[this.at]
     if (next === '{') return this.object(depth)
     if (next === '[') return this.list(depth)
     if (next === '"') return this.string()
-    return this.word()
+    return this.literal()
   }
 
   private object(depth: number): Json {
     const out: [string, Json][] = []
     this.items('}', () => {
-      this.space()
+      this.skipWhitespace()
       const name = this.string()
-      this.take(':')
+      this.expect(':')
       out.push([name, this.value(depth + 1)])
     })
     return Object.fromEntries(out)
@@ -78,16 +78,16 @@ class Parser {
 
   private items(close: string, item: () => void): void {
     this.at++
-    this.space()
+    this.skipWhitespace()
     if (this.text[this.at] === close) {
       this.at++
       return
     }
     for (;;) {
       item()
-      this.space()
+      this.skipWhitespace()
       if (this.text[this.at] === close) break
-      this.take(',')
+      this.expect(',')
     }
     this.at++
   }
@@ -97,7 +97,7 @@ class Parser {
     return JSON.parse(match) as string
   }
 
-  private word(): Json {
+  private literal(): Json {
     const match = this.match(/-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y)
     if (!/^-?\d+$/.test(match)) return JSON.parse(match) as number | boolean | null
     const number = Number(match)
@@ -112,13 +112,13 @@ class Parser {
     return found
   }
 
-  private take(character: string): void {
-    this.space()
+  private expect(character: string): void {
+    this.skipWhitespace()
     if (this.text[this.at] !== character) throw new SyntaxError(`not JSON at character ${this.at}`)
     this.at++
   }
 
-  private space(): void {
+  private skipWhitespace(): void {
     while (/\s/.test(this.text[this.at] ?? '')) this.at++
   }
 }

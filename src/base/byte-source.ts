@@ -1,17 +1,18 @@
 /**
- * Bytes that need not be in memory: a file read by slices. Reading is synchronous (a worker's `FileReaderSync`, Node's
- * `readSync`, memory). Invariant: `read` answers with `to - from` bytes, less only beyond `size`; callers never write to them.
+ * Random access to bytes that need not be in memory, such as a file read in slices. Reads are synchronous (a worker's
+ * `FileReaderSync`, Node's `readSync`, or memory). Invariant: `read` returns `to - from` bytes, or fewer only past
+ * `size`. Callers must not modify the returned bytes.
  */
 export interface ByteSource {
   readonly size: number
   read(from: number, to: number): Uint8Array
 }
 
-export function bytesSource(bytes: Uint8Array): ByteSource {
+export function sourceFromBytes(bytes: Uint8Array): ByteSource {
   return { size: bytes.length, read: (from, to) => bytes.subarray(from, to) }
 }
 
-/** The first `size` bytes of another source. */
-export function headOf(source: ByteSource, size: number): ByteSource {
+/** Returns a source limited to the first `size` bytes of `source`. */
+export function limitSource(source: ByteSource, size: number): ByteSource {
   return { size, read: (from, to) => source.read(from, Math.min(to, size)) }
 }

@@ -1,11 +1,11 @@
 import { assert } from './assert.ts'
 
-/** A buffer of more is let go once it was taken. */
-const KEPT_BYTES = 0x1_0000
+/** `flush` releases the buffer if it held more than this many bytes. */
+const MAX_RETAINED_BYTES = 0x1_0000
 
 /**
- * Grows a run of bytes: for canonical encodings of state, where equal bytes must mean equal state.
- * Text and bytes carry their length, so no two different sequences of fields give the same bytes.
+ * A growable byte buffer for canonical encodings of state, where equal bytes must mean equal state. Strings and byte
+ * arrays are length-prefixed, so different field sequences never produce the same bytes.
  */
 export class ByteWriter {
   private buffer = new Uint8Array(256)
@@ -26,7 +26,7 @@ export class ByteWriter {
     return this.u8(value ? 1 : 0)
   }
 
-  /** Little-endian, modulo 2^32. */
+  /** Writes a 32-bit integer, little-endian, modulo 2^32. */
   u32(value: number): this {
     this.reserve(4)
     this.view.setUint32(this.used, value, true)
@@ -41,7 +41,7 @@ export class ByteWriter {
     return this
   }
 
-  /** A safe integer ≥ 0, seven bits a byte. */
+  /** Writes a non-negative safe integer as a varint (seven bits per byte). */
   varint(value: number): this {
     assert(Number.isSafeInteger(value) && value >= 0, 'a varint is a safe integer of at least 0')
     this.reserve(8)
@@ -58,7 +58,7 @@ export class ByteWriter {
     return this
   }
 
-  /** 64 bits without a sign, as two halves of 32. */
+  /** Writes an unsigned 64-bit varint, given as two 32-bit halves. */
   varint64(high: number, low: number): this {
     this.reserve(10)
     let [over, rest] = [high >>> 0, low >>> 0]
@@ -71,7 +71,7 @@ export class ByteWriter {
     return this
   }
 
-  /** As they are, without their length. */
+  /** Writes bytes without a length prefix. */
   raw(bytes: Uint8Array): this {
     this.reserve(bytes.length)
     this.buffer.set(bytes, this.used)
@@ -79,13 +79,16 @@ export class ByteWriter {
     return this
   }
 
-  /** Length, then the bytes. */
+  /** Writes a varint length followed by the bytes. */
   bytes(bytes: Uint8Array): this {
     return this.varint(bytes.length).raw(bytes)
   }
 
-  /** What `write` writes here, behind its length: room is made for a length of more than one byte when it is known. */
-  sized(write: () => void): this {
+  /**
+   * Calls `write` and prefixes its output with a varint length, shifting the output if the length needs more than one
+   * byte.
+   */
+  lengthPrefixed(write: () => void): this {
     this.reserve(1)
     const at = this.used++
     write()
@@ -97,19 +100,19 @@ export class ByteWriter {
       this.buffer.copyWithin(at + 1 + more, at + 1, this.used)
       this.used += more
     }
-    let place = at
+    let offset = at
     let rest = length
-    for (; rest > 0x7f; rest >>>= 7) this.buffer[place++] = (rest & 0x7f) | 0x80
-    this.buffer[place] = rest
+    for (; rest > 0x7f; rest >>>= 7) this.buffer[offset++] = (rest & 0x7f) | 0x80
+    this.buffer[offset] = rest
     return this
   }
 
-  /** Absent is not empty. */
+  /** Writes a presence flag and then the bytes, so that null and empty encode differently. */
   optionalBytes(bytes: Uint8Array | null): this {
     return bytes === null ? this.u8(0) : this.u8(1).bytes(bytes)
   }
 
-  /** Length in UTF-16 units, then each unit as a varint: exact for every string, also one with lone surrogates. */
+  /** Writes the length in UTF-16 code units, then each unit as a varint. Lossless even for lone surrogates. */
   string(text: string): this {
     this.varint(text.length)
     this.reserve(text.length * 3)
@@ -121,16 +124,16 @@ export class ByteWriter {
     return this
   }
 
-  /** A copy of what was written so far. */
+  /** Returns a copy of the bytes written so far. */
   finish(): Uint8Array {
     return this.buffer.slice(0, this.used)
   }
 
-  /** The same, and begins anew. */
-  take(): Uint8Array {
+  /** Returns a copy of the bytes written so far and resets the writer. */
+  flush(): Uint8Array {
     const bytes = this.finish()
     this.used = 0
-    if (bytes.length > KEPT_BYTES) this.renew(256)
+    if (bytes.length > MAX_RETAINED_BYTES) this.reallocate(256)
     return bytes
   }
 
@@ -140,11 +143,11 @@ export class ByteWriter {
     let size = this.buffer.length * 2
     while (size < needed) size *= 2
     const before = this.buffer.subarray(0, this.used)
-    this.renew(size)
+    this.reallocate(size)
     this.buffer.set(before)
   }
 
-  private renew(size: number): void {
+  private reallocate(size: number): void {
     this.buffer = new Uint8Array(size)
     this.view = new DataView(this.buffer.buffer)
   }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { compareBytes, concatBytes, equalBytes, textOf, utf8 } from './bytes.ts'
+import { compareBytes, concatBytes, equalBytes, decodeUtf8, encodeUtf8 } from './bytes.ts'
 
 const bytes = fc.uint8Array({ maxLength: 12 })
 const codes = fc.oneof(
@@ -10,16 +10,16 @@ const codes = fc.oneof(
 )
 const texts = fc.array(codes, { maxLength: 10 }).map((list) => String.fromCodePoint(...list))
 
-test('UTF-8 agrees with the platform’s encoder, both ways', () => {
+test('UTF-8 encoding and decoding agree with TextEncoder', () => {
   fc.assert(
     fc.property(texts, (text) => {
-      expect(utf8(text)).toEqual(new Uint8Array(new TextEncoder().encode(text)))
-      expect(textOf(utf8(text))).toBe(text)
+      expect(encodeUtf8(text)).toEqual(new Uint8Array(new TextEncoder().encode(text)))
+      expect(decodeUtf8(encodeUtf8(text))).toBe(text)
     }),
   )
 })
 
-test('bytes are valid UTF-8 exactly when the platform’s strict decoder takes them', () => {
+test('decodeUtf8 accepts exactly the input that a strict TextDecoder accepts', () => {
   const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
   fc.assert(
     fc.property(bytes, (input) => {
@@ -29,7 +29,7 @@ test('bytes are valid UTF-8 exactly when the platform’s strict decoder takes t
       } catch {
         expected = null
       }
-      const text = textOf(input)
+      const text = decodeUtf8(input)
       if (expected === null) expect(text).toContain('\ufffd')
       else expect(text).toBe(expected)
     }),
@@ -42,11 +42,11 @@ test.each([
   ['a surrogate', [0xed, 0xa0, 0x80]],
   ['a code beyond Unicode', [0xf4, 0x90, 0x80, 0x80]],
   ['a character cut short', [0xe2, 0x82]],
-])('%s is not text', (_what, input) => {
-  expect(textOf(Uint8Array.from(input))).toMatch(/^\ufffd+$/)
+])('%s decodes to replacement characters', (_what, input) => {
+  expect(decodeUtf8(Uint8Array.from(input))).toMatch(/^\ufffd+$/)
 })
 
-test('the order is bytewise, a prefix first', () => {
+test('compareBytes orders lexicographically, with a prefix first', () => {
   fc.assert(
     fc.property(bytes, bytes, (a, b) => {
       expect(Math.sign(compareBytes(a, b))).toBe(Buffer.compare(a, b))
@@ -55,7 +55,7 @@ test('the order is bytewise, a prefix first', () => {
   )
 })
 
-test('parts are joined in order', () => {
+test('concatBytes joins its parts in order', () => {
   fc.assert(
     fc.property(fc.array(bytes), (parts) => {
       expect([...concatBytes(parts)]).toEqual(parts.flatMap((part) => [...part]))

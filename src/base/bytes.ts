@@ -1,6 +1,6 @@
-/** Bytes and UTF-8, without the platform's TextEncoder: the engine knows no DOM. */
+/** Byte array and UTF-8 helpers. They avoid TextEncoder because the engine must not depend on DOM APIs. */
 
-export const NO_BYTES: Uint8Array = new Uint8Array(0)
+export const EMPTY_BYTES: Uint8Array = new Uint8Array(0)
 
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
@@ -20,7 +20,7 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return true
 }
 
-/** Bytewise order, a prefix first: negative, 0 or positive. */
+/** Compares byte arrays lexicographically (a prefix sorts first). Returns a negative number, 0 or a positive number. */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length)
   for (let i = 0; i < shared; i++) {
@@ -30,7 +30,7 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length
 }
 
-export function utf8(text: string): Uint8Array {
+export function encodeUtf8(text: string): Uint8Array {
   const ascii = new Uint8Array(text.length)
   let i = 0
   for (; i < text.length; i++) {
@@ -38,10 +38,10 @@ export function utf8(text: string): Uint8Array {
     if (unit > 0x7f) break
     ascii[i] = unit
   }
-  return i === text.length ? ascii : encoded(text)
+  return i === text.length ? ascii : encodeNonAscii(text)
 }
 
-function encoded(text: string): Uint8Array {
+function encodeNonAscii(text: string): Uint8Array {
   const out: number[] = []
   for (const character of text) {
     const code = character.codePointAt(0) as number
@@ -54,8 +54,8 @@ function encoded(text: string): Uint8Array {
   return Uint8Array.from(out)
 }
 
-/** Text of UTF-8 bytes; a byte that is not valid UTF-8 becomes U+FFFD. */
-export function textOf(bytes: Uint8Array): string {
+/** Decodes UTF-8. Each invalid byte becomes U+FFFD. */
+export function decodeUtf8(bytes: Uint8Array): string {
   let out = ''
   let i = 0
   while (i < bytes.length) {
@@ -77,8 +77,8 @@ export function textOf(bytes: Uint8Array): string {
       valid = (next & 0xc0) === 0x80
       code = (code << 6) | (next & 63)
     }
-    const least = size === 3 ? 0x800 : size === 4 ? 0x10000 : 0
-    if (valid && (code < least || code > 0x10ffff || (code >= 0xd800 && code < 0xe000))) valid = false
+    const minCode = size === 3 ? 0x800 : size === 4 ? 0x10000 : 0
+    if (valid && (code < minCode || code > 0x10ffff || (code >= 0xd800 && code < 0xe000))) valid = false
     out += valid ? String.fromCodePoint(code) : '\uFFFD'
     i += valid ? size : 1
   }

@@ -1,5 +1,5 @@
-/** The one name of a file or folder that `./a//b/` is another name of: `a/b`. */
+/** Normalizes a path by dropping `.` segments and redundant slashes: `./a//b/` becomes `a/b`. */
 export function cleanPath(path: string): string {
-  const parts = path.split('/').filter((part, place) => part !== '.' && (part !== '' || place === 0))
+  const parts = path.split('/').filter((part, index) => part !== '.' && (part !== '' || index === 0))
   return parts.join('/') || path
 }

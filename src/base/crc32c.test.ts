@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { utf8 } from './bytes.ts'
+import { encodeUtf8 } from './bytes.ts'
 import { crc32c } from './crc32c.ts'
 
-test('has the check value of CRC-32C', () => {
-  expect(crc32c(utf8('123456789'))).toBe(0xe3069283)
+test('matches the standard CRC-32C check values', () => {
+  expect(crc32c(encodeUtf8('123456789'))).toBe(0xe3069283)
   expect(crc32c(new Uint8Array(32))).toBe(0x8a9136aa)
   expect(crc32c(new Uint8Array(0))).toBe(0)
 })
 
-test('agrees with the bit by bit definition, whatever the length', () => {
+test('agrees with a bitwise reference implementation at every length', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
       let crc = 0xffffffff
@@ -22,7 +22,7 @@ test('agrees with the bit by bit definition, whatever the length', () => {
   )
 })
 
-test('goes on from where it stopped', () => {
+test('continues from a previous CRC', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.uint8Array({ maxLength: 60 }), (a, b) => {
       expect(crc32c(b, crc32c(a))).toBe(crc32c(Uint8Array.from([...a, ...b])))

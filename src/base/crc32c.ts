@@ -1,9 +1,10 @@
-/** CRC-32C (Castagnoli, reflected polynomial 0x82F63B78), eight bytes a turn. */
+/** Lookup tables for CRC-32C (Castagnoli, reflected polynomial 0x82F63B78), processing eight bytes per iteration. */
 
 const TABLES = makeTables()
 
 /**
- * The CRC of `bytes`, unsigned. With `previous` it goes on from there: `crc32c(b, crc32c(a))` is the CRC of `a` then `b`.
+ * Returns the unsigned CRC-32C of `bytes`. Pass `previous` to continue a checksum: `crc32c(b, crc32c(a))` is the CRC of
+ * `a` followed by `b`.
  */
 export function crc32c(bytes: Uint8Array, previous = 0): number {
   const [t0, t1, t2, t3, t4, t5, t6, t7] = TABLES
@@ -40,7 +41,7 @@ function at(table: Int32Array, i: number): number {
 
 type Tables = [Int32Array, Int32Array, Int32Array, Int32Array, Int32Array, Int32Array, Int32Array, Int32Array]
 
-/** Table k is the effect of one byte followed by k zero bytes. */
+/** Builds the slicing-by-8 tables: table k holds the CRC of one byte followed by k zero bytes. */
 function makeTables(): Tables {
   const tables = Array.from({ length: 8 }, () => new Int32Array(256)) as Tables
   for (let byte = 0; byte < 256; byte++) {

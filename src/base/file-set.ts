@@ -1,9 +1,9 @@
 import type { ByteSource } from './byte-source.ts'
 
-/** Files below one directory that can be read: of a simulated disk, or of a data dir that somebody opened. */
+/** Read-only access to the files under one directory, on a simulated disk or in a data dir that the user opened. */
 export interface FileSet {
-  /** In order. */
+  /** Returns all file paths, sorted. */
   paths(): readonly string[]
-  /** The file must be there. */
+  /** Opens the file at `path`, which must exist. */
   source(path: string): ByteSource
 }

@@ -1,15 +1,15 @@
-/** A time.Duration of so many microseconds. */
-export function goDuration(micros: number): string {
+/** Formats microseconds the way Go prints a time.Duration, such as `1m30s`. */
+export function formatGoDuration(micros: number): string {
   if (micros === 0) return '0s'
   if (micros < 1000) return `${micros}µs`
-  if (micros < 1_000_000) return `${decimals(micros, 1000)}ms`
+  if (micros < 1_000_000) return `${formatDecimal(micros, 1000)}ms`
   const minutes = Math.floor(micros / 60_000_000)
-  const seconds = `${decimals(micros % 60_000_000, 1_000_000)}s`
+  const seconds = `${formatDecimal(micros % 60_000_000, 1_000_000)}s`
   if (minutes >= 60) return `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}`
   return minutes === 0 ? seconds : `${minutes}m${seconds}`
 }
 
-function decimals(value: number, scale: number): string {
+function formatDecimal(value: number, scale: number): string {
   const rest = String(value % scale)
     .padStart(String(scale).length - 1, '0')
     .replace(/0+$/, '')
@@ -26,7 +26,7 @@ const UNITS: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 }
 
-/** Microseconds of `1m30s` or `300ms`; else what time.ParseDuration says. */
+/** Parses a Go duration such as `1m30s` or `300ms` into microseconds, or returns time.ParseDuration's error message. */
 export function parseGoDuration(text: string): number | { readonly error: string } {
   const bad = { error: `time: invalid duration ${JSON.stringify(text)}` }
   const body = text.replace(/^[+-]/, '')

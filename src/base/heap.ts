@@ -1,6 +1,6 @@
 /**
- * Binary heap. `before(a, b)` says that `a` must leave before `b`; it must be a strict total order when the
- * order of leaving has to be the same in every run.
+ * A binary heap. `before(a, b)` returns true if `a` must be popped before `b`. It must be a strict total order for the
+ * pop order to be deterministic.
  */
 export class Heap<T> {
   private items: T[] = []
@@ -17,51 +17,51 @@ export class Heap<T> {
 
   push(item: T): void {
     this.items.push(item)
-    this.rise(item, this.items.length - 1)
+    this.siftUp(item, this.items.length - 1)
   }
 
   pop(): T | undefined {
     const items = this.items
     const first = items[0]
     const last = items.pop()
-    if (items.length > 0) this.sink(last as T, 0)
+    if (items.length > 0) this.siftDown(last as T, 0)
     return first
   }
 
-  /** Takes out every item that `keep` refuses. Costs a look at each, and no more for those that stay. */
+  /** Removes every item for which `keep` returns false. Items that stay cost only the predicate call. */
   retain(keep: (item: T) => boolean): void {
     const items = this.items
-    // From the end: what fills a hole was looked at, or comes from above and is looked at in its new place.
-    for (let place = items.length - 1; place >= 0; place--) {
-      if (keep(items[place] as T)) continue
-      this.removeAt(place)
-      if (place < items.length) place++
+    // Iterate backward. After a removal, recheck the slot, because an unchecked parent may have moved into it.
+    for (let index = items.length - 1; index >= 0; index--) {
+      if (keep(items[index] as T)) continue
+      this.removeAt(index)
+      if (index < items.length) index++
     }
   }
 
-  /** A copy in leaving order: canonical, whatever the order of the pushes was. */
+  /** Returns the items in pop order, independent of insertion order. */
   sorted(): T[] {
     return this.items.slice().sort((a, b) => (this.before(a, b) ? -1 : this.before(b, a) ? 1 : 0))
   }
 
-  /** Shares the items, not the heap. */
+  /** Returns a shallow copy of the heap. */
   clone(): Heap<T> {
     const copy = new Heap<T>(this.before)
     copy.items = this.items.slice()
     return copy
   }
 
-  private removeAt(place: number): void {
+  private removeAt(index: number): void {
     const items = this.items
     const last = items.pop() as T
-    if (place === items.length) return
-    const parent = (place - 1) >> 1
-    if (place > 0 && this.before(last, items[parent] as T)) this.rise(last, place)
-    else this.sink(last, place)
+    if (index === items.length) return
+    const parent = (index - 1) >> 1
+    if (index > 0 && this.before(last, items[parent] as T)) this.siftUp(last, index)
+    else this.siftDown(last, index)
   }
 
-  /** Puts `item` in at a hole or above it. */
-  private rise(item: T, from: number): void {
+  /** Places `item` at index `from` or moves it up until the heap property holds. */
+  private siftUp(item: T, from: number): void {
     const items = this.items
     let hole = from
     while (hole > 0) {
@@ -74,8 +74,8 @@ export class Heap<T> {
     items[hole] = item
   }
 
-  /** Puts `item` in at a hole or below it. */
-  private sink(item: T, from: number): void {
+  /** Places `item` at index `from` or moves it down until the heap property holds. */
+  private siftDown(item: T, from: number): void {
     const items = this.items
     const size = items.length
     let hole = from

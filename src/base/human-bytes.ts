@@ -1,4 +1,6 @@
-/** A size as etcd and etcdctl print it, with go-humanize: two digits below ten, and steps of a thousand. */
+/**
+ * Formats a size like go-humanize, which etcd and etcdctl use: powers of 1000, with one decimal for values below 10.
+ */
 export function humanBytes(bytes: number): string {
   if (bytes < 10) return `${bytes} B`
   const units = ['B', 'kB', 'MB', 'GB', 'TB']
@@ -11,13 +13,13 @@ export function humanBytes(bytes: number): string {
   const tenths = Math.floor((bytes * 10) / scale + 0.5)
   const whole = Math.floor(tenths / 10)
   const rest = tenths % 10
-  // A half goes to the even number.
+  // Round half to even.
   const rounded = rest > 5 || (rest === 5 && whole % 2 === 1) ? whole + 1 : whole
   const value = tenths < 100 ? `${whole}.${rest}` : String(rounded)
   return `${value} ${units[unit] ?? ''}`
 }
 
-/** All digits, in groups: `438,272`. */
-export function exactBytes(bytes: number): string {
+/** Formats a byte count with thousands separators: `438,272`. */
+export function formatExactBytes(bytes: number): string {
   return String(bytes).replace(/\B(?=(\d{3})+$)/g, ',')
 }

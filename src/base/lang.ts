@@ -1,2 +1,2 @@
-/** The languages of the page. */
+/** A supported UI language. */
 export type Lang = 'en' | 'zh'

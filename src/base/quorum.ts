@@ -1,7 +1,7 @@
 /**
- * How many of `voters` decide: more than half. Without the rule 'majority-quorum' half of them do, so that two groups of
- * them can both be one.
+ * Returns the quorum size for a number of voters: more than half. With the 'majority-quorum' rule disabled, half is
+ * enough, so two disjoint groups can each form a quorum.
  */
-export function quorumOf(voters: number, majorityRule = true): number {
+export function quorumSize(voters: number, majorityRule = true): number {
   return majorityRule ? Math.floor(voters / 2) + 1 : Math.max(1, Math.floor(voters / 2))
 }

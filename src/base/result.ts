@@ -1,4 +1,7 @@
-/** A value, or one sentence that says why there is none. What comes from outside is parsed to this. */
+/**
+ * Either a value or an error (by default a one-sentence message). Parsers of external input return this instead of
+ * throwing.
+ */
 export type Result<T, E = string> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: E }
@@ -7,6 +10,6 @@ export function ok<T>(value: T): { readonly ok: true; readonly value: T } {
   return { ok: true, value }
 }
 
-export function refuse<E>(error: E): { readonly ok: false; readonly error: E } {
+export function err<E>(error: E): { readonly ok: false; readonly error: E } {
   return { ok: false, error }
 }

@@ -1,9 +1,9 @@
 import { assert } from './assert.ts'
 
 /**
- * Seeded generator (sfc32), frozen for ever: a recording's bytes depend on it.
- * Four 32-bit words of state; whole numbers only, so every JavaScript engine draws the same.
- * One generator per subsystem, forked by name: one more draw in the network cannot shift the disk.
+ * A seeded random number generator (sfc32). Its output must never change, because recordings depend on it. It uses four
+ * 32-bit words and integer arithmetic only, so all JavaScript engines agree. Each subsystem forks its own generator by
+ * name, so an extra draw in the network cannot affect the disk.
  */
 export class Rng {
   private constructor(
@@ -19,7 +19,7 @@ export class Rng {
     return rng
   }
 
-  /** A generator of its own, determined by this one's present state and `name`; draws nothing from this one. */
+  /** Derives an independent generator from the current state and `name`, without advancing this one. */
   fork(name: string): Rng {
     let hash = 0x811c9dc5
     for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193)
@@ -28,7 +28,7 @@ export class Rng {
     return rng
   }
 
-  /** Next 32 bits, as an unsigned number. */
+  /** Returns the next 32 random bits as an unsigned integer. */
   next(): number {
     const t = (((this.a + this.b) | 0) + this.d) | 0
     this.d = (this.d + 1) | 0
@@ -39,7 +39,7 @@ export class Rng {
     return t >>> 0
   }
 
-  /** Uniform whole number in [0, bound), 1 ≤ bound ≤ 2^32. */
+  /** Returns a uniform integer in [0, bound), where 1 ≤ bound ≤ 2^32. */
   below(bound: number): number {
     assert(
       bound >= 1 && bound <= 0x1_0000_0000 && Number.isInteger(bound),
@@ -51,12 +51,12 @@ export class Rng {
     return draw % bound
   }
 
-  /** Whole number in [low, high], both ends included. */
+  /** Returns a uniform integer in [low, high], inclusive. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1)
   }
 
-  /** True `numerator` times in `denominator`. Draws nothing when the chance is 0. */
+  /** Returns true with probability `numerator / denominator`. Does not advance the generator if `numerator` is 0. */
   chance(numerator: number, denominator: number): boolean {
     return numerator > 0 && this.below(denominator) < numerator
   }

@@ -1,12 +1,12 @@
 import type { ByteSource } from './byte-source.ts'
 
-/** Pieces of a file at their offsets, zeros between and after them. Pieces are in order and do not overlap. */
+/** A sparse file: ordered, non-overlapping pieces of data, with zeros between and after them. */
 export class SparseBytes implements ByteSource {
   size = 0
   private readonly starts: number[] = []
   private readonly pieces: Uint8Array[] = []
 
-  /** Takes the piece: the caller does not change it afterwards. */
+  /** Appends a piece without copying it. The caller must not modify it afterward. */
   add(piece: Uint8Array): void {
     this.starts.push(this.size)
     this.pieces.push(piece)
@@ -36,7 +36,7 @@ export class SparseBytes implements ByteSource {
     return out
   }
 
-  /** Number of the last piece that begins at `offset` or before; 0 when none does. */
+  /** Returns the index of the last piece that starts at or before `offset`, or 0 if there is none. */
   private pieceAt(offset: number): number {
     let low = 0
     let high = this.starts.length

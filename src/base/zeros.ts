@@ -1,7 +1,7 @@
 import type { ByteSource } from './byte-source.ts'
 
-/** Whether all bytes are 0, four at a time where they lie so. */
-export function isZero(bytes: Uint8Array): boolean {
+/** Returns whether every byte is 0, checking four bytes at a time where alignment allows. */
+export function isAllZeros(bytes: Uint8Array): boolean {
   const lead = Math.min((4 - (bytes.byteOffset % 4)) % 4, bytes.length)
   const words = Math.floor((bytes.length - lead) / 4)
   const wide = words > 0 ? new Uint32Array(bytes.buffer, bytes.byteOffset + lead, words) : new Uint32Array(0)
@@ -11,12 +11,12 @@ export function isZero(bytes: Uint8Array): boolean {
   return true
 }
 
-/** Whether a file holds only zeros from `offset` on. */
-export function isZeroFrom(source: ByteSource, offset: number): boolean {
-  for (let at = offset; at < source.size; at += STEP) {
-    if (!isZero(source.read(at, Math.min(at + STEP, source.size)))) return false
+/** Returns whether a source contains only zeros from `offset` to its end. */
+export function isAllZerosFrom(source: ByteSource, offset: number): boolean {
+  for (let at = offset; at < source.size; at += CHUNK_BYTES) {
+    if (!isAllZeros(source.read(at, Math.min(at + CHUNK_BYTES, source.size)))) return false
   }
   return true
 }
 
-const STEP = 4 * 1024 * 1024
+const CHUNK_BYTES = 4 * 1024 * 1024

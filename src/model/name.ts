@@ -1,2 +1,2 @@
-/** A member's or a client's name: `n1`, `c1`. */
+/** The name of a member or a client, such as `n1` or `c1`. */
 export type Name = string

@@ -1,28 +1,29 @@
-/** Virtual time in whole microseconds since the run began. */
+/** Simulated time in whole microseconds since the start of the run. */
 export type SimMicros = number
 
 /**
- * A place in a run: everything before `at` has happened, and at `at` itself the first `seq` steps.
- * A step is one thing the simulation does (an Input, a disk completion, a delivery, a time-out, a tick).
+ * A position in a run: after everything before time `at`, and after the first `seq` steps at `at`. A step is one action
+ * of the simulation (an input, a disk completion, a delivery, a timeout or a tick).
  */
 export interface Pos {
   readonly at: SimMicros
   readonly seq: number
 }
 
-/** `seq` of a position that names the end of its instant: every step at `at` has happened. */
+/** The `seq` value for the end of an instant, after every step at that time. */
 export const END_OF_INSTANT = 0x7fff_ffff
 
-/** Further than this no run is followed: a page's memory is finite. */
-export const LONGEST_RUN: SimMicros = 3_600_000_000
+/** The maximum length of a run (one hour), which bounds the page's memory use. */
+export const MAX_RUN_MICROS: SimMicros = 3_600_000_000
 
-export const START: Pos = { at: 0, seq: 0 }
+export const START_POS: Pos = { at: 0, seq: 0 }
 
-export function endOf(at: SimMicros): Pos {
+/** Returns the position after every step at time `at`. */
+export function endOfInstant(at: SimMicros): Pos {
   return { at, seq: END_OF_INSTANT }
 }
 
-/** Negative, 0 or positive, as a comes before, is, or comes after b. */
+/** Compares two positions: negative if `a` is earlier, 0 if equal, positive if later. */
 export function comparePos(a: Pos, b: Pos): number {
   return a.at - b.at || a.seq - b.seq
 }

@@ -1,35 +1,35 @@
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import type { Frame, Frames } from '../model/protocol/messages.ts'
-import type { ChronicleEvent } from '../model/protocol/view/chronicle.ts'
+import type { Frame, FrameBatch } from '../model/protocol/messages.ts'
+import type { EventLogEntry } from '../model/protocol/view/event-log.ts'
 import type { Flight, World } from '../model/protocol/view/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
 import type { Name } from '../model/input/input.ts'
-import { isTelling } from '../model/events/telling.ts'
+import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
-import { brokenEvents } from './views/broken-events.ts'
-import { isChronicled } from './views/chronicle.ts'
-import { flightEnded, flightNow } from './views/flight.ts'
-import { isEmpty, patchOf, projectWorld } from './views/world.ts'
-import { shared } from './views/share.ts'
+import { violationEvents } from './views/violation-events.ts'
+import { belongsInEventLog } from './views/event-log.ts'
+import { projectEndedFlight, projectActiveFlight } from './views/flight.ts'
+import { isEmptyPatch, diffWorlds, projectWorld } from './views/world.ts'
+import { reuseIfEqual } from './views/reuse-if-equal.ts'
 
 /**
- * Turns the steps of a watched run into frames: what changed since the last, and what happened. Begins at a
- * window and never tells a step twice, so the run may go back and forth below it.
+ * Converts a run's steps into frames for the page: state patches plus events. Starts from a window and never emits a
+ * step twice, so the run may seek back and forth underneath it.
  */
 export class FrameWriter {
-  private told: Pos
+  private writtenPos: Pos
   private world: World
   private traced: number
   private marks: number
   private entries: number
   private segments: number
   private frames: Frame[] = []
-  private chronicle: ChronicleEvent[] = []
+  private eventLog: EventLogEntry[] = []
   private readonly flights = new Map<number, Flight>()
-  /** Flights under way, as they were told. */
+  /** Messages in flight, as last sent to the page. */
   private readonly live = new Map<number, Flight>()
-  /** Each member's next tick, as it was when it was last looked at. */
+  /** Each member's next tick time, as of the last frame. */
   private readonly ticks: SimMicros[] = []
   private readonly epoch: number
   private readonly run: SeekableRun
@@ -38,62 +38,67 @@ export class FrameWriter {
     this.epoch = epoch
     this.run = run
     this.world = world
-    this.told = run.sim.pos
+    this.writtenPos = run.sim.pos
     this.traced = run.sim.trace.length
     this.marks = run.history.marks.length
     this.entries = run.history.entries.all.length
     this.segments = run.closedSegments
-    for (const flight of run.sim.flights.values()) this.live.set(flight.id, flightNow(run.sim, flight))
+    for (const flight of run.sim.flights.values())
+      this.live.set(flight.id, projectActiveFlight(run.sim, flight))
   }
 
-  get toldTo(): Pos {
-    return this.told
+  get writtenTo(): Pos {
+    return this.writtenPos
   }
 
-  /** After a step: a frame of its own, or a part of the next one while `grain` µs have not passed. */
+  /**
+   * Called after a step. Writes a frame, or merges the step into the next frame if that falls in the same `grain` µs
+   * interval.
+   */
   writeChanges(sim: Simulation, grain: SimMicros): void {
-    if (comparePos(sim.pos, this.told) <= 0) return
+    if (comparePos(sim.pos, this.writtenPos) <= 0) return
     const next = grain > 0 ? sim.nextAt() : null
     if (next !== null && Math.floor(next / grain) === Math.floor(sim.pos.at / grain)) return
     const happened = sim.trace.since(this.traced)
-    this.told = sim.pos
+    this.writtenPos = sim.pos
     this.traced = sim.trace.length
-    this.follow(sim, happened, grain > 0)
-    for (const event of happened) if (isChronicled(event)) this.chronicle.push(event)
+    this.trackFlights(sim, happened, grain > 0)
+    for (const event of happened) if (belongsInEventLog(event)) this.eventLog.push(event)
     const touched = this.touchedBy(sim, happened)
     const { run } = this
-    const world = projectWorld(sim, run.knownAt(sim.pos), this.world, (name) => touched.has(name))
-    const patch = patchOf(this.world, world)
-    const events = grain > 0 ? happened.filter(isTelling) : happened.filter(({ kind }) => kind !== 'log-line')
-    const broken = this.brokenNow(sim, happened)
-    if (events.length === 0 && broken.length === 0 && isEmpty(patch)) return
+    const world = projectWorld(sim, run.analysisAt(sim.pos), this.world, (name) => touched.has(name))
+    const patch = diffWorlds(this.world, world)
+    const events =
+      grain > 0 ? happened.filter(isInEventLog) : happened.filter(({ kind }) => kind !== 'log-line')
+    const violations = this.newViolationEvents(sim, happened)
+    if (events.length === 0 && violations.length === 0 && isEmptyPatch(patch)) return
     this.world = world
     this.frames.push({
       pos: sim.pos,
       hash: sim.hash(),
-      traced: sim.trace.length,
+      eventCount: sim.trace.length,
       patch,
-      events: [...events, ...broken],
+      events: [...events, ...violations],
     })
   }
 
-  /** What was not told yet; null when there is nothing. */
-  take(simulatedTo: SimMicros): Frames {
+  /** Returns everything not yet sent to the page, and clears the buffers. */
+  flush(simulatedTo: SimMicros): FrameBatch {
     const { history } = this.run
     const segments = this.run.segments
-    const report: Frames = {
+    const report: FrameBatch = {
       kind: 'frames',
       epoch: this.epoch,
       frames: this.frames,
       flights: [...this.flights.values()],
       entries: history.entries.all.slice(this.entries),
       marks: history.marks.slice(this.marks),
-      chronicle: this.chronicle,
+      eventLog: this.eventLog,
       segments: segments.slice(this.segments),
       simulatedTo,
     }
     this.frames = []
-    this.chronicle = []
+    this.eventLog = []
     this.flights.clear()
     this.marks = Math.max(this.marks, history.marks.length)
     this.entries = Math.max(this.entries, history.entries.all.length)
@@ -101,7 +106,7 @@ export class FrameWriter {
     return report
   }
 
-  /** Members whose view may differ: what happened names them, or they ticked. */
+  /** Returns the members whose view may have changed: those named in an event, or that ticked. */
   private touchedBy(sim: Simulation, happened: readonly TraceEvent[]): ReadonlySet<Name> {
     const touched = new Set<Name>()
     for (const event of happened) {
@@ -120,32 +125,32 @@ export class FrameWriter {
     return touched
   }
 
-  /** Flights that began, ended, or whose end an Input moved. Fast play shows no heartbeats. */
-  private follow(sim: Simulation, happened: readonly TraceEvent[], coarse: boolean): void {
+  /** Records messages that were sent, ended or rescheduled by an input. Fast playback omits heartbeats. */
+  private trackFlights(sim: Simulation, happened: readonly TraceEvent[], coarse: boolean): void {
     for (const event of happened) {
-      if (coarse && !isTelling(event)) continue
+      if (coarse && !isInEventLog(event)) continue
       if (event.kind === 'sent') {
         const flight = sim.flights.get(event.msg)
-        if (flight !== undefined) this.tell(flightNow(sim, flight))
+        if (flight !== undefined) this.recordFlight(projectActiveFlight(sim, flight))
       } else if (event.kind === 'received' || event.kind === 'dropped') {
-        this.tell(flightEnded(sim, event, this.live.get(event.msg)?.delayed ?? false))
+        this.recordFlight(projectEndedFlight(sim, event, this.live.get(event.msg)?.delayed ?? false))
         this.live.delete(event.msg)
       } else if (event.kind === 'input') {
-        for (const flight of sim.flights.values()) this.tell(flightNow(sim, flight))
+        for (const flight of sim.flights.values()) this.recordFlight(projectActiveFlight(sim, flight))
       }
     }
   }
 
-  private tell(flight: Flight): void {
+  private recordFlight(flight: Flight): void {
     const before = this.live.get(flight.id)
-    if (before !== undefined && shared(before, flight) === before) return
+    if (before !== undefined && reuseIfEqual(before, flight) === before) return
     this.live.set(flight.id, flight)
     this.flights.set(flight.id, flight)
   }
 
-  private brokenNow(sim: Simulation, happened: readonly TraceEvent[]): readonly TraceEvent[] {
+  private newViolationEvents(sim: Simulation, happened: readonly TraceEvent[]): readonly TraceEvent[] {
     const before = this.traced - happened.length
-    return brokenEvents(
+    return violationEvents(
       this.run.violations.filter(
         ({ traced, pos }) => traced > before && traced <= this.traced && comparePos(pos, sim.pos) <= 0,
       ),

@@ -1,65 +1,72 @@
 import { assertNever, defined } from '../base/assert.ts'
-import { ok, refuse, type Result } from '../base/result.ts'
+import { ok, err, type Result } from '../base/result.ts'
 import {
   PROTOCOL_VERSION,
-  type WorkerAnswer,
-  type WorkerReport,
+  type WorkerResponse,
+  type WorkerMessage,
   type SeekTarget,
-  type ToWorker,
-  type Window,
+  type WorkerRequest,
+  type RunWindow,
 } from '../model/protocol/messages.ts'
-import type { CheckerKind } from '../sim/cluster/checkers/checker.ts'
+import type { CheckerDefinition } from '../sim/cluster/checkers/checker.ts'
 import type { Input } from '../model/input/input.ts'
-import { comparePos, endOf, LONGEST_RUN, START, type Pos, type SimMicros } from '../model/position.ts'
-import type { refusesDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
-import { partsAt } from '../model/recording/recording-parts.ts'
+import {
+  comparePos,
+  endOfInstant,
+  MAX_RUN_MICROS,
+  START_POS,
+  type Pos,
+  type SimMicros,
+} from '../model/position.ts'
+import type { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
+import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
-import type { Refusal } from '../model/recording/refusal.ts'
-import { Branches, upTo } from './branches.ts'
+import type { UserError } from '../model/recording/user-error.ts'
+import { UndoHistory, truncateRecording } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { FrameWriter } from './frame-writer.ts'
-import type { answerGuide } from './guide/answer-guide.ts'
-import type { inspectFiles } from './inspect/inspect-part.ts'
-import { reachesWithinBudget } from './load-budget.ts'
-import type * as lines from './line.ts'
-import type { answerLens } from './panels/answer-lens.ts'
-import { ENDS_STEP } from '../model/events/telling.ts'
-import { findPlace, findViolation, isLandmark } from './places.ts'
-import { windowOf } from './window.ts'
+import type { handleGuideRequest } from './guide/handle-guide-request.ts'
+import type { handleInspectRequest } from './inspect/inspect-chunk.ts'
+import { advanceWithinBudget } from './load-budget.ts'
+import type * as lines from './run-line.ts'
+import type { handlePanelQuery } from './panels/handle-panel-query.ts'
+import { STEP_END_PREDICATES } from '../model/events/event-display.ts'
+import { findEventPosition, findViolation, landmarkPredicate } from './find-position.ts'
+import { buildWindowReport } from './window.ts'
 
-/** Steps between two looks at the mail: an Input waits no longer than these take. */
-const STEPS_A_SLICE = 400
-/** The first picture moves as soon as a few steps are known. */
-const STEPS_AT_FIRST = 40
+/** Simulation steps to run before yielding to the message queue. Bounds the latency of a user input. */
+const STEPS_PER_SLICE = 400
+/** Size of the first slice, kept small so that playback starts quickly. */
+const FIRST_SLICE_STEPS = 40
 
-export interface HostOptions {
-  readonly post: (report: WorkerReport) => void
-  /** Calls back after the messages that wait have been taken. */
-  readonly later: (go: () => void) => void
-  readonly parts: { readonly [Kind in keyof LazyParts]: () => Promise<LazyParts[Kind]> }
-  /** Those that need no loading. */
-  readonly atHand?: Partial<LazyParts>
+export interface WorkerHostOptions {
+  readonly post: (report: WorkerMessage) => void
+  /** Schedules a callback to run after pending messages have been handled. */
+  readonly defer: (callback: () => void) => void
+  readonly chunks: { readonly [Kind in keyof LazyChunks]: () => Promise<LazyChunks[Kind]> }
+  /** Chunks that are already loaded. */
+  readonly preloaded?: Partial<LazyChunks>
 }
 
-/** What is loaded with the first message of its kind. */
-export interface LazyParts {
-  /** Lab script and etcdctl. */
+/** The worker's lazily loaded chunks. Each loads with the first message that needs it. */
+export interface LazyChunks {
+  /** Runs lab script and etcdctl. */
   readonly line: typeof lines
-  /** What lenses ask. */
-  readonly lens: typeof answerLens
-  /** What watches the promises of raft and etcd. */
-  readonly promises: readonly CheckerKind[]
-  /** Files that the reader opened. */
-  readonly inspect: typeof inspectFiles
-  /** What plays stories. */
-  readonly guide: typeof answerGuide
-  /** What a run may begin with. */
-  readonly dirs: typeof refusesDataDirs
+  /** Handles panel queries. */
+  readonly lens: typeof handlePanelQuery
+  /** The invariant checkers for Raft and etcd. */
+  readonly promises: readonly CheckerDefinition[]
+  /** Inspects files that the user opened. */
+  readonly inspect: typeof handleInspectRequest
+  /** Plays stories. */
+  readonly guide: typeof handleGuideRequest
+  /** Validates the data dirs that a run starts from. */
+  readonly dirs: typeof validateDataDirs
 }
 
-type Late = Exclude<ToWorker, { readonly kind: 'watch' }>
-type Return = Extract<ToWorker, { readonly kind: 'return' }>
-type Line = Extract<ToWorker, { readonly kind: 'line' }>
+type RequestMessage = Exclude<WorkerRequest, { readonly kind: 'watch' }>
+type ReturnMessage = Extract<WorkerRequest, { readonly kind: 'return' }>
+type LineMessage = Extract<WorkerRequest, { readonly kind: 'line' }>
 
 interface ReadAhead {
   readonly until: SimMicros
@@ -67,48 +74,49 @@ interface ReadAhead {
 }
 
 /**
- * The worker's loop: takes the page's messages, plays the run, reports. Whatever throws here ends the show with one
- * `crashed` report; after it nothing is answered any more.
+ * The worker's main loop: handles the page's messages, plays the run and posts reports. Any exception produces one
+ * `crashed` report, after which the worker stops responding.
  */
-export class Host {
-  private readonly options: HostOptions
+export class WorkerHost {
+  private readonly options: WorkerHostOptions
   private run: SeekableRun | null = null
-  private branches: Branches | null = null
+  private undoHistory: UndoHistory | null = null
   private frames: FrameWriter | null = null
   private readAhead: ReadAhead | null = null
   private epoch = 0
   private running = false
-  private stepsASlice = STEPS_AT_FIRST
+  private sliceSteps = FIRST_SLICE_STEPS
   private dead = false
-  private parts: Partial<LazyParts>
-  /** What came while a part is being loaded; it is taken in order. */
-  private held: ToWorker[] | null = null
+  private chunks: Partial<LazyChunks>
+  /** Messages queued while a chunk is loading, or null if none is loading. */
+  private queued: WorkerRequest[] | null = null
 
-  constructor(options: HostOptions) {
+  constructor(options: WorkerHostOptions) {
     this.options = options
-    this.parts = { ...options.atHand }
+    this.chunks = { ...options.preloaded }
   }
 
   start(): void {
     this.options.post({ kind: 'ready', version: PROTOCOL_VERSION })
   }
 
-  take(message: ToWorker): void {
-    if (this.held !== null) this.held.push(message)
-    else if (message.kind !== 'watch' && this.isMissing(message)) void this.hold(message)
+  handleMessage(message: WorkerRequest): void {
+    if (this.queued !== null) this.queued.push(message)
+    else if (message.kind !== 'watch' && this.needsChunk(message)) void this.loadChunkThenHandle(message)
     else this.guarded(() => this.dispatch(message))
   }
 
   /**
-   * Lines that are open act for themselves: whoever changes the run needs them. Where a promise can be broken, or the run has
-   * gone on by the moment that is shown, it is watched from the start; else what watches may come after the first picture.
+   * Returns the chunk that a message needs, or null. Changing a run with typed lines needs `line`, because running
+   * commands create inputs. The checkers are needed up front if a rule is off or the run opens at a given position;
+   * otherwise they load after the first frame.
    */
-  private partOf(message: ToWorker): keyof LazyParts | null {
+  private requiredChunk(message: WorkerRequest): keyof LazyChunks | null {
     const { kind } = message
     if (kind === 'lens' || kind === 'inspect' || kind === 'guide') return kind
     if (kind === 'load') {
       const { at, recording } = message
-      // Nothing is judged where nobody knows what was promised before.
+      // Invariants are not checked on imported data dirs, whose history is unknown.
       if (recording.config.dataDirs !== undefined) return 'dirs'
       return at !== null || recording.config.rulesOff.length > 0 ? 'promises' : null
     }
@@ -116,78 +124,80 @@ export class Host {
     return kind === 'line' || (acts && this.run?.recording.typed !== undefined) ? 'line' : null
   }
 
-  private isMissing(message: ToWorker): boolean {
-    const part = this.partOf(message)
-    return part !== null && this.parts[part] === undefined
+  private needsChunk(message: WorkerRequest): boolean {
+    const chunk = this.requiredChunk(message)
+    return chunk !== null && this.chunks[chunk] === undefined
   }
 
-  /** Brings the part that `message` needs, then takes it and what came after it. */
-  private async hold(message: Late): Promise<void> {
-    const held: ToWorker[] = []
-    this.held = held
-    const kind = this.partOf(message) ?? 'line'
-    const part = await this.options.parts[kind]().catch(() => null)
-    this.held = null
-    if (part !== null) {
-      this.parts = { ...this.parts, [kind]: part }
-      this.take(message)
+  /** Loads the chunk that `message` needs, then handles it and the messages queued in the meantime. */
+  private async loadChunkThenHandle(message: RequestMessage): Promise<void> {
+    const queued: WorkerRequest[] = []
+    this.queued = queued
+    const kind = this.requiredChunk(message) ?? 'line'
+    const chunk = await this.options.chunks[kind]().catch(() => null)
+    this.queued = null
+    if (chunk !== null) {
+      this.chunks = { ...this.chunks, [kind]: chunk }
+      this.handleMessage(message)
     } else {
-      this.options.post({ kind: 'refused', request: message.request, refusal: { why: 'not-loaded' } })
+      this.options.post({ kind: 'refused', request: message.request, error: { why: 'not-loaded' } })
     }
-    for (const each of held) this.take(each)
+    for (const each of queued) this.handleMessage(each)
   }
 
-  private dispatch(message: ToWorker): void {
+  private dispatch(message: WorkerRequest): void {
     if (message.kind === 'watch') {
-      this.readAhead = { until: Math.min(message.until, LONGEST_RUN), grain: message.grain }
+      this.readAhead = { until: Math.min(message.until, MAX_RUN_MICROS), grain: message.grain }
       this.keepRunning()
       return
     }
-    const answer = this.answer(message)
+    const result = this.handleRequest(message)
     const { request } = message
     this.options.post(
-      answer.ok
-        ? { kind: 'done', request, answer: answer.value }
-        : { kind: 'refused', request, refusal: answer.error },
+      result.ok
+        ? { kind: 'done', request, response: result.value }
+        : { kind: 'refused', request, error: result.error },
     )
   }
 
-  private answer(message: Exclude<ToWorker, { readonly kind: 'watch' }>): Result<WorkerAnswer, Refusal> {
+  private handleRequest(
+    message: Exclude<WorkerRequest, { readonly kind: 'watch' }>,
+  ): Result<WorkerResponse, UserError> {
     if (message.kind === 'load') return this.load(message)
     if (message.kind === 'inspect') {
-      const view = defined(this.parts.inspect, 'inspect is loaded')(message.question)
-      return view.ok ? ok({ kind: 'inspect', view: view.value }) : refuse({ why: 'words', text: view.error })
+      const view = defined(this.chunks.inspect, 'inspect is loaded')(message.query)
+      return view.ok ? ok({ kind: 'inspect', view: view.value }) : err({ why: 'words', text: view.error })
     }
     if (message.kind === 'guide') {
-      const view = defined(this.parts.guide, 'the guide is loaded')(message.question)
-      return view.ok ? ok({ kind: 'guide', view: view.value }) : refuse({ why: 'words', text: view.error })
+      const view = defined(this.chunks.guide, 'the guide is loaded')(message.query)
+      return view.ok ? ok({ kind: 'guide', view: view.value }) : err({ why: 'words', text: view.error })
     }
-    const { run, branches } = this
-    if (run === null || branches === null) return refuse({ why: 'no-run' })
+    const { run, undoHistory } = this
+    if (run === null || undoHistory === null) return err({ why: 'no-run' })
     switch (message.kind) {
       case 'seek':
         return this.seek(run, message.to)
       case 'act':
-        return this.act(run, branches, message.at, message.input)
+        return this.act(run, undoHistory, message.at, message.input)
       case 'line':
-        return this.line(run, branches, message)
+        return this.line(run, undoHistory, message)
       case 'undo':
-        return this.undo(run, branches, message.at, message.input)
+        return this.undo(run, undoHistory, message.at, message.input)
       case 'redo':
-        return this.redo(run, branches)
+        return this.redo(run, undoHistory)
       case 'return':
-        return this.return(run, branches, message)
+        return this.return(run, undoHistory, message)
       case 'entries': {
         const { from, to } = message
         const entries = run.history.entries.all.filter(({ index }) => index >= from && index < to)
         return ok({ kind: 'entries', entries })
       }
       case 'lens': {
-        if (message.at.at > LONGEST_RUN) return refuse({ why: 'too-late' })
-        const lookUp = defined(this.parts.lens, 'looks are loaded')
+        if (message.at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+        const lookUp = defined(this.chunks.lens, 'the panel chunk is loaded')
         const view = lookUp(
           run.simAt(message.at),
-          message.question,
+          message.query,
           (pos) => run.peek(pos),
           run.history.revisions,
           { run, at: message.at },
@@ -202,136 +212,152 @@ export class Host {
   }
 
   /**
-   * A moment that is refused leaves the run that was shown as it is. Without a moment the run is shown when its
-   * members have started, at the end of the first instant.
+   * Loads a recording at position `at`, or if that is null at the end of time 0, once the members have started. On
+   * error the current run is kept.
    */
-  private load({ recording, at, undo }: Extract<ToWorker, { kind: 'load' }>): Result<WorkerAnswer, Refusal> {
-    if (at !== null && at.at > LONGEST_RUN) return refuse({ why: 'too-late' })
-    const text = this.parts.dirs?.(recording.config) ?? null
-    if (text !== null) return refuse({ why: 'words', text })
-    const run = new SeekableRun(recording, this.parts.promises ?? [])
-    if (!reachesWithinBudget(run, at ?? endOf(0))) return refuse({ why: 'too-costly' })
-    // Of a run that begins with data dirs nothing is judged.
-    if (this.parts.promises === undefined && recording.config.dataDirs === undefined) void this.watchLate()
+  private load({
+    recording,
+    at,
+    undo,
+  }: Extract<WorkerRequest, { kind: 'load' }>): Result<WorkerResponse, UserError> {
+    if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+    const text = this.chunks.dirs?.(recording.config) ?? null
+    if (text !== null) return err({ why: 'words', text })
+    const run = new SeekableRun(recording, this.chunks.promises ?? [])
+    if (!advanceWithinBudget(run, at ?? endOfInstant(0))) return err({ why: 'too-costly' })
+    // Runs that start from data dirs are not checked.
+    if (this.chunks.promises === undefined && recording.config.dataDirs === undefined)
+      void this.loadCheckersLazily()
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run
-    this.branches = new Branches(again ? this.branches : null)
-    if (undo !== undefined) this.branches.returned(undo)
-    return this.moved('load')
+    this.undoHistory = new UndoHistory(again ? this.undoHistory : null)
+    if (undo !== undefined) this.undoHistory.restoreActions(undo)
+    return this.postWindow('load')
   }
 
-  /** Where it cannot be loaded nothing is watched, and the page says so: it counts no promises. */
-  private async watchLate(): Promise<void> {
-    const promises = await this.options.parts.promises().catch(() => null)
-    if (promises === null || this.parts.promises !== undefined) return
-    this.parts = { ...this.parts, promises }
-    this.guarded(() => this.run?.watchFor(promises))
+  /** Loads the checkers in the background. If that fails, nothing is checked and the page shows zero invariants. */
+  private async loadCheckersLazily(): Promise<void> {
+    const promises = await this.options.chunks.promises().catch(() => null)
+    if (promises === null || this.chunks.promises !== undefined) return
+    this.chunks = { ...this.chunks, promises }
+    this.guarded(() => this.run?.installCheckers(promises))
   }
 
-  private seek(run: SeekableRun, target: SeekTarget): Result<WorkerAnswer, Refusal> {
+  private seek(run: SeekableRun, target: SeekTarget): Result<WorkerResponse, UserError> {
     const here = run.sim.pos
-    const place = placeOf(run, target)
-    if (!place.ok) {
-      // Looking for it ran on; the page stays where it was.
+    const resolved = resolveSeekTarget(run, target)
+    if (!resolved.ok) {
+      // The search moved the run, so restore the page's position.
       run.moveTo(target.kind === 'pos' ? here : target.from)
-      return place
+      return resolved
     }
-    run.moveTo(place.value)
-    return this.moved('seek')
+    run.moveTo(resolved.value)
+    return this.postWindow('seek')
   }
 
-  private act(run: SeekableRun, branches: Branches, at: Pos, input: Input): Result<WorkerAnswer, Refusal> {
-    if (at.at > LONGEST_RUN) return refuse({ why: 'too-late' })
-    const refusal = run.peek(at).refuses(input)
-    if (refusal !== null) return refuse(refusal)
-    this.branch(run, branches, at, input)
-    return this.moved('act')
+  private act(
+    run: SeekableRun,
+    undoHistory: UndoHistory,
+    at: Pos,
+    input: Input,
+  ): Result<WorkerResponse, UserError> {
+    if (at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+    const error = run.peek(at).validate(input)
+    if (error !== null) return err(error)
+    this.branch(run, undoHistory, at, input)
+    return this.postWindow('act')
   }
 
-  /** From `at` on the run is another: with this Input, and without those that followed. */
-  private branch(run: SeekableRun, branches: Branches, at: Pos, input: Input): void {
-    const { prefix, pos } = this.cut(run, at)
+  /** Forks the run at `at` with this input, discarding the inputs that followed. */
+  private branch(run: SeekableRun, undoHistory: UndoHistory, at: Pos, input: Input): void {
+    const { prefix, pos } = this.truncateAt(run, at)
     const plain = { ...prefix, inputs: [...prefix.inputs, { pos, input }] }
-    branches.acted(prefix, pos)
-    run.fork(pos, prefix.typed === undefined ? plain : this.lines.goOn(run, prefix, pos, input))
+    undoHistory.recordAction(prefix, pos)
+    run.fork(pos, prefix.typed === undefined ? plain : this.lines.continueCommands(run, prefix, pos, input))
     run.advance({ at: pos.at, seq: pos.seq + 1 })
   }
 
-  /** Goes to `at`, and tells what the recording holds up to there. */
-  private cut(run: SeekableRun, at: Pos): { readonly prefix: Recording; readonly pos: Pos } {
+  /** Moves to `at` and returns the recording truncated there. */
+  private truncateAt(run: SeekableRun, at: Pos): { readonly prefix: Recording; readonly pos: Pos } {
     run.moveTo(at)
     run.sim.advanceTo(at.at)
     const { pos } = run.sim
-    return { prefix: upTo(run.recording, run.player.inputsDone, pos), pos }
+    return { prefix: truncateRecording(run.recording, run.player.inputsDone, pos), pos }
   }
 
-  private get lines(): LazyParts['line'] {
-    return defined(this.parts.line, 'lines are loaded')
+  private get lines(): LazyChunks['line'] {
+    return defined(this.chunks.line, 'lines are loaded')
   }
 
-  private line(run: SeekableRun, branches: Branches, asked: Line): Result<WorkerAnswer, Refusal> {
-    const { prefix, pos } = this.cut(run, asked.at)
-    const outcome = this.lines.runLine(run, prefix, pos, asked.line, asked)
-    if (!outcome.ok) return refuse({ why: 'words', text: outcome.error })
-    const { recording, endedAt, ...said } = outcome.value
+  private line(
+    run: SeekableRun,
+    undoHistory: UndoHistory,
+    message: LineMessage,
+  ): Result<WorkerResponse, UserError> {
+    const { prefix, pos } = this.truncateAt(run, message.at)
+    const outcome = this.lines.runLine(run, prefix, pos, message.line, message)
+    if (!outcome.ok) return err({ why: 'words', text: outcome.error })
+    const { recording, endedAt, ...output } = outcome.value
     if (recording !== null) {
-      branches.acted(prefix, pos)
+      undoHistory.recordAction(prefix, pos)
       run.fork(pos, recording)
     }
     run.moveTo(endedAt)
-    this.moved(recording === null ? 'seek' : 'act')
-    return ok({ kind: 'line', ...said, endedAt })
+    this.postWindow(recording === null ? 'seek' : 'act')
+    return ok({ kind: 'line', ...output, endedAt })
   }
 
   private undo(
     run: SeekableRun,
-    branches: Branches,
+    undoHistory: UndoHistory,
     at: Pos,
     input: number | null,
-  ): Result<WorkerAnswer, Refusal> {
-    const undone = branches.undo(run.recording, input, run.reach.at)
-    if (undone === null) return refuse({ why: 'nothing-to-undo' })
+  ): Result<WorkerResponse, UserError> {
+    const undone = undoHistory.undo(run.recording, input, run.reach.at)
+    if (undone === null) return err({ why: 'nothing-to-undo' })
     const { recording, pos } = undone
     run.fork(pos, recording)
-    if (recording.typed !== undefined) run.fork(pos, this.lines.goOn(run, recording, pos, null))
+    if (recording.typed !== undefined) run.fork(pos, this.lines.continueCommands(run, recording, pos, null))
     if (comparePos(at, pos) < 0) run.moveTo(at)
-    return this.moved('undo')
+    return this.postWindow('undo')
   }
 
-  private redo(run: SeekableRun, branches: Branches): Result<WorkerAnswer, Refusal> {
-    const again = branches.redo()
-    if (again === null) return refuse({ why: 'nothing-undone' })
+  private redo(run: SeekableRun, undoHistory: UndoHistory): Result<WorkerResponse, UserError> {
+    const again = undoHistory.redo()
+    if (again === null) return err({ why: 'nothing-undone' })
     run.fork(again.pos, again.recording)
     const pos = { at: again.pos.at, seq: run.sim.pos.seq + 1 }
-    this.learn(run, again.reach, pos)
-    return this.moved('redo')
+    this.restoreReach(run, again.reach, pos)
+    return this.postWindow('redo')
   }
 
   private return(
     run: SeekableRun,
-    branches: Branches,
-    { recording, acts, at, seenTo }: Return,
-  ): Result<WorkerAnswer, Refusal> {
-    const fork = partsAt(run.recording, recording)
+    undoHistory: UndoHistory,
+    { recording, acts, at, seenTo }: ReturnMessage,
+  ): Result<WorkerResponse, UserError> {
+    const fork = findRecordingDivergence(run.recording, recording)
     if (fork !== null) run.fork(fork, recording)
-    branches.returned(acts)
-    this.learn(run, seenTo, at)
-    return this.moved('redo')
+    undoHistory.restoreActions(acts)
+    this.restoreReach(run, seenTo, at)
+    return this.postWindow('redo')
   }
 
-  /** What was seen of a run once is known again when the reader comes back to it. */
-  private learn(run: SeekableRun, reach: SimMicros, pos: Pos): void {
-    run.moveTo(endOf(Math.min(reach, LONGEST_RUN)))
+  /**
+   * Re-simulates up to `reach` and then moves to `pos`, so that a run the user returns to has its known timeline again.
+   */
+  private restoreReach(run: SeekableRun, reach: SimMicros, pos: Pos): void {
+    run.moveTo(endOfInstant(Math.min(reach, MAX_RUN_MICROS)))
     run.moveTo(pos)
   }
 
-  /** Tells the page the new place; what the playhead had asked for is stale. */
-  private moved(reason: Window['reason']): Result<WorkerAnswer, Refusal> {
-    const { run, branches } = this
-    if (run === null || branches === null) return refuse({ why: 'no-run' })
+  /** Posts a window for the new position and cancels the outdated read-ahead. */
+  private postWindow(reason: RunWindow['reason']): Result<WorkerResponse, UserError> {
+    const { run, undoHistory } = this
+    if (run === null || undoHistory === null) return err({ why: 'no-run' })
     this.epoch++
     this.readAhead = null
-    const window = windowOf(this.epoch, reason, run, branches)
+    const window = buildWindowReport(this.epoch, reason, run, undoHistory)
     this.frames = new FrameWriter(this.epoch, run, window.world)
     this.options.post(window)
     return ok({ kind: 'moved', to: window.pos })
@@ -340,43 +366,43 @@ export class Host {
   private keepRunning(): void {
     if (this.running) return
     this.running = true
-    this.options.later(() => this.guarded(() => this.slice()))
+    this.options.defer(() => this.guarded(() => this.slice()))
   }
 
-  /** A part of what the playhead wants; the rest follows when the mail was looked at. */
+  /** Simulates one slice of the requested read-ahead, and schedules the rest for after the message queue. */
   private slice(): void {
     this.running = false
     const { run, frames, readAhead } = this
     if (run === null || frames === null || readAhead === null) return
-    const most = this.stepsASlice
-    this.stepsASlice = STEPS_A_SLICE
-    // After a refused search the run may stand behind what was told.
+    const limit = this.sliceSteps
+    this.sliceSteps = STEPS_PER_SLICE
+    // After a failed search, the run may be behind the frames already sent.
     let steps = 0
-    while (steps < most) {
+    while (steps < limit) {
       const next = run.sim.nextAt()
       const input = run.recording.inputs[run.player.inputsDone]
       const due = Math.min(next ?? Infinity, input?.pos.at ?? Infinity)
       if (due > readAhead.until) break
-      run.advance(endOf(due), (sim) => {
+      run.advance(endOfInstant(due), (sim) => {
         steps++
         frames.writeChanges(sim, readAhead.grain)
       })
     }
-    const done = steps < most
-    if (done) run.advance(endOf(readAhead.until))
-    this.options.post(frames.take(done ? readAhead.until : run.sim.pos.at))
+    const done = steps < limit
+    if (done) run.advance(endOfInstant(readAhead.until))
+    this.options.post(frames.flush(done ? readAhead.until : run.sim.pos.at))
     if (done) this.readAhead = null
     else this.keepRunning()
   }
 
-  /** The one door at which a broken program is caught. */
-  private guarded(go: () => void): void {
+  /** Top-level error handler: reports the crash and stops the worker. */
+  private guarded(callback: () => void): void {
     if (this.dead) return
     try {
-      go()
+      callback()
     } catch (error) {
       this.dead = true
-      const claim = error instanceof Error ? error.message : 'the worker keeps its word'
+      const claim = error instanceof Error ? error.message : 'unknown error'
       const { run } = this
       const recording: Recording | null = run?.recording ?? null
       this.options.post({ kind: 'crashed', claim, at: run?.sim.pos.at ?? 0, recording })
@@ -384,29 +410,32 @@ export class Host {
   }
 }
 
-/** The same actions under another configuration: they are still the reader's. */
+/**
+ * Returns true if two recordings have the same seed and inputs, so the undo history still applies under a different
+ * config.
+ */
 function sameInputs(one: Recording, other: Recording): boolean {
   return one.seed === other.seed && JSON.stringify(one.inputs) === JSON.stringify(other.inputs)
 }
 
-function placeOf(run: SeekableRun, target: SeekTarget): Result<Pos, Refusal> {
+function resolveSeekTarget(run: SeekableRun, target: SeekTarget): Result<Pos, UserError> {
   switch (target.kind) {
     case 'pos':
-      return target.pos.at > LONGEST_RUN ? refuse({ why: 'too-late' }) : ok(target.pos)
+      return target.pos.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : ok(target.pos)
     case 'step': {
-      const place = findPlace(run, target.from, target.n, ENDS_STEP[target.unit])
-      if (place !== null) return ok(place)
-      if (target.n < 0 && comparePos(target.from, START) > 0) return ok(START)
-      return refuse({ why: target.n < 0 ? 'at-start' : 'nothing-more' })
+      const resolved = findEventPosition(run, target.from, target.n, STEP_END_PREDICATES[target.unit])
+      if (resolved !== null) return ok(resolved)
+      if (target.n < 0 && comparePos(target.from, START_POS) > 0) return ok(START_POS)
+      return err({ why: target.n < 0 ? 'at-start' : 'nothing-more' })
     }
     case 'landmark': {
       const { from, direction, what } = target
       const found =
         what === 'violation'
           ? findViolation(run, from, direction)
-          : findPlace(run, from, direction === 'next' ? 1 : -1, isLandmark(what))
+          : findEventPosition(run, from, direction === 'next' ? 1 : -1, landmarkPredicate(what))
       if (found !== null) return ok(found)
-      return refuse({ why: direction === 'next' ? 'none-ahead' : 'none-behind', what })
+      return err({ why: direction === 'next' ? 'none-ahead' : 'none-behind', what })
     }
     default:
       return assertNever(target)

@@ -1,25 +1,25 @@
-import type { ToWorker } from '../model/protocol/messages.ts'
-import { Host } from './host.ts'
+import type { WorkerRequest } from '../model/protocol/messages.ts'
+import { WorkerHost } from './host.ts'
 
-/** The worker's own thread: mail in, reports out. Slices wait in a channel of their own, behind the mail. */
+/** Schedules simulation slices through a separate channel, so that they run after pending messages from the page. */
 const channel = new MessageChannel()
 const waiting: (() => void)[] = []
 channel.port1.onmessage = () => waiting.shift()?.()
 
-const host = new Host({
+const host = new WorkerHost({
   post: (report) => self.postMessage(report),
-  later: (go) => {
-    waiting.push(go)
+  defer: (callback) => {
+    waiting.push(callback)
     channel.port2.postMessage(null)
   },
-  parts: {
-    line: () => import('./line.ts'),
-    lens: async () => (await import('./panels/answer-lens.ts')).answerLens,
+  chunks: {
+    line: () => import('./run-line.ts'),
+    lens: async () => (await import('./panels/handle-panel-query.ts')).handlePanelQuery,
     promises: async () => (await import('../sim/cluster/checkers/index.ts')).CHECKERS,
-    inspect: async () => (await import('./inspect/inspect-part.ts')).inspectFiles,
-    guide: async () => (await import('./guide/answer-guide.ts')).answerGuide,
-    dirs: async () => (await import('./inspect/inspect-part.ts')).refusesDataDirs,
+    inspect: async () => (await import('./inspect/inspect-chunk.ts')).handleInspectRequest,
+    guide: async () => (await import('./guide/handle-guide-request.ts')).handleGuideRequest,
+    dirs: async () => (await import('./inspect/inspect-chunk.ts')).validateDataDirs,
   },
 })
-self.addEventListener('message', (event: MessageEvent<ToWorker>) => host.take(event.data))
+self.addEventListener('message', (event: MessageEvent<WorkerRequest>) => host.handleMessage(event.data))
 host.start()

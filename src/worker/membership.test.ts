@@ -1,19 +1,19 @@
 import { beforeAll, expect, it } from 'vitest'
 
 import { CHECKERS } from '../sim/cluster/checkers/index.ts'
-import { hexOf } from '../base/id64.ts'
-import type { Frames } from '../model/protocol/messages.ts'
+import { idToHex } from '../base/id64.ts'
+import type { FrameBatch } from '../model/protocol/messages.ts'
 import type { Flight, MemberView } from '../model/protocol/view/world.ts'
 import { defaultConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
-import { endOf } from '../model/position.ts'
+import { endOfInstant } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
-import { Branches } from './branches.ts'
+import { UndoHistory } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { FrameWriter } from './frame-writer.ts'
-import { windowOf } from './window.ts'
+import { buildWindowReport } from './window.ts'
 
-/** One run in which members come and go, a follower reads and the leader hands over: what of it reaches the page. */
+/** Tests what reaches the page from one run with membership changes, a follower read and a leadership transfer. */
 
 const CONFIG = { ...defaultConfig(3), workload: 2 }
 const LEARNER = {
@@ -23,13 +23,13 @@ const LEARNER = {
   learner: true,
 } as const
 
-let frames: Frames
+let frames: FrameBatch
 let flights: readonly Flight[]
 
 beforeAll(() => {
   const { names, id, leader } = firstLeader()
   const [one = '', two = ''] = names.filter((name) => name !== leader)
-  const ask = (request: Extract<Input, { kind: 'client' }>['request'], to: string): Input => ({
+  const clientInput = (request: Extract<Input, { kind: 'client' }>['request'], to: string): Input => ({
     kind: 'client',
     client: 'c1',
     request,
@@ -41,24 +41,27 @@ beforeAll(() => {
       seed: 1,
       config: CONFIG,
       inputs: [
-        { pos: endOf(7_000_000), input: ask(LEARNER, leader) },
+        { pos: endOfInstant(7_000_000), input: clientInput(LEARNER, leader) },
         {
-          pos: endOf(7_500_000),
-          input: ask({ ...LEARNER, name: 'n5', peerURLs: ['http://127.0.0.1:52380'] }, leader),
+          pos: endOfInstant(7_500_000),
+          input: clientInput({ ...LEARNER, name: 'n5', peerURLs: ['http://127.0.0.1:52380'] }, leader),
         },
-        { pos: endOf(8_000_000), input: { kind: 'start', member: 'n4' } },
-        { pos: endOf(10_000_000), input: ask({ verb: 'get', key: 'k1', serializable: false }, one) },
-        { pos: endOf(11_000_000), input: { kind: 'transfer', member: one } },
-        { pos: endOf(13_000_000), input: ask({ verb: 'member-remove', id: id(two) }, one) },
+        { pos: endOfInstant(8_000_000), input: { kind: 'start', member: 'n4' } },
+        {
+          pos: endOfInstant(10_000_000),
+          input: clientInput({ verb: 'get', key: 'k1', serializable: false }, one),
+        },
+        { pos: endOfInstant(11_000_000), input: { kind: 'transfer', member: one } },
+        { pos: endOfInstant(13_000_000), input: clientInput({ verb: 'member-remove', id: id(two) }, one) },
       ],
     },
     CHECKERS,
   )
-  run.moveTo(endOf(0))
-  const window = windowOf(1, 'load', run, new Branches())
+  run.moveTo(endOfInstant(0))
+  const window = buildWindowReport(1, 'load', run, new UndoHistory())
   const writer = new FrameWriter(1, run, window.world)
-  run.advance(endOf(16_000_000), (sim) => writer.writeChanges(sim, 0))
-  frames = writer.take(16_000_000)
+  run.advance(endOfInstant(16_000_000), (sim) => writer.writeChanges(sim, 0))
+  frames = writer.flush(16_000_000)
   flights = frames.flights
 })
 
@@ -67,13 +70,13 @@ function firstLeader(): { names: readonly string[]; id: (name: string) => string
     { version: 1, seed: 1, config: CONFIG, inputs: [] } satisfies Recording,
     CHECKERS,
   )
-  run.moveTo(endOf(7_000_000))
+  run.moveTo(endOfInstant(7_000_000))
   const { sim } = run
   const leader = sim.leader()
   if (leader === null) throw new Error('seed 1 has a leader after 7 s')
   return {
     names: sim.members.map(({ name }) => name),
-    id: (name) => hexOf(sim.member(name).id),
+    id: (name) => idToHex(sim.member(name).id),
     leader: leader.name,
   }
 }
@@ -82,12 +85,12 @@ function views(name: string): readonly MemberView[] {
   return frames.frames.flatMap(({ patch }) => (patch.members ?? []).filter((member) => member.name === name))
 }
 
-it('a member that is added is there before it runs, as a learner, and runs then', () => {
+it('an added learner appears before it is started, and then runs', () => {
   expect(views('n4')[0]).toMatchObject({ unstarted: true, isLearner: true, isVoter: false, status: 'down' })
   expect(views('n4').at(-1)).toMatchObject({ unstarted: false, isLearner: true, status: 'running' })
 })
 
-it('its leader probes it first and replicates then', () => {
+it('the leader probes a new learner first and then replicates to it', () => {
   const states = frames.frames
     .flatMap(({ patch }) => patch.members ?? [])
     .flatMap(({ progress }) => progress?.filter(({ peer }) => peer === 'n4') ?? [])
@@ -96,7 +99,7 @@ it('its leader probes it first and replicates then', () => {
   expect(states).toContain('StateReplicate')
 })
 
-it('a read goes to the leader and its confirmation round carries no entry', () => {
+it('a read goes to the leader, and its ReadIndex heartbeat round carries no entries', () => {
   const types = new Set(flights.map(({ type }) => type))
   expect(types.has('MsgReadIndex')).toBe(true)
   expect(types.has('MsgReadIndexResp')).toBe(true)
@@ -106,27 +109,27 @@ it('a read goes to the leader and its confirmation round carries no entry', () =
   expect(flights.some(({ type, reads }) => type === 'MsgHeartbeat' && !reads)).toBe(true)
 })
 
-it('a handover is one message that tells the other to campaign', () => {
+it('a leadership transfer sends one MsgTimeoutNow', () => {
   expect(flights.filter(({ type }) => type === 'MsgTimeoutNow')).toHaveLength(1)
 })
 
-it('a removed member is no voter any more, whether or not it runs', () => {
+it('a removed member is no longer a voter, whether or not it is running', () => {
   const gone = frames.frames
     .flatMap(({ patch }) => patch.members ?? [])
     .filter(({ isVoter, isLearner }) => !isVoter && !isLearner)
   expect(new Set(gone.map(({ status }) => status))).toEqual(new Set(['running', 'down']))
 })
 
-it('the chronicle has the servers’ lines and the changes that were asked for, refused ones with their reason', () => {
-  const { chronicle } = frames
-  expect(chronicle.map(({ id }) => id)).toEqual(chronicle.map(({ id }) => id).sort((a, b) => a - b))
+it('the event log has server log lines and membership requests, with a reason for rejected ones', () => {
+  const { eventLog } = frames
+  expect(eventLog.map(({ id }) => id)).toEqual(eventLog.map(({ id }) => id).sort((a, b) => a - b))
   expect(
-    chronicle.some((event) => event.kind === 'log-line' && / became leader at term 2$/.test(event.text)),
+    eventLog.some((event) => event.kind === 'log-line' && / became leader at term 2$/.test(event.text)),
   ).toBe(true)
-  expect(chronicle.filter(({ kind }) => kind === 'member-refused')).toMatchObject([
+  expect(eventLog.filter(({ kind }) => kind === 'member-refused')).toMatchObject([
     { reason: 'too-many-learners', subject: 'n5', missing: [] },
   ])
   expect(
-    chronicle.every((event) => event.kind !== 'client-sent' || event.what.verb.startsWith('member-')),
+    eventLog.every((event) => event.kind !== 'client-sent' || event.what.verb.startsWith('member-')),
   ).toBe(true)
 })

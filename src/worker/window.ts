@@ -1,23 +1,23 @@
-import type { Window } from '../model/protocol/messages.ts'
+import type { RunWindow } from '../model/protocol/messages.ts'
 import { comparePos } from '../model/position.ts'
-import { isTelling } from '../model/events/telling.ts'
+import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
-import type { Branches } from './branches.ts'
+import type { UndoHistory } from './undo-history.ts'
 import type { SeekableRun } from './seekable-run.ts'
-import { brokenEvents } from './views/broken-events.ts'
-import { chronicleUpTo } from './views/chronicle.ts'
-import { flightsOfWindow } from './views/flight.ts'
+import { violationEvents } from './views/violation-events.ts'
+import { eventLogUpTo } from './views/event-log.ts'
+import { projectRecentFlights } from './views/flight.ts'
 import { projectWorld } from './views/world.ts'
 
 const RECENT = 200
 
-/** Everything the page needs to draw the place where the run stands. */
-export function windowOf(
+/** Builds the `window` report: everything the page needs to render the run's current position. */
+export function buildWindowReport(
   epoch: number,
-  reason: Window['reason'],
+  reason: RunWindow['reason'],
   run: SeekableRun,
-  branches: Branches,
-): Window {
+  undoHistory: UndoHistory,
+): RunWindow {
   const { sim, history, recording } = run
   return {
     kind: 'window',
@@ -25,30 +25,30 @@ export function windowOf(
     reason,
     recording,
     done: run.player.inputsDone,
-    undoable: branches.isUndoable,
-    acts: branches.acts,
-    redoable: branches.isRedoable,
-    undone: branches.undoneInput,
+    undoable: undoHistory.isUndoable,
+    acts: undoHistory.acts,
+    redoable: undoHistory.isRedoable,
+    undone: undoHistory.undoneInput,
     pos: sim.pos,
     hash: sim.hash(),
-    traced: sim.trace.length,
-    world: projectWorld(sim, run.knownAt(sim.pos)),
-    flights: flightsOfWindow(sim),
+    eventCount: sim.trace.length,
+    world: projectWorld(sim, run.analysisAt(sim.pos)),
+    flights: projectRecentFlights(sim),
     entries: [...history.entries.all],
     recent: recentOf(run),
     marks: [...history.marks],
-    chronicle: chronicleUpTo(history.chronicle, sim.pos),
+    eventLog: eventLogUpTo(history.eventLog, sim.pos),
     segments: run.segments,
   }
 }
 
 function recentOf({ sim, violations }: SeekableRun): readonly TraceEvent[] {
   const out: TraceEvent[] = []
-  for (let id = sim.trace.length - 1; id >= sim.trace.firstHeld && out.length < RECENT; id--) {
+  for (let id = sim.trace.length - 1; id >= sim.trace.firstRetainedId && out.length < RECENT; id--) {
     const event = sim.trace.at(id)
-    if (isTelling(event)) out.push(event)
+    if (isInEventLog(event)) out.push(event)
   }
   const from = out.at(-1)?.id ?? 0
-  const broken = brokenEvents(violations.filter(({ pos }) => comparePos(pos, sim.pos) <= 0))
-  return [...out, ...broken.filter(({ id }) => id >= from)].sort((a, b) => a.id - b.id)
+  const violationList = violationEvents(violations.filter(({ pos }) => comparePos(pos, sim.pos) <= 0))
+  return [...out, ...violationList.filter(({ id }) => id >= from)].sort((a, b) => a.id - b.id)
 }

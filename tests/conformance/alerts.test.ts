@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 import { etcdscope } from './cli.ts'
-import { lowerPriority, need, run } from './install.ts'
+import { lowerPriority, requireProgram, runAtLowPriority } from './install.ts'
 import { promtool } from './programs.ts'
 import { scratchDir } from './scratch.ts'
 
@@ -36,7 +36,7 @@ interface TestFile {
 }
 
 test('Prometheus fires every alert exactly when the simulation does, and each at least once', async (context) => {
-  const tool = await need(context, promtool)
+  const tool = await requireProgram(context, promtool)
   const dir = scratchDir(context)
   const read = (file: string): unknown => JSON.parse(readFileSync(join(dir, file), 'utf8'))
   const fired = new Set<string>()
@@ -44,7 +44,10 @@ test('Prometheus fires every alert exactly when the simulation does, and each at
     writeFileSync(join(dir, 'script'), `wait until healthy\n${script}`)
     const sets = settings.flatMap((setting) => ['--set', setting])
     await etcdscope('run', ...sets, '--script', join(dir, 'script'), '--metrics', dir)
-    await expect(run(tool, ['test', 'rules', 'test.yml'], { cwd: dir }), name).resolves.toContain('SUCCESS')
+    await expect(
+      runAtLowPriority(tool, ['test', 'rules', 'test.yml'], { cwd: dir }),
+      name,
+    ).resolves.toContain('SUCCESS')
     for (const { alertname, exp_alerts: alerts } of (read('test.yml') as TestFile).tests[0]!.alert_rule_test)
       if (alerts.length > 0) fired.add(alertname)
   }

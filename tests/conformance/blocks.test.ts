@@ -5,21 +5,23 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 
 import { PageSession } from '../../src/sim/code-blocks/page-session.ts'
-import type { BlockAnswer } from '../../src/model/blocks.ts'
+import type { BlockResult } from '../../src/model/doc-blocks.ts'
 import type { EtcdctlCase } from '../support/etcdctl-transcript/etcdctl-case.ts'
-import { normalise } from '../support/etcdctl-transcript/etcdctl-normal.ts'
+import { normalizeCaseOutput } from '../support/etcdctl-transcript/normalize-output.ts'
 import { FIRST_SEED, FUZZ_SCALE } from '../support/seeds.ts'
-import { spawn } from './children.mjs'
-import { need, type Program } from './install.ts'
-import { etcd, type EtcdBuild, RELEASES, system } from './programs.ts'
-import { envOf, startServer } from './real-server.mjs'
+import { spawn } from './child-processes.mjs'
+import { requireProgram, type ExternalProgram } from './install.ts'
+import { realEtcd, type EtcdBuild, RELEASES, systemProgram } from './programs.ts'
+import { createEtcdEnv, startServer } from './real-server.mjs'
 import { scratchDir } from './scratch.ts'
 
-/** A page of 40 code blocks runs in random order, in our shell on a simulated cluster and in bash on three real servers. */
+/**
+ * Runs a page of 40 code blocks in random order, both in the simulated shell and in bash against three real servers.
+ */
 
 const post = (path: string, body: string): string =>
   `curl -s http://localhost:2379/v3/${path} -X POST -d ${body}`
-/** A line that ends with `&` stays open until the page has been run. */
+/** The page's blocks, each a list of lines. A line that ends with `&` keeps running until the whole page has run. */
 const PAGE: readonly (readonly string[])[] = [
   ['etcdctl put foo bar'],
   ['etcdctl put greeting "Hello, etcd"', "etcdctl put 'a key' it\\'s"],
@@ -97,7 +99,7 @@ const MEMBERS = [1, 2, 3].map((n) => ({
 }))
 
 /** The blocks delete keys, so they must never reach an etcd that the user is running. */
-const procfilePorts: Program<void> = {
+const procfilePorts: ExternalProgram<void> = {
   name: "a port of etcd's Procfile",
   remedy: 'stop the server that listens on it',
   async get() {
@@ -118,27 +120,28 @@ const CASES = RELEASES.flatMap((release, index) =>
 
 // A real watch can lose the race with the next block, so a difference counts only if it occurs again.
 test.for(CASES)(
-  'etcd %s prints what the page prints for blocks in order %i',
+  'real etcd %s prints the same output as the simulation for block order %i',
   { retry: 1 },
   async ([release, seed], context) => {
-    const build = await need(context, etcd(release))
-    for (const program of [system('bash'), system('curl'), procfilePorts]) await need(context, program)
+    const build = await requireProgram(context, realEtcd(release))
+    for (const program of [systemProgram('bash'), systemProgram('curl'), procfilePorts])
+      await requireProgram(context, program)
     const order = shuffled(seed)
-    const real = await byRealServers(build, scratchDir(context), order)
+    const real = await runOnRealServers(build, scratchDir(context), order)
     const session = new PageSession(
-      PAGE.map((lines) => ({ text: lines.join('\n'), runs: true, before: null })),
+      PAGE.map((lines) => ({ text: lines.join('\n'), runnable: true, before: null })),
       release,
     )
-    let answers: readonly BlockAnswer[] = []
-    for (const block of order) answers = session.act({ does: 'run', block })
-    expect(answers).toHaveLength(PAGE.length)
-    const differences = answers.flatMap(({ block, lines }) =>
+    let results: readonly BlockResult[] = []
+    for (const block of order) results = session.act({ action: 'run', block })
+    expect(results).toHaveLength(PAGE.length)
+    const differences = results.flatMap(({ block, lines }) =>
       (PAGE[block] ?? []).flatMap((line, i) => {
         const of = (to: string): string =>
           lines[i]?.pieces.map((one) => (one.to === to && 'text' in one ? one.text : '')).join('') ?? ''
         const [want, got] = [
-          normal(line, real[block]?.[i]),
-          normal(line, { stdout: of('out'), stderr: of('err') }),
+          normalizeOutput(line, real[block]?.[i]),
+          normalizeOutput(line, { stdout: of('out'), stderr: of('err') }),
         ]
         return want === got ? [] : [`${line}\n  real: ${want}\n  ours: ${got}`]
       }),
@@ -155,12 +158,12 @@ function shuffled(seed: number): readonly number[] {
     .map(({ block }) => block)
 }
 
-async function byRealServers(
+async function runOnRealServers(
   build: EtcdBuild,
   cwd: string,
   order: readonly number[],
 ): Promise<readonly (readonly Output[])[]> {
-  const env = envOf(build)
+  const env = createEtcdEnv(build)
   const flags = [
     '--initial-cluster-token=etcd-cluster-1',
     `--initial-cluster=${MEMBERS.map(({ name, peer }) => `${name}=${peer}`).join()}`,
@@ -170,7 +173,8 @@ async function byRealServers(
   const bash = (line: string) => spawnSync('bash', ['--norc', '-c', line], { cwd, env, encoding: 'utf8' })
   const outputs: Output[][] = PAGE.map(() => [])
   try {
-    // A page's cluster has settled; a real one tells older versions of cluster and storage for its first seconds.
+    // Wait until the real cluster has settled like the simulated one: for its first seconds it reports older cluster
+    // and storage versions.
     const isUp =
       'etcdctl endpoint health --cluster && ! curl -s localhost:22379/version | grep -E "not_decided|unknown|3.0.0|storage...3.5"'
     for (let tries = 0; bash(isUp).status !== 0; tries++) {
@@ -208,19 +212,22 @@ async function byRealServers(
   }
 }
 
-/** Without what differs between two real runs: the ids of leases, the time that is left of one, timestamps, and blanks that the gateway throws in. */
-function normal(line: string, { stdout, stderr }: Output = { stdout: '', stderr: '' }): string {
+/**
+ * Normalizes what differs between two real runs: lease ids, remaining TTLs, timestamps, and whitespace added by the
+ * gateway.
+ */
+function normalizeOutput(line: string, { stdout, stderr }: Output = { stdout: '', stderr: '' }): string {
   let text = stdout.replace(
     /(?<=lease )[0-9a-f]{16}|(?<="TTL":")(?:5\d\d|600)(?=", ?"grantedTTL)|(?<="lease":"?)\d{15,}/g,
     '0',
   )
   if (line.includes('/v3/')) text = text.replace(/, +"/g, ',"').replace(/, +\{/g, ',{')
-  // Its log lines are what is looked at there.
+  // These commands exist to compare log lines, so keep them.
   if (line.includes('2>&1')) return JSON.stringify(text.replace(/^[\d-]{10} [\d:.]+/gm, 'TIME'))
-  const said = normalise(
+  const normalized = normalizeCaseOutput(
     { argv: line.split(/\s+/), exit: 0 } as unknown as EtcdctlCase,
     { stdout: text, stderr: stderr.replace(/^bash: line \d+: /gm, ''), exit: 0 },
     {},
   )
-  return JSON.stringify([said.stdout, said.stderr])
+  return JSON.stringify([normalized.stdout, normalized.stderr])
 }

@@ -1,5 +1,5 @@
-/** So small that everything happens within a few dozen writes. */
-const SMALL = [
+/** Limits small enough to trigger snapshots, WAL rotation and purging within a few dozen writes. */
+const SMALL_LIMITS = [
   'snapshotCount=10',
   'snapshotCatchUpEntries=5',
   'walSegmentBytes=1500',
@@ -8,41 +8,41 @@ const SMALL = [
 ]
 
 /**
- * Simulated clusters whose exported data directories real servers boot from. `script` is a lab script, or makes one from the members'
- * peer URLs. `boot` names the members to start, with `flags`; with `only`, no others may be left in the member list. `asks` are etcdctl
- * commands whose output is compared.
+ * Test cases in which real servers boot from the exported data dirs of a simulated cluster. `script` is a lab script,
+ * or a function that builds one from the members' peer URLs. `boot` names the members to start, with `flags`. With
+ * `only`, no other members may remain in the member list. `asks` lists etcdctl commands whose output is compared.
  */
-export const EXPORTS = {
-  'one member, put and overwritten and deleted': { members: 1, script: SINGLE(), boot: ['n1'] },
+export const EXPORT_CASES = {
+  'one member, put and overwritten and deleted': { members: 1, script: singleMemberScript(), boot: ['n1'] },
   'three members through crashes and elections': {
     members: 3,
-    script: CLUSTER(),
+    script: failoverScript(),
     boot: ['n1', 'n2', 'n3'],
   },
   'one member that took snapshots and purged old files': {
     members: 1,
-    sets: SMALL,
+    sets: SMALL_LIMITS,
     script: `wait until leader\n${puts(60)}etcdctl del k3\nwait 32s\n${puts(5)}wait 2s\n`,
     boot: ['n1'],
     snapshots: true,
   },
   'one member with snapshots that lost power right after a write': {
     members: 1,
-    sets: SMALL,
+    sets: SMALL_LIMITS,
     script: `wait until leader\n${puts(47)}crash n1\n`,
     boot: ['n1'],
     snapshots: true,
   },
   'three members, one brought back by a snapshot': {
     members: 3,
-    sets: SMALL,
+    sets: SMALL_LIMITS,
     script: `wait until leader\n${puts(10)}crash n2\n${puts(40)}restart n2\nwait until healthy\n${puts(3)}wait 3s\n`,
     boot: ['n1', 'n2', 'n3'],
     snapshots: true,
   },
   'a member that was brought up by a snapshot when it joined': {
     members: 3,
-    sets: SMALL,
+    sets: SMALL_LIMITS,
     joins: ['n4'],
     script: (urls) =>
       `wait until leader\n${puts(30)}wait 6s\netcdctl member add n4 --peer-urls=${urls.n4}\nstart n4\nwait until healthy\n${puts(14)}wait 3s\n`,
@@ -51,9 +51,9 @@ export const EXPORTS = {
   },
   'a cluster through elections, truncations, snapshots and changes of its members': {
     members: 3,
-    sets: SMALL,
+    sets: SMALL_LIMITS,
     joins: ['n4'],
-    script: TURMOIL,
+    script: churnScript,
     boot: ['n1', 'n3', 'n4'],
     only: true,
     snapshots: true,
@@ -61,12 +61,12 @@ export const EXPORTS = {
   'a cluster with leases, transactions, compactions, an alarm and a defragmentation': {
     members: 3,
     sets: ['autoCompactionRetention=20s', 'quotaBytes=300000'],
-    script: FULL_LIFE(),
+    script: maintenanceScript(),
     boot: ['n1', 'n2', 'n3'],
   },
   'users and roles, with their passwords and permissions': {
     members: 1,
-    script: USERS(),
+    script: authScript(),
     boot: ['n1'],
     asks: [
       ...['user list', 'user get alice --detail', 'role list', 'auth enable', 'get app/1'],
@@ -76,15 +76,15 @@ export const EXPORTS = {
   },
   'one of three, alone with --force-new-cluster': {
     members: 3,
-    script: CLUSTER(),
+    script: failoverScript(),
     boot: ['n2'],
     flags: ['--force-new-cluster'],
     only: true,
   },
 }
 
-/** Data directories that a real etcd 3.4 wrote, in `tests/fixtures/datadir`. */
-export const REPLAYS = {
+/** Test cases that load data dirs written by a real etcd 3.4, from `tests/fixtures/datadir`. */
+export const REPLAY_CASES = {
   'three members': { sample: 'b-three', boot: ['m1', 'm2', 'm3'] },
   'one of three, with --force-new-cluster': {
     sample: 'b-three',
@@ -98,11 +98,11 @@ function puts(count) {
   return Array.from({ length: count }, (_, i) => `etcdctl put k${i % 8} v${count}-${i}\n`).join('')
 }
 
-function SINGLE() {
+function singleMemberScript() {
   return 'wait until leader\netcdctl put a 1\netcdctl put b 2\netcdctl put a 3\netcdctl del b\netcdctl put c "x y"\nwait 2s\n'
 }
 
-function CLUSTER() {
+function failoverScript() {
   return `wait until leader
 etcdctl put k1 v1
 crash leader
@@ -124,8 +124,8 @@ wait 3s
 `
 }
 
-/** Entries of a leader that nobody followed are overwritten, twice; n2 goes, n4 comes. */
-function TURMOIL(urls) {
+/** Returns a script with partitions, leader crashes and overwritten uncommitted entries, in which n4 replaces n2. */
+function churnScript(urls) {
   return `wait until healthy
 ${puts(12)}partition leader | follower
 heal
@@ -159,7 +159,7 @@ wait 3s
 `
 }
 
-function USERS() {
+function authScript() {
   return `wait until leader
 etcdctl user add root:rt
 etcdctl user add alice:pw
@@ -174,7 +174,7 @@ wait 3s
 `
 }
 
-function FULL_LIFE() {
+function maintenanceScript() {
   return `wait until leader
 etcdctl put plain 1
 etcdctl lease grant 3600

@@ -3,17 +3,20 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 
-import { MINORS } from '../../src/model/releases/releases.ts'
+import { MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
 import { etcdscope, parseWithIds } from './cli.ts'
-import { bothSay } from './independent-readers.mjs'
-import { ownHost, portOf } from './real-cluster.mjs'
+import { readWithBothParsers } from './independent-readers.mjs'
+import { allocateLoopbackHost, clientPortOf } from './real-cluster.mjs'
 import { etcdctlWhenReady, runTool, startServer } from './real-server.mjs'
 
-/** Runs one of `EXPORTS` on the release of `build`. Real servers must boot from the export and hold what the simulation held. */
+/**
+ * Simulates one of `EXPORT_CASES` on the release of `build` and exports it. Real servers must boot from the export with
+ * the same data as the simulation.
+ */
 export async function checkExport(build, dir, test) {
   const { members, script, boot, flags = [], only = false, sets = [], joins = [], snapshots = false } = test
   const { asks = [] } = test
-  const host = ownHost()
+  const host = allocateLoopbackHost()
   const urls = Object.fromEntries(joins.map((name) => [name, memberAt(host, name).peer]))
   const scriptFile = join(dir, 'script')
   writeFileSync(scriptFile, typeof script === 'function' ? script(urls) : script)
@@ -30,7 +33,7 @@ export async function checkExport(build, dir, test) {
     recording,
     '--json',
   )
-  // The same run, at addresses that are free on this machine.
+  // Rewrite the members' URLs to addresses that are free on this machine.
   const json = JSON.parse(readFileSync(recording, 'utf8'))
   for (const member of json.config.initialCluster) {
     const { peer, client } = memberAt(host, member.name)
@@ -38,7 +41,8 @@ export async function checkExport(build, dir, test) {
   }
   json.inputs = []
   writeFileSync(recording, JSON.stringify(json))
-  if (typeof script === 'string' && script.includes('LEASE1')) await nameLeases(recording, scriptFile, script)
+  if (typeof script === 'string' && script.includes('LEASE1'))
+    await fillLeaseIds(recording, scriptFile, script)
   const out = join(dir, 'out')
   const exported = parse(await etcdscope('export', recording, '--script', scriptFile, '--out', out, '--json'))
   if (snapshots) {
@@ -48,7 +52,7 @@ export async function checkExport(build, dir, test) {
   }
   const inspected = await inspect(build, out, boot, exported)
   for (const name of boot) {
-    const { theirs, ours } = bothSay(join(out, name), inspected.dirs[name])
+    const { theirs, ours } = readWithBothParsers(join(out, name), inspected.dirs[name])
     equal(`waldump.py, boltdump.py and inspect of ${name}`, ours, theirs)
   }
   await withServers(
@@ -58,26 +62,26 @@ export async function checkExport(build, dir, test) {
     flags,
     async (etcdctl, endpoint) => {
       await compare(etcdctl, inspected.verdict.after_boot, exported, only ? boot : null)
-      if (asks.length > 0) await compareAnswers(build, endpoint, recording, script, asks, dir)
+      if (asks.length > 0) await compareCommandOutput(build, endpoint, recording, script, asks, dir)
     },
   )
 }
 
 /**
- * Loads one of `REPLAYS` into the simulation, writes to it, upgrades it one minor release at a time to the release of `build`, and exports
- * it. Real servers must boot from the export with nothing lost.
+ * Loads one of `REPLAY_CASES` into the simulation, writes to it, upgrades it one minor release at a time to the release
+ * of `build`, and exports it. Real servers must boot from the export with nothing lost.
  */
 export async function checkReplay(build, dir, { sample, boot, flags = /** @type {string[]} */ ([]) }) {
   const archive = fileURLToPath(new URL(`../fixtures/datadir/${sample}.tar.gz`, import.meta.url))
   const served = JSON.parse(readFileSync(archive.replace('.tar.gz', '.expected.json'), 'utf8'))
-  const host = ownHost()
+  const host = allocateLoopbackHost()
   const members = boot.map((name, i) => ({ ...memberAt(host, `n${i + 1}`), name }))
   const script = [
     'wait until leader',
     'etcdctl put lab/a 1',
     'etcdctl del lab/a',
     'etcdctl put lab/b 2',
-    ...MINORS.slice(1, MINORS.indexOf(build.release) + 1).flatMap((minor) =>
+    ...MINOR_VERSIONS.slice(1, MINOR_VERSIONS.indexOf(build.release) + 1).flatMap((minor) =>
       boot.map((name) => `upgrade ${name} ${minor}\nwait 10s`),
     ),
     // The ports in the samples may be taken on this machine.
@@ -94,10 +98,14 @@ export async function checkReplay(build, dir, { sample, boot, flags = /** @type 
 }
 
 function memberAt(host, name) {
-  return { name, client: `http://${host}:${portOf(name)}`, peer: `http://${host}:${portOf(name) + 1}` }
+  return {
+    name,
+    client: `http://${host}:${clientPortOf(name)}`,
+    peer: `http://${host}:${clientPortOf(name) + 1}`,
+  }
 }
 
-/** The output of `etcdscope inspect`, which must agree with the simulation. */
+/** Runs `etcdscope inspect` on the export, asserts that it agrees with the simulation, and returns its output. */
 async function inspect(build, out, boot, exported) {
   const dirs = boot.map((name) => join(out, name))
   const inspected = parse(await etcdscope('inspect', ...dirs, '--release', build.version, '--json'))
@@ -120,23 +128,28 @@ async function withServers(build, dir, members, flags, check) {
   }
 }
 
-/** Sends the same commands to the simulation and to the server, in order. */
-async function compareAnswers(build, endpoint, recording, script, asks, dir) {
+/** Sends the same etcdctl commands to the simulation and to a real server, and compares their output. */
+async function compareCommandOutput(build, endpoint, recording, script, asks, dir) {
   const lines = join(dir, 'asks')
   writeFileSync(lines, script + asks.map((line) => `etcdctl ${line}\n`).join(''))
   const { client } = parse(await etcdscope('run', recording, '--script', lines, '--json'))
   for (const [i, line] of asks.entries()) {
     const ours = client.at(i - asks.length)
-    const patient = ['--dial-timeout=20s', '--command-timeout=20s']
-    const real = await runTool(build, ['etcdctl', `--endpoints=${endpoint}`, ...patient, ...line.split(' ')])
+    const longTimeouts = ['--dial-timeout=20s', '--command-timeout=20s']
+    const real = await runTool(build, [
+      'etcdctl',
+      `--endpoints=${endpoint}`,
+      ...longTimeouts,
+      ...line.split(' '),
+    ])
     const withoutLog = (text) => text.replace(/^\{"level.*\n/gm, '').trim()
     if (real.exit === 0) equal(line, real.stdout, ours.stdout)
     else equal(line, withoutLog(real.stderr), withoutLog(ours.stderr))
   }
 }
 
-/** The ids that the run will give its leases are those that its first lines give. */
-async function nameLeases(recording, scriptFile, script) {
+/** Replaces the `LEASEn` placeholders in the script with the lease ids that its first lines grant. */
+async function fillLeaseIds(recording, scriptFile, script) {
   writeFileSync(scriptFile, script.slice(0, script.indexOf('printf')))
   const { client } = parse(await etcdscope('run', recording, '--script', scriptFile, '--json'))
   const ids = client.flatMap(({ stdout }) => /^lease ([0-9a-f]+) granted/.exec(stdout)?.[1] ?? [])
@@ -183,15 +196,15 @@ async function compare(etcdctl, want, exported, onlyNames) {
   equal('members', ids.join(), wantedIds.sort().join())
 }
 
-/** The same leases with the same time and keys, and the same alarms. */
+/** Asserts that the real server has the same leases (with their TTLs and keys) and alarms as the simulation. */
 async function compareLeases(etcdctl, want, exported) {
-  const told = await etcdctl('lease', 'list')
-  const ids = told
+  const leaseList = await etcdctl('lease', 'list')
+  const ids = leaseList
     .split('\n')
     .slice(1)
     .filter((line) => line !== '')
-  const bare = (id) => id.replace(/^0+/, '')
-  equal('leases', ids.map(bare).sort().join(), want.leases.map(bare).sort().join())
+  const stripLeadingZeros = (id) => id.replace(/^0+/, '')
+  equal('leases', ids.map(stripLeadingZeros).sort().join(), want.leases.map(stripLeadingZeros).sort().join())
   const held = exported.members.find(({ leases }) => leases !== null)?.leases ?? []
   for (const { id, ttl, keys } of held) {
     const lease = await etcdctl('lease', 'timetolive', id, '--keys', '-w', 'json')

@@ -1,31 +1,39 @@
 import { test } from 'vitest'
 
-import { BUGS, isAmong } from '../../src/model/releases/bugs.ts'
+import { ETCD_BUGS, isReleaseInRanges } from '../../src/model/releases/bugs.ts'
 import { compareReleases, type Release } from '../../src/model/releases/releases.ts'
 import { FUZZ_SCALE } from '../support/seeds.ts'
-import { need } from './install.ts'
-import { etcd, RELEASES, strace } from './programs.ts'
-import { forceBug, RECIPES } from './real-bugs.mjs'
+import { requireProgram } from './install.ts'
+import { realEtcd, RELEASES, strace } from './programs.ts'
+import { reproduceBug, BUG_RECIPES } from './real-bugs.mjs'
 
-/** `saves-index-before-rows` exists only up to 3.5.2, and `leaves-index-behind` only in 3.5.3 and 3.5.4. */
-const BUILT = [...RELEASES, '3.5.2' as Release, '3.5.3' as Release].sort(compareReleases)
-/** Some recipes win their race only two times in five. */
+/**
+ * The releases to test. Adds 3.5.2, the last with `saves-index-before-rows`, and 3.5.3, since `leaves-index-behind`
+ * exists only in 3.5.3 and 3.5.4.
+ */
+const TESTED_RELEASES = [...RELEASES, '3.5.2' as Release, '3.5.3' as Release].sort(compareReleases)
+/** Attempts allowed to reproduce a bug. Some recipes depend on a race that they win only two times in five. */
 const TRIES_WITH_BUG = 30
 const TRIES_WITH_FIX = 5 * FUZZ_SCALE
 
-const CASES = (Object.keys(RECIPES) as (keyof typeof RECIPES)[]).map((name) => {
-  const last = BUILT.findLastIndex((release) => isAmong(release, BUGS[name].releases))
-  return [name, BUILT[last]!, BUILT[last + 1]!] as const
+const CASES = (Object.keys(BUG_RECIPES) as (keyof typeof BUG_RECIPES)[]).map((name) => {
+  const last = TESTED_RELEASES.findLastIndex((release) =>
+    isReleaseInRanges(release, ETCD_BUGS[name].releases),
+  )
+  return [name, TESTED_RELEASES[last]!, TESTED_RELEASES[last + 1]!] as const
 })
 
 test.concurrent.for(CASES)('%s occurs in etcd %s and not in %s', async ([name, affected, fixed], context) => {
-  const recipe = RECIPES[name]
-  const builds = [await need(context, etcd(affected)), await need(context, etcd(fixed))]
-  const tracer = 'disks' in recipe ? await need(context, strace) : null
-  const before = await forceBug(recipe, builds[0], TRIES_WITH_BUG, tracer)
+  const recipe = BUG_RECIPES[name]
+  const builds = [
+    await requireProgram(context, realEtcd(affected)),
+    await requireProgram(context, realEtcd(fixed)),
+  ]
+  const tracer = 'disks' in recipe ? await requireProgram(context, strace) : null
+  const before = await reproduceBug(recipe, builds[0], TRIES_WITH_BUG, tracer)
   context.expect(before.seen, before.report).toBe(true)
-  let after = await forceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)
+  let after = await reproduceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)
   // A stalled machine can mimic a bug, for example by letting a lease expire, so it counts only if it occurs again.
-  if (after.seen) after = await forceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)
+  if (after.seen) after = await reproduceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)
   context.expect(after.seen, after.report).toBe(false)
 })

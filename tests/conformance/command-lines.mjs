@@ -1,12 +1,13 @@
 /**
- * Random command lines of etcdctl and etcdutl, sensible and not. Each kind makes a case of a session (`tests/support/etcdctl-transcript/etcdctl-case.ts`) from a
- * random generator and from what the session has so far: `{ endpoints, peers, leases, members, isAsked }`.
+ * Generates random etcdctl and etcdutl command lines, both valid and invalid. Each generator builds a session case
+ * (`tests/support/etcdctl-transcript/etcdctl-case.ts`) from an RNG and the session state
+ * `{ endpoints, peers, leases, members, isAsked }`.
  */
 const KEYS = ['a', 'ab', 'b', 'c', 'app/x', 'app/y', 'ключ', 'l1\nl2', 'q"q']
 const VALUES = ['1', '2', 'red', '', 'значение', 'l1\nl2\n', 'two words', '\\x', '<&>', 'x'.repeat(300)]
 const FORMATS = ['json', 'fields', 'table']
 
-/** What prints the id of a new lease: later lines need it. */
+/** Output formats that print the id of a new lease, which later commands need. */
 const GRANT_FORMATS = [[], ['--write-out=simple'], ['-w', 'json'], ['-w', 'fields']]
 
 const format = (rng) => {
@@ -15,19 +16,19 @@ const format = (rng) => {
   return rng.pick([['-w', name], [`--write-out=${name}`], [`-w${name}`]])
 }
 const hex = (rng) => (rng.chance(1, 8) ? ['--hex'] : [])
-/** Each with its own chance of one in `of`. */
-const some = (rng, of, ...flags) => flags.flatMap((flag) => (rng.chance(1, of) ? [flag].flat() : []))
+/** Includes each flag independently with a probability of 1 in `of`. */
+const maybeFlags = (rng, of, ...flags) => flags.flatMap((flag) => (rng.chance(1, of) ? [flag].flat() : []))
 const key = (rng) => (rng.chance(1, 25) ? '' : rng.pick(KEYS))
 const span = (rng) =>
   rng.pick([[key(rng)], [key(rng)], [rng.pick(['a', 'app/', '']), '--prefix'], [key(rng), '--from-key']])
 const revision = (rng) => String(rng.between(-1, 40))
 const lease = (rng, { leases }) => (leases.length === 0 || rng.chance(1, 12) ? '123' : rng.pick(leases))
 
-const PEOPLE = ['root:rt', 'alice:pw', 'bob:pw']
-const user = (rng) => rng.pick(PEOPLE).split(':')[0]
+const CREDENTIALS = ['root:rt', 'alice:pw', 'bob:pw']
+const user = (rng) => rng.pick(CREDENTIALS).split(':')[0]
 const role = (rng) => rng.pick(['r1', 'r1', 'r2', 'root'])
 
-const KINDS = {
+const GENERATORS = {
   put: [
     14,
     (rng, now) => ({
@@ -35,8 +36,8 @@ const KINDS = {
         'put',
         key(rng),
         ...(rng.chance(1, 12) ? [] : [rng.pick(VALUES)]),
-        ...some(rng, 6, '--prev-kv', `--lease=${lease(rng, now)}`, '--ignore-lease'),
-        ...some(rng, 15, '--ignore-value', 'one more', '--lease=xyz'),
+        ...maybeFlags(rng, 6, '--prev-kv', `--lease=${lease(rng, now)}`, '--ignore-lease'),
+        ...maybeFlags(rng, 15, '--ignore-value', 'one more', '--lease=xyz'),
         ...format(rng),
         ...hex(rng),
       ],
@@ -49,13 +50,25 @@ const KINDS = {
       args: [
         'get',
         ...(rng.chance(1, 6) ? [key(rng), key(rng)] : span(rng)),
-        ...some(rng, 7, '--keys-only', ['--limit', String(rng.between(0, 4))], `--rev=${revision(rng)}`),
-        ...some(rng, 7, ['--order', rng.pick(['ASCEND', 'descend', 'x'])]),
-        ...some(rng, 7, ['--sort-by', rng.pick(['CREATE', 'KEY', 'MODIFY', 'VALUE', 'VERSION', 'y'])]),
-        ...some(rng, 12, '--count-only', '--print-value-only', `--consistency=${rng.pick(['l', 's', 'x'])}`),
-        ...some(rng, 14, `--min-mod-rev=${revision(rng)}`, `--max-mod-rev=${revision(rng)}`),
-        ...some(rng, 14, `--min-create-rev=${revision(rng)}`, `--max-create-rev=${revision(rng)}`),
-        ...some(rng, 25, '--prefix', '--from-key', '--stream'),
+        ...maybeFlags(
+          rng,
+          7,
+          '--keys-only',
+          ['--limit', String(rng.between(0, 4))],
+          `--rev=${revision(rng)}`,
+        ),
+        ...maybeFlags(rng, 7, ['--order', rng.pick(['ASCEND', 'descend', 'x'])]),
+        ...maybeFlags(rng, 7, ['--sort-by', rng.pick(['CREATE', 'KEY', 'MODIFY', 'VALUE', 'VERSION', 'y'])]),
+        ...maybeFlags(
+          rng,
+          12,
+          '--count-only',
+          '--print-value-only',
+          `--consistency=${rng.pick(['l', 's', 'x'])}`,
+        ),
+        ...maybeFlags(rng, 14, `--min-mod-rev=${revision(rng)}`, `--max-mod-rev=${revision(rng)}`),
+        ...maybeFlags(rng, 14, `--min-create-rev=${revision(rng)}`, `--max-create-rev=${revision(rng)}`),
+        ...maybeFlags(rng, 25, '--prefix', '--from-key', '--stream'),
         ...format(rng),
         ...hex(rng),
       ],
@@ -66,21 +79,21 @@ const KINDS = {
     (rng) => ({
       args: [
         'del',
-        ...(rng.chance(1, 5) ? [key(rng), key(rng), ...some(rng, 2, '--range')] : span(rng)),
-        ...some(rng, 4, '--prev-kv'),
-        ...some(rng, 20, 'one more', '--range'),
+        ...(rng.chance(1, 5) ? [key(rng), key(rng), ...maybeFlags(rng, 2, '--range')] : span(rng)),
+        ...maybeFlags(rng, 4, '--prev-kv'),
+        ...maybeFlags(rng, 20, 'one more', '--range'),
         ...format(rng),
       ],
     }),
   ],
-  txn: [8, (rng) => ({ args: ['txn', ...some(rng, 4, '-i'), ...format(rng)], stdin: txn(rng) })],
+  txn: [8, (rng) => ({ args: ['txn', ...maybeFlags(rng, 4, '-i'), ...format(rng)], stdin: txn(rng) })],
   compaction: [
     2,
     (rng) => ({
       args: [
         rng.pick(['compaction', 'compact']),
         rng.chance(1, 8) ? 'x' : String(rng.between(0, 30)),
-        ...some(rng, 4, '--physical'),
+        ...maybeFlags(rng, 4, '--physical'),
         ...format(rng),
       ],
     }),
@@ -100,8 +113,8 @@ const KINDS = {
         'lease',
         ...rng.pick([
           ['revoke', lease(rng, now)],
-          ['timetolive', lease(rng, now), ...some(rng, 2, '--keys')],
-          ['timetolive', lease(rng, now), ...some(rng, 2, '--keys')],
+          ['timetolive', lease(rng, now), ...maybeFlags(rng, 2, '--keys')],
+          ['timetolive', lease(rng, now), ...maybeFlags(rng, 2, '--keys')],
           ['keep-alive', '--once', lease(rng, now)],
           ['list'],
           ['list'],
@@ -118,7 +131,7 @@ const KINDS = {
       args: [
         'member',
         'list',
-        ...some(rng, 8, `--consistency=${rng.pick(['l', 's', 'x'])}`),
+        ...maybeFlags(rng, 8, `--consistency=${rng.pick(['l', 's', 'x'])}`),
         ...format(rng),
         ...hex(rng),
       ],
@@ -135,7 +148,7 @@ const KINDS = {
             'new',
             `--peer-urls=${rng.pick([...now.peers, '127.0.0.1:7', 'http://x', 'ftp://a:1', ''])}`,
           ],
-          ['add', ...some(rng, 2, 'one', 'two')],
+          ['add', ...maybeFlags(rng, 2, 'one', 'two')],
           ['remove', rng.pick(['1234', 'xyz'])],
           ['promote', rng.pick(['1234', now.members[0]])],
           ['update', rng.pick(['1234', now.members[1]]), `--peer-urls=${now.peers[1]}`],
@@ -151,7 +164,7 @@ const KINDS = {
       args: [
         'endpoint',
         rng.pick(['status', 'status', 'health', 'hashkv']),
-        ...some(rng, 4, '--cluster'),
+        ...maybeFlags(rng, 4, '--cluster'),
         ...format(rng),
         ...hex(rng),
       ],
@@ -174,14 +187,14 @@ const KINDS = {
           ['version'],
         ]),
         ...format(rng),
-        ...some(rng, 15, 'one'),
+        ...maybeFlags(rng, 15, 'one'),
       ],
     }),
   ],
   'move-leader': [
     1,
     (rng, now) => ({
-      args: ['move-leader', ...some(rng, 1, rng.pick([...now.members, '1234', 'x'])), ...format(rng)],
+      args: ['move-leader', ...maybeFlags(rng, 1, rng.pick([...now.members, '1234', 'x'])), ...format(rng)],
       endpoints: now.endpoints,
     }),
   ],
@@ -192,11 +205,11 @@ const KINDS = {
         'auth',
         rng.pick(['status', 'enable', 'enable', 'disable']),
         ...format(rng),
-        ...some(rng, 10, 'one'),
+        ...maybeFlags(rng, 10, 'one'),
       ],
     }),
   ],
-  'user add': [3, (rng) => ({ args: ['user', 'add', rng.pick(PEOPLE), ...format(rng)] })],
+  'user add': [3, (rng) => ({ args: ['user', 'add', rng.pick(CREDENTIALS), ...format(rng)] })],
   user: [
     6,
     (rng) => ({
@@ -204,7 +217,7 @@ const KINDS = {
         'user',
         ...rng.pick([
           ['add', 'cn', '--no-password'],
-          ['get', user(rng), ...some(rng, 2, '--detail')],
+          ['get', user(rng), ...maybeFlags(rng, 2, '--detail')],
           ['list'],
           ['grant-role', user(rng), role(rng)],
           ['grant-role', user(rng), role(rng)],
@@ -250,7 +263,7 @@ const KINDS = {
   ],
   'snapshot save': [
     2,
-    (rng) => ({ args: ['snapshot', 'save', ...some(rng, 1, rng.pick(['one.db', 'two.db']))] }),
+    (rng) => ({ args: ['snapshot', 'save', ...maybeFlags(rng, 1, rng.pick(['one.db', 'two.db']))] }),
   ],
   files: [
     6,
@@ -261,8 +274,8 @@ const KINDS = {
           ['snapshot', 'status', rng.pick(['one.db', 'two.db', 'none.db', 'back/member/snap/db'])],
           ['snapshot', 'status', 'one.db'],
           restore(rng),
-          ['hashkv', 'two.db', ...some(rng, 3, `--rev=${revision(rng)}`)],
-          ['defrag', ...some(rng, 1, ['--data-dir', 'back'])],
+          ['hashkv', 'two.db', ...maybeFlags(rng, 3, `--rev=${revision(rng)}`)],
+          ['defrag', ...maybeFlags(rng, 1, ['--data-dir', 'back'])],
           ['version'],
         ]),
         ...format(rng),
@@ -318,8 +331,8 @@ function restore(rng) {
     'snapshot',
     'restore',
     'one.db',
-    ...some(rng, 1, ['--data-dir', rng.pick(['back', 'back', 'b2', 'b3'])]),
-    ...some(rng, 2, [
+    ...maybeFlags(rng, 1, ['--data-dir', rng.pick(['back', 'back', 'b2', 'b3'])]),
+    ...maybeFlags(rng, 2, [
       '--name',
       'm1',
       '--initial-cluster',
@@ -327,11 +340,14 @@ function restore(rng) {
       '--initial-advertise-peer-urls',
       peer,
     ]),
-    ...some(rng, 6, '--skip-hash-check', ['--bump-revision', '100'], '--mark-compacted'),
+    ...maybeFlags(rng, 6, '--skip-hash-check', ['--bump-revision', '100'], '--mark-compacted'),
   ]
 }
 
-/** Three parts, now and then with something wrong in them. */
+/**
+ * Returns random stdin for `etcdctl txn`: comparisons, success operations and failure operations, occasionally
+ * malformed.
+ */
 function txn(rng) {
   const compare = () =>
     `${rng.pick(['ver', 'version', 'create', 'c', 'mod', 'm'])}("${rng.pick(['a', 'b'])}") ${rng.pick(['=', '<', '>', '!='])} "${rng.below(9)}"`
@@ -354,13 +370,13 @@ function txn(rng) {
   return `${part(rng.chance(1, 3) ? value : compare)}\n${part(ops)}\n${part(ops)}\n`
 }
 
-/** Somebody writes while it listens. */
+/** Returns a random watch command, with writes to run while it is open. */
 function watch(rng) {
   return {
     args: [
       'watch',
       ...rng.pick([['a'], ['a', 'c'], ['app/', '--prefix'], ['']]),
-      ...some(rng, 3, '--prev-kv', `--rev=${rng.between(1, 12)}`),
+      ...maybeFlags(rng, 3, '--prev-kv', `--rev=${rng.between(1, 12)}`),
       ...format(rng),
     ],
     during: ['put a 1', 'put app/x 2', 'del a'],
@@ -368,14 +384,16 @@ function watch(rng) {
   }
 }
 
-const BAG = Object.entries(KINDS).flatMap(([kind, [weight]]) => Array(Number(weight)).fill(kind))
+const WEIGHTED_KINDS = Object.entries(GENERATORS).flatMap(([kind, [weight]]) =>
+  Array(Number(weight)).fill(kind),
+)
 
-/** `{ tool, args, endpoints, stdin, during, exit, grants }`; what is not there is nothing. */
-export function drawCommand(rng, now) {
-  const [, draw] = KINDS[rng.pick(BAG)]
+/** Returns a random command as `{ tool, args, endpoints, stdin, during, exit, grants }`. The last four are optional. */
+export function randomCommand(rng, now) {
+  const [, draw] = GENERATORS[rng.pick(WEIGHTED_KINDS)]
   const line = { tool: 'etcdctl', endpoints: now.endpoints.slice(0, 1), ...draw(rng, now) }
-  // While everybody is asked who he is, most say so.
-  const saysWho = now.isAsked ? rng.chance(7, 8) : rng.chance(1, 20)
-  if (line.tool !== 'etcdctl' || !saysWho) return line
-  return { ...line, args: [`--user=${rng.pick(['root:rt', ...PEOPLE])}`, ...line.args] }
+  // With authentication enabled, most commands pass credentials.
+  const hasCredentials = now.isAsked ? rng.chance(7, 8) : rng.chance(1, 20)
+  if (line.tool !== 'etcdctl' || !hasCredentials) return line
+  return { ...line, args: [`--user=${rng.pick(['root:rt', ...CREDENTIALS])}`, ...line.args] }
 }

@@ -1,27 +1,27 @@
 import { LabRunner } from '../../src/sim/script/lab-runner.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
-import { Scrapes } from '../../src/model/metrics/scrapes.ts'
+import { MetricsScraper } from '../../src/model/metrics/metrics-scraper.ts'
 import { defaultConfig } from '../../src/model/recording/config.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { openingOf } from '../../src/model/script/script-opening.ts'
-import { portOf, RealCluster } from './real-cluster.mjs'
+import { parseScriptHeader } from '../../src/model/script/script-header.ts'
+import { clientPortOf, RealCluster } from './real-cluster.mjs'
 
 const SEEDS = [1, 2, 3]
 const MAX_ATTEMPTS = 5
-/** In the place of a key: who is a member decides everything else. */
-const MEMBERS = 'members'
-const KINDS =
+/** A pseudo-key for membership changes, on which the outcome of every later command may depend. */
+const MEMBERSHIP_KEY = 'members'
+const OUTCOME_PATTERN =
   /context deadline exceeded|request timed out|unhealthy cluster|not enough started members|has been compacted|future revision|proposal dropped|no leader|already exists|not found|too many learner|learner|FAILURE|SUCCESS/
 
 /**
- * The simulated runs of a story, for `compareClusters`. Call it before any real cluster starts: it blocks the event loop, which
- * carries the traffic between real servers.
+ * Returns the simulated runs of a story, for `compareClusters`. Call it before starting any real cluster: it blocks the
+ * event loop, which proxies the traffic between real servers.
  */
-export function simulate(story, release) {
+export function simulateStory(story, release) {
   const { members, script, own = null } = story
   return own === null
-    ? SEEDS.map((seed) => played(script, members, release, seed))
-    : [played(own.script, members, release, own.seed)]
+    ? SEEDS.map((seed) => simulateScript(script, members, release, seed))
+    : [simulateScript(own.script, members, release, own.seed)]
 }
 
 /**
@@ -36,7 +36,7 @@ export async function compareClusters(build, story, simulated, options) {
   for (let attempt = 1; attempt <= MAX_ATTEMPTS && persistent?.length !== 0; attempt++) {
     try {
       const real = await new RealCluster(build, story.members, strace).play(story.script)
-      const { differs, mayDiffer } = differences(story, real, simulated)
+      const { differs, mayDiffer } = findDifferences(story, real, simulated)
       const found = exact ? [...differs, ...mayDiffer] : differs
       persistent = persistent?.filter((line) => found.includes(line)) ?? found
     } catch (error) {
@@ -48,66 +48,71 @@ export async function compareClusters(build, story, simulated, options) {
 }
 
 /**
- * Returns the client lines that ended differently on real servers (`there`) and ours (`here`), and the members that died on one side only. Real
- * servers answer by the clock, so ours play it on several seeds, and a line agrees when one of them ends as there.
+ * Returns the client commands with different outcomes on real servers (`there`) and in the simulation (`here`), and the
+ * members that exited on only one side. Real timing varies, so the simulation runs several seeds, and a command agrees
+ * if any seed matches.
  *
- * What was sent into a cut is lost here; between real servers TCP sends it again when the cut is mended, so a write that timed out may
- * still happen there. What hangs on such a write is in `mayDiffer`.
+ * The simulation drops messages on a cut link, whereas TCP retransmits them once it is restored, so a timed-out write
+ * may still apply on real servers. Differences that depend on such a write go in `mayDiffer`.
  *
- * `own`: of a story of the guide, the run that readers see, as a script with its seed. Then only its answers agree.
+ * For a guide story, `own` is the script and seed of the run that users see, and only that run is compared.
  */
-function differences({ own = null }, there, here) {
-  // What a watch has printed is part of a story.
+function findDifferences({ own = null }, there, here) {
+  // In a guide story, the output of a watch must match too.
   const ended = (row) =>
     own !== null && /etcdctl watch /.test(row.line)
-      ? `${outcome(row)}: ${JSON.stringify(row.stdout)}`
-      : outcome(row)
+      ? `${summarizeOutcome(row)}: ${JSON.stringify(row.stdout)}`
+      : summarizeOutcome(row)
   /** @type {string[][]} */
   const [rows, mayDiffer] = [[], []]
-  /** Keys that a write was meant for of which nobody knows whether it happened. */
-  const open = new Set()
+  /** Keys targeted by a write whose outcome is unknown. */
+  const uncertainKeys = new Set()
   for (const [i, row] of there.rows.entries()) {
     const [real, ours] = [ended(row), here.map(({ rows }) => ended(rows[i]))]
-    const keys = keysOf(row.line)
-    // Any write moves the revisions.
-    const hangs =
-      open.has(MEMBERS) ||
-      keys.some((key) => open.has(key)) ||
-      (open.size > 0 && /--rev|compact/.test(row.line))
+    const keys = affectedKeys(row.line)
+    // Any write changes the revisions, so commands that name one depend on all keys.
+    const isUncertain =
+      uncertainKeys.has(MEMBERSHIP_KEY) ||
+      keys.some((key) => uncertainKeys.has(key)) ||
+      (uncertainKeys.size > 0 && /--rev|compact/.test(row.line))
     const line = `${row.line}\n    there: ${real}\n    here: ${[...new Set(ours)].join(' | ')}`
-    if (!ours.includes(real)) (hangs ? mayDiffer : rows).push(line)
+    if (!ours.includes(real)) (isUncertain ? mayDiffer : rows).push(line)
     const isWrite = / (put|del|txn|member)\b/.test(row.line)
-    if (isWrite && (hangs || [real, ...ours].includes('timed out'))) for (const key of keys) open.add(key)
+    if (isWrite && (isUncertain || [real, ...ours].includes('timed out')))
+      for (const key of keys) uncertainKeys.add(key)
   }
   const died = there.died
     .filter(({ name }) => here.every((one) => !one.died.includes(name)))
     .map(({ name, words }) => `${name} died there: ${words.slice(0, 200)}`)
-  const lives = here[0].died
+  const simulatedOnlyExits = here[0].died
     .filter(
       (name) => here.every((one) => one.died.includes(name)) && !there.died.some((one) => one.name === name),
     )
     .map((name) => `${name} died here only`)
-  const deaths = [...died, ...lives]
-  return open.has(MEMBERS)
-    ? { differs: rows, mayDiffer: [...mayDiffer, ...deaths] }
-    : { differs: [...rows, ...deaths], mayDiffer }
+  const exitDifferences = [...died, ...simulatedOnlyExits]
+  return uncertainKeys.has(MEMBERSHIP_KEY)
+    ? { differs: rows, mayDiffer: [...mayDiffer, ...exitDifferences] }
+    : { differs: [...rows, ...exitDifferences], mayDiffer }
 }
 
-/** What a line reads or writes. */
-function keysOf(line) {
-  if (/ member /.test(line)) return [MEMBERS]
+/** Returns the keys that a command line reads or writes. */
+function affectedKeys(line) {
+  if (/ member /.test(line)) return [MEMBERSHIP_KEY]
   const compared = /ver\("(\w+)"\)/.exec(line)?.[1]
   return compared === undefined ? (/ (?:put|get|del) (\w+)/.exec(line)?.slice(1) ?? []) : [compared, 'b']
 }
 
-/** A script on our cluster: one row a client line, who died by itself, and all that was done. */
-export function played(script, members, release, seed) {
-  const opening = openingOf(`set release=${release}\n${script}`, defaultConfig(members))
+/**
+ * Runs a script on a simulated cluster. Returns one row per etcdctl command, the members that exited abnormally, and
+ * all inputs.
+ */
+export function simulateScript(script, members, release, seed) {
+  const header = parseScriptHeader(`set release=${release}\n${script}`, defaultConfig(members))
   const lines = parseLabScript(script)
-  if (!opening.ok) throw new Error(opening.error)
+  if (!header.ok) throw new Error(header.error)
   if (!lines.ok) throw new Error(lines.error)
-  const sim = Simulation.create(seed, opening.value.config)
-  const scrapes = new Scrapes(sim.config)
+  const sim = Simulation.create(seed, header.value.config)
+  const scrapes = new MetricsScraper(sim.config)
   const readings = new Map()
   let seen = 0
   const runner = new LabRunner(sim)
@@ -115,8 +120,10 @@ export function played(script, members, release, seed) {
     for (; seen < sim.trace.length; seen++) scrapes.observe(sim.trace.at(seen))
     readings.set(no, scrapes.read(at))
   })
-  const rows = lines.value.flatMap(({ no, text, action }, i) =>
-    action.kind === 'etcdctl' ? [{ ...results[i], metrics: beliefIn(readings.get(no), text) }] : [],
+  const rows = lines.value.flatMap(({ lineNumber, text, action }, i) =>
+    action.kind === 'etcdctl'
+      ? [{ ...results[i], metrics: leadershipMetrics(readings.get(lineNumber), text) }]
+      : [],
   )
   const died = sim.trace
     .since(0)
@@ -124,15 +131,21 @@ export function played(script, members, release, seed) {
   return { rows, died, inputs: runner.inputs }
 }
 
-/** What the metrics say of the first member that `endpoint status` asks by its address. */
-function beliefIn(readings, line) {
+/**
+ * Returns the leadership metrics of the first member that an `endpoint status` command names, or null for other
+ * commands.
+ */
+function leadershipMetrics(readings, line) {
   const port = Number(/endpoint status.* --endpoints=[\d.]+:(\d+)/.exec(line)?.[1])
-  const [name, own] = [...readings].find(([one]) => portOf(one) === port) ?? []
+  const [name, own] = [...readings].find(([one]) => clientPortOf(one) === port) ?? []
   return own == null ? null : { leads: own.lead === name, hasLeader: own.lead !== null }
 }
 
-/** What the first member believes: whether it leads, whether the next is in a later term, and what its metrics say. */
-function belief(stdout, metrics) {
+/**
+ * Summarizes the first member's view: whether it considers itself leader, whether its term is behind the second
+ * member's, and its metrics.
+ */
+function describeLeadership(stdout, metrics) {
   if (metrics == null) return / true, /.test(stdout) ? 'leads' : 'follows'
   const [own, other] = [...stdout.matchAll(/, (true|false), (?:true|false), (\d+), /g)]
   return [
@@ -142,15 +155,15 @@ function belief(stdout, metrics) {
   ].join(', ')
 }
 
-/** How a line ended, without what no two runs share: ids, times, sizes. */
-function outcome({ line, stdout, stderr, exit, metrics }) {
-  const kind = KINDS.exec(`${stdout}${stderr}`)?.[0]
+/** Summarizes a command's outcome, leaving out what varies between runs: ids, times and sizes. */
+function summarizeOutcome({ line, stdout, stderr, exit, metrics }) {
+  const kind = OUTCOME_PATTERN.exec(`${stdout}${stderr}`)?.[0]
   if (exit === 0 && /etcdctl get /.test(line)) return stdout.trim().replaceAll('\n', ' ') || 'nothing'
-  if (exit === 0 && /endpoint status/.test(line)) return belief(stdout, metrics)
+  if (exit === 0 && /endpoint status/.test(line)) return describeLeadership(stdout, metrics)
   if (exit === 0 && /lease timetolive/.test(line)) return /already expired/.test(stdout) ? 'gone' : 'there'
   if (/lease keep-alive/.test(line) && stdout !== '')
     return /expired or revoked/.test(stdout) ? 'lost' : 'kept'
-  // Nobody ends it before the script does, with Ctrl-C.
+  // The command was still running when the script interrupted it or its time limit expired.
   const isOpen = exit === 130 || exit === 124
   if (isOpen || kind === 'context deadline exceeded' || kind === 'request timed out') return 'timed out'
   return kind ?? (exit === 0 ? 'ok' : `exit ${exit}: ${stderr.trim().split('\n').at(-1).slice(-80)}`)

@@ -2,81 +2,91 @@ import { request as httpRequest } from 'node:http'
 import { isDeepStrictEqual } from 'node:util'
 
 import { Rng } from '../../src/base/rng.ts'
-import { utf8 } from '../../src/base/bytes.ts'
-import { id64, bigintOf } from '../../src/base/id64.ts'
+import { encodeUtf8 } from '../../src/base/bytes.ts'
+import { id64, idToBigint } from '../../src/base/id64.ts'
 import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 import { bytesOfKey } from '../../src/etcd/mvcc/key-range.ts'
 import { Lessor } from '../../src/etcd/lease/lessor.ts'
-import { checkDelete, checkPut, checkRange, checkTxn } from '../../src/etcd/server/rpc/check.ts'
-import { applyDelete, applyPut, applyTxn, refusesRange } from '../../src/etcd/server/rpc/kv-apply.ts'
-import { leaseError, mvccError } from '../../src/etcd/server/rpc/errors.ts'
-import { rangeResponse } from '../../src/etcd/server/rpc/range.ts'
+import {
+  checkDeleteRequest,
+  checkPutRequest,
+  checkRangeRequest,
+  checkTxnRequest,
+} from '../../src/etcd/server/rpc/check.ts'
+import { applyDelete, applyPut, applyTxn, checkRangeRevision } from '../../src/etcd/server/rpc/kv-apply.ts'
+import { leaseErrorMessage, mvccErrorMessage } from '../../src/etcd/server/rpc/errors.ts'
+import { executeRange } from '../../src/etcd/server/rpc/range.ts'
 import { WatchHub } from '../../src/etcd/server/rpc/watch.ts'
 import { revisionHeader } from '../../src/model/pb/rpcpb.ts'
-import { factsOf } from '../../src/model/releases/releases.ts'
+import { getReleaseBehavior } from '../../src/model/releases/releases.ts'
 import { deleteRangeRequest, putRequest, rangeRequest } from '../../src/model/pb/etcdserverpb.ts'
 import { runTool } from './real-server.mjs'
 
 /**
- * Random sequences of put, range, delete, txn, compaction, lease and watch, asked of a real etcd (its JSON gateway) and of
- * the engine's key space: the same answers, revisions, errors, events and hashes at every step.
+ * Sends random sequences of put, range, delete, txn, compaction, lease and watch requests to a real etcd (through its
+ * JSON gateway) and to the simulated store. Responses, revisions, errors, events and hashes must match at every step.
  */
 
 const KEYS = ['a', 'ab', 'b', 'b\0', 'c', 'd']
 const LEASES = [1, 2, 3].map((id) => id64(id))
 const REQUESTS = 6
-/** Sequences between two looks at the hash (etcdctl must be started for it), and between two watches. */
+/**
+ * Number of sequences between hash comparisons, each of which starts etcdctl. `WATCH_EVERY` is the same for watches.
+ */
 const HASH_EVERY = 5
 const WATCH_EVERY = 10
 
-/** Runs `count` sequences against the server at `endpoint`, which must be empty; throws at the first difference. */
+/**
+ * Runs `count` random request sequences against the server at `endpoint`, which must be empty. Throws at the first
+ * difference.
+ */
 export async function runSequences(build, endpoint, count, seed) {
   const rng = Rng.fromSeed(seed)
-  const etcd = factsOf(build.version)
+  const etcd = getReleaseBehavior(build.version)
   const ours = { kv: new KvStore(), lessor: new Lessor(2), etcd }
   for (let sequence = 1; sequence <= count; sequence++) {
     for (let i = 0; i < REQUESTS; i++) {
-      const asked = draw(rng, ours)
-      const theirs = await ask(endpoint, asked)
-      same(sequence, asked, answer(ours, asked), theirs)
+      const outgoing = randomRequest(rng, ours)
+      const theirs = await sendToEtcd(endpoint, outgoing)
+      assertSame(sequence, outgoing, applyToStore(ours, outgoing), theirs)
     }
     if (sequence % HASH_EVERY === 0)
-      same(sequence, { kind: 'hashkv' }, ours.kv.hashTold(0).hash, await hashOf(build, endpoint))
+      assertSame(sequence, { kind: 'hashkv' }, ours.kv.hashByRev(0).hash, await fetchKvHash(build, endpoint))
     if (sequence % WATCH_EVERY === 0) await compareWatch(endpoint, sequence, rng, ours.kv)
   }
 }
 
-function same(sequence, asked, ours, theirs) {
+function assertSame(sequence, outgoing, ours, theirs) {
   if (isDeepStrictEqual(ours, theirs)) return
   const text = (value) =>
     JSON.stringify(value, (_, v) => (v instanceof Uint8Array ? Buffer.from(v).toString() : v))
-  throw new Error(`sequence ${sequence}, ${text(asked)}: ${text(ours)}, etcd says ${text(theirs)}`)
+  throw new Error(`sequence ${sequence}, ${text(outgoing)}: ${text(ours)}, etcd says ${text(theirs)}`)
 }
 
-function draw(rng, { kv, lessor }) {
+function randomRequest(rng, { kv, lessor }) {
   switch (rng.below(14)) {
     case 0:
     case 1:
     case 2:
-      return { kind: 'put', request: drawPut(rng) }
+      return { kind: 'put', request: randomPut(rng) }
     case 3:
     case 4:
     case 5:
-      return { kind: 'range', request: drawRange(rng, kv) }
+      return { kind: 'range', request: randomRange(rng, kv) }
     case 6:
-      return { kind: 'deleteRange', request: drawDelete(rng) }
+      return { kind: 'deleteRange', request: randomDelete(rng) }
     case 7:
     case 8:
-      return { kind: 'txn', request: bearable(drawTxn(rng, kv, 2)) }
+      return { kind: 'txn', request: avoidTxnPanic(randomTxn(rng, kv, 2)) }
     case 9: {
       const revision = kv.rev - 20 + rng.below(24)
       return rng.chance(1, 4)
         ? { kind: 'compaction', request: { revision } }
-        : { kind: 'put', request: drawPut(rng) }
+        : { kind: 'put', request: randomPut(rng) }
     }
     case 10: {
       const id = rng.pick(LEASES)
-      // A short one would run out: it is only asked for where it is refused.
+      // A short lease would expire during the test, so request one only if the id exists and the grant will fail.
       const isThere = lessor.lookup(id) !== undefined
       const ttl = rng.pick(isThere ? [1000, -1, 0] : [1000 + rng.below(9), 1000, 9_000_000_001])
       return { kind: 'leaseGrant', request: { id, ttl } }
@@ -84,37 +94,37 @@ function draw(rng, { kv, lessor }) {
     case 11:
       return { kind: rng.pick(['keepAlive', 'timeToLive', 'leases']), request: { id: rng.pick(LEASES) } }
     case 12:
-      // As many operations as there may be, and one more.
+      // Test the limit of 128 operations per transaction, and one more.
       return rng.chance(1, 8)
         ? { kind: 'txn', request: { compare: [], success: gets(128 + rng.below(2)), failure: [] } }
-        : { kind: 'range', request: drawRange(rng, kv) }
+        : { kind: 'range', request: randomRange(rng, kv) }
     default:
       return rng.chance(1, 2)
         ? { kind: 'leaseRevoke', request: { id: rng.pick(LEASES) } }
-        : { kind: 'put', request: drawPut(rng) }
+        : { kind: 'put', request: randomPut(rng) }
   }
 }
 
 const gets = (count) =>
-  Array.from({ length: count }, () => ({ kind: 'range', request: rangeRequest(utf8('a'), {}) }))
+  Array.from({ length: count }, () => ({ kind: 'range', request: rangeRequest(encodeUtf8('a'), {}) }))
 
-const drawKey = (rng) => utf8(rng.chance(1, 30) ? '' : rng.pick(KEYS))
-const drawEnd = (rng) => utf8(rng.pick(['', '', '\0', 'b', 'c', 'z']))
+const randomKey = (rng) => encodeUtf8(rng.chance(1, 30) ? '' : rng.pick(KEYS))
+const randomRangeEnd = (rng) => encodeUtf8(rng.pick(['', '', '\0', 'b', 'c', 'z']))
 
-function drawPut(rng) {
+function randomPut(rng) {
   const fields = {}
   if (rng.chance(1, 4)) fields.lease = rng.pick(LEASES)
   if (rng.chance(1, 3)) fields.prevKv = true
   if (rng.chance(1, 12)) fields.ignoreValue = true
   if (rng.chance(1, 12)) fields.ignoreLease = true
-  return putRequest(drawKey(rng), utf8(rng.chance(1, 8) ? '' : `v${rng.below(5)}`), fields)
+  return putRequest(randomKey(rng), encodeUtf8(rng.chance(1, 8) ? '' : `v${rng.below(5)}`), fields)
 }
 
-function drawRange(rng, kv) {
+function randomRange(rng, kv) {
   const revision = () => Math.max(0, kv.rev - 15 + rng.below(18))
   const maybe = (fields) => (rng.chance(1, 4) ? fields() : {})
-  return rangeRequest(drawKey(rng), {
-    rangeEnd: drawEnd(rng),
+  return rangeRequest(randomKey(rng), {
+    rangeEnd: randomRangeEnd(rng),
     ...maybe(() => ({ limit: rng.below(4) })),
     ...maybe(() => ({ revision: revision() })),
     ...maybe(() => ({
@@ -129,86 +139,90 @@ function drawRange(rng, kv) {
   })
 }
 
-function drawDelete(rng) {
-  return deleteRangeRequest(drawKey(rng), drawEnd(rng), rng.chance(1, 2))
+function randomDelete(rng) {
+  return deleteRangeRequest(randomKey(rng), randomRangeEnd(rng), rng.chance(1, 2))
 }
 
-function drawTxn(rng, kv, depth) {
-  const ops = () => Array.from({ length: rng.below(3) }, () => drawOp(rng, kv, depth))
+function randomTxn(rng, kv, depth) {
+  const ops = () => Array.from({ length: rng.below(3) }, () => randomOp(rng, kv, depth))
   return {
-    compare: Array.from({ length: rng.below(3) }, () => drawCompare(rng, kv)),
+    compare: Array.from({ length: rng.below(3) }, () => randomCompare(rng, kv)),
     success: ops(),
     failure: ops(),
   }
 }
 
 /**
- * 3.4 panics when a put that keeps its key's value or lease finds that the key was deleted earlier in its own
- * transaction: where one deletes, no put keeps anything.
+ * Clears `ignoreValue` and `ignoreLease` in a transaction that also deletes. etcd 3.4 panics if such a put's key was
+ * deleted earlier in the same transaction.
  */
-function bearable(txn) {
-  return deletes(txn) ? keepingNothing(txn) : txn
+function avoidTxnPanic(txn) {
+  return hasDelete(txn) ? clearIgnoreFlags(txn) : txn
 }
 
-function deletes({ success, failure }) {
+function hasDelete({ success, failure }) {
   return [...success, ...failure].some(
-    ({ kind, request }) => kind === 'deleteRange' || (kind === 'txn' && deletes(request)),
+    ({ kind, request }) => kind === 'deleteRange' || (kind === 'txn' && hasDelete(request)),
   )
 }
 
-function keepingNothing(txn) {
+function clearIgnoreFlags(txn) {
   const kept = (op) =>
     op.kind === 'put'
       ? { ...op, request: { ...op.request, ignoreValue: false, ignoreLease: false } }
       : op.kind === 'txn'
-        ? { ...op, request: keepingNothing(op.request) }
+        ? { ...op, request: clearIgnoreFlags(op.request) }
         : op
   return { ...txn, success: txn.success.map(kept), failure: txn.failure.map(kept) }
 }
 
-function drawOp(rng, kv, depth) {
+function randomOp(rng, kv, depth) {
   const kind = rng.pick(depth > 0 ? ['put', 'range', 'deleteRange', 'txn'] : ['put', 'range', 'deleteRange'])
-  if (kind === 'put') return { kind, request: drawPut(rng) }
-  if (kind === 'range') return { kind, request: drawRange(rng, kv) }
-  return kind === 'txn' ? { kind, request: drawTxn(rng, kv, depth - 1) } : { kind, request: drawDelete(rng) }
+  if (kind === 'put') return { kind, request: randomPut(rng) }
+  if (kind === 'range') return { kind, request: randomRange(rng, kv) }
+  return kind === 'txn'
+    ? { kind, request: randomTxn(rng, kv, depth - 1) }
+    : { kind, request: randomDelete(rng) }
 }
 
-function drawCompare(rng, kv) {
+function randomCompare(rng, kv) {
   const kind = rng.pick(['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'])
   const value =
     kind === 'VALUE'
-      ? utf8(`v${rng.below(5)}`)
+      ? encodeUtf8(`v${rng.below(5)}`)
       : kind === 'LEASE'
         ? id64(rng.below(3))
         : kind === 'VERSION'
           ? rng.below(4)
           : kv.rev - rng.below(9)
   const result = rng.pick(['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'])
-  return { result, key: drawKey(rng), rangeEnd: drawEnd(rng), target: { kind, value } }
+  return { result, key: randomKey(rng), rangeEnd: randomRangeEnd(rng), target: { kind, value } }
 }
 
-/** The engine's answer, in the form of `ask`. */
-function answer({ kv, lessor, etcd }, { kind, request }) {
+/** Applies a request to the simulated store, and returns the response in the format of `sendToEtcd`. */
+function applyToStore({ kv, lessor, etcd }, { kind, request }) {
   const of = (response) => (typeof response === 'string' ? { error: response } : plain(response))
   switch (kind) {
     case 'put':
-      return of(checkPut(request) ?? applyPut({ kv, lessor }, request, revisionHeader))
+      return of(checkPutRequest(request) ?? applyPut({ kv, lessor }, request, revisionHeader))
     case 'range':
       return of(
-        checkRange(request) ?? refusesRange(kv, request) ?? rangeResponse(kv, request, revisionHeader, etcd),
+        checkRangeRequest(request) ??
+          checkRangeRevision(kv, request) ??
+          executeRange(kv, request, revisionHeader, etcd),
       )
     case 'deleteRange':
-      return of(checkDelete(request) ?? applyDelete({ kv, lessor }, request, revisionHeader))
+      return of(checkDeleteRequest(request) ?? applyDelete({ kv, lessor }, request, revisionHeader))
     case 'txn':
-      return of(checkTxn(request, 128) ?? applyTxn({ kv, lessor, etcd }, request, revisionHeader))
+      return of(checkTxnRequest(request, 128) ?? applyTxn({ kv, lessor, etcd }, request, revisionHeader))
     case 'compaction': {
       const error = kv.compact(request.revision, etcd)
-      return error === null ? { revision: kv.rev } : { error: mvccError(error) }
+      return error === null ? { revision: kv.rev } : { error: mvccErrorMessage(error) }
     }
     case 'leaseGrant': {
       /** @type {ReturnType<InstanceType<typeof Lessor>['grant']>} */
       const lease = lessor.grant(request.id, request.ttl, 0)
-      return typeof lease === 'string' ? { error: leaseError(lease) } : { ttl: lease.ttl }
+      return typeof lease === 'string' ? { error: leaseErrorMessage(lease) } : { ttl: lease.ttl }
     }
     case 'keepAlive':
       return { ttl: lessor.renew(request.id, 0) ?? 0 }
@@ -222,7 +236,7 @@ function answer({ kv, lessor, etcd }, { kind, request }) {
       return { leases: lessor.all.map(({ id }) => leaseText(id)).sort() }
     default: {
       const keys = lessor.revoke(request.id)
-      if (keys === null) return { error: leaseError('ErrLeaseNotFound') }
+      if (keys === null) return { error: leaseErrorMessage('ErrLeaseNotFound') }
       kv.write((txn) => keys.forEach((key) => txn.deleteRange(bytesOfKey(key), null)))
       return { revision: kv.rev }
     }
@@ -230,7 +244,7 @@ function answer({ kv, lessor, etcd }, { kind, request }) {
 }
 
 const base64 = (bytes) => Buffer.from(bytes).toString('base64')
-const leaseText = (id) => bigintOf(id).toString()
+const leaseText = (id) => idToBigint(id).toString()
 
 function plainKv({ key, value, createRevision, modRevision, version, lease }) {
   return [base64(key), base64(value), createRevision, modRevision, version, leaseText(lease)]
@@ -263,9 +277,9 @@ const PATHS = {
   leases: '/v3/lease/leases',
 }
 
-async function ask(endpoint, { kind, request }) {
+async function sendToEtcd(endpoint, { kind, request }) {
   const reply = await post(endpoint, PATHS[kind], toJson(kind, request))
-  // Newer ones only say it so.
+  // Newer releases report errors only in `message`.
   const error = reply.error ?? reply.message
   if (error !== undefined) return { error }
   if (kind === 'compaction' || kind === 'leaseRevoke') return { revision: Number(reply.header.revision) }
@@ -286,7 +300,7 @@ async function ask(endpoint, { kind, request }) {
 function toJson(kind, request) {
   switch (kind) {
     case 'compaction':
-      // Physical: answered once the rows are gone, so that a hash or a watch from the compacted revision is never a race.
+      // A physical compaction responds only after the rows are deleted, so a later hash or watch cannot race with it.
       return { revision: String(request.revision), physical: true }
     case 'leaseGrant':
       return { ID: leaseText(request.id), TTL: String(request.ttl) }
@@ -380,13 +394,15 @@ function kvFromJson({ key = '', value = '', create_revision, mod_revision, versi
   return [key, value, Number(create_revision ?? 0), Number(mod_revision ?? 0), Number(version ?? 0), lease]
 }
 
-/** A watch from some revision on tells the same events, or is overtaken by the same compaction, or refused. */
+/**
+ * Asserts that a watch from a random past revision yields the same events, compaction error or rejection on both sides.
+ */
 async function compareWatch(endpoint, sequence, rng, kv) {
   const hub = new WatchHub()
-  const what = drawWatch(rng, kv)
-  const news = [hub.add(1, what, kv, revisionHeader, 0)]
-  if (!news[0].last) news.push(...hub.catchUp(kv, revisionHeader))
-  /** @type {(news: import('../../src/etcd/server/rpc/watch.ts').WatchNews) => unknown[]} */
+  const what = randomWatch(rng, kv)
+  const updates = [hub.add(1, what, kv, revisionHeader, 0)]
+  if (!updates[0].last) updates.push(...hub.catchUp(kv, revisionHeader))
+  /** @type {(updates: import('../../src/etcd/server/rpc/watch.ts').WatchNotification) => unknown[]} */
   const plain = ({ response, last }) => {
     if (last) return [{ compacted: response.compactRevision, reason: response.cancelReason }]
     return response.events.map(({ type, kv: one, prevKv }) => [
@@ -395,12 +411,12 @@ async function compareWatch(endpoint, sequence, rng, kv) {
       prevKv === null ? null : plainKv(prevKv),
     ])
   }
-  const ours = news.flatMap(plain)
-  same(sequence, { kind: 'watch', what }, ours, await watchOnce(endpoint, what, ours.length))
+  const ours = updates.flatMap(plain)
+  assertSame(sequence, { kind: 'watch', what }, ours, await watchOnce(endpoint, what, ours.length))
 }
 
 /** @returns {import('../../src/model/input/client-request.ts').WatchRequest} */
-function drawWatch(rng, kv) {
+function randomWatch(rng, kv) {
   const end = rng.pick([null, '\0', 'b', 'c', 'z'])
   return {
     verb: 'watch',
@@ -414,16 +430,17 @@ function drawWatch(rng, kv) {
 }
 
 /**
- * The first `count` events, with all that comes in their answers; none: as long as etcd needs for the history twice.
+ * Opens a watch and reads responses until it has at least `count` events. If `count` is 0, listens for 250 ms, twice
+ * the time that etcd needs to send the history.
  * @param {import('../../src/model/input/client-request.ts').WatchRequest} request
  */
 async function watchOnce(endpoint, request, count) {
   const { key, span, revision, prevKv, filters } = request
-  const leaving = new AbortController()
+  const controller = new AbortController()
   const end = span === undefined ? '' : span.kind === 'to' ? span.end : '\0'
   const create = {
-    key: base64(utf8(key)),
-    range_end: base64(utf8(end)),
+    key: base64(encodeUtf8(key)),
+    range_end: base64(encodeUtf8(end)),
     start_revision: String(revision),
     prev_kv: prevKv,
     filters,
@@ -431,10 +448,10 @@ async function watchOnce(endpoint, request, count) {
   const reply = await fetch(`${endpoint}/v3/watch`, {
     method: 'POST',
     body: JSON.stringify({ create_request: create }),
-    signal: leaving.signal,
+    signal: controller.signal,
   })
-  const told = []
-  const silence = count === 0 ? setTimeout(() => leaving.abort(), 250) : undefined
+  const events = []
+  const timer = count === 0 ? setTimeout(() => controller.abort(), 250) : undefined
   let text = ''
   try {
     for await (const chunk of reply.body ?? []) {
@@ -445,23 +462,23 @@ async function watchOnce(endpoint, request, count) {
           return [{ compacted: Number(result.compact_revision ?? 0), reason: result.cancel_reason ?? '' }]
         }
         for (const { type = 'PUT', kv, prev_kv } of result.events ?? []) {
-          told.push([type, kvFromJson(kv), prev_kv === undefined ? null : kvFromJson(prev_kv)])
+          events.push([type, kvFromJson(kv), prev_kv === undefined ? null : kvFromJson(prev_kv)])
         }
-        if (count > 0 && told.length >= count) return told
+        if (count > 0 && events.length >= count) return events
       }
       text = text.slice(text.lastIndexOf('\n') + 1)
     }
   } catch (error) {
     if (error.name !== 'AbortError') throw error
   } finally {
-    clearTimeout(silence)
-    leaving.abort()
+    clearTimeout(timer)
+    controller.abort()
   }
-  return told
+  return events
 }
 
-/** The gateway knows the hash of the whole file only. */
-async function hashOf(build, endpoint) {
+/** Returns the KV hash by running etcdctl, because the gateway exposes only the hash of the whole db file. */
+async function fetchKvHash(build, endpoint) {
   const { stdout } = await runTool(build, [
     'etcdctl',
     '--endpoints',
@@ -474,17 +491,17 @@ async function hashOf(build, endpoint) {
   return JSON.parse(stdout)[0].HashKV.hash
 }
 
-/** Each on a connection of its own: the server closes one that was idle, and a put may not be asked twice. */
+/** Posts JSON on a new connection. The server may close an idle one, and a put cannot safely be retried. */
 function post(endpoint, path, body) {
-  return new Promise((answer, fail) => {
-    const asked = httpRequest(endpoint + path, { method: 'POST', agent: false }, (reply) => {
+  return new Promise((resolve, fail) => {
+    const outgoing = httpRequest(endpoint + path, { method: 'POST', agent: false }, (reply) => {
       let text = ''
       reply.setEncoding('utf8')
       reply.on('data', (chunk) => (text += chunk))
-      reply.on('end', () => answer(JSON.parse(text)))
+      reply.on('end', () => resolve(JSON.parse(text)))
       reply.on('error', fail)
     })
-    asked.on('error', fail)
-    asked.end(JSON.stringify(body))
+    outgoing.on('error', fail)
+    outgoing.end(JSON.stringify(body))
   })
 }

@@ -4,22 +4,24 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 import { Rng } from '../../src/base/rng.ts'
 import { etcdctlTranscript } from '../support/etcdctl-transcript/etcdctl-transcript.ts'
-import { printSession } from '../support/etcdctl-transcript/session-file.ts'
-import { spawn } from './children.mjs'
-import { drawCommand } from './command-lines.mjs'
-import { freePorts } from './free-ports.mjs'
-import { envOf, etcdctlWhenReady, runTool, startServer } from './real-server.mjs'
+import { formatSession } from '../support/etcdctl-transcript/session-file.ts'
+import { spawn } from './child-processes.mjs'
+import { randomCommand } from './command-lines.mjs'
+import { findFreePorts } from './free-ports.mjs'
+import { createEtcdEnv, etcdctlWhenReady, runTool, startServer } from './real-server.mjs'
 
 const NAMES = ['m1', 'm2', 'm3']
-/** Peers count as connected after five seconds; before, changes of the members are refused. */
-const SETTLES_S = 7
+/**
+ * Seconds to wait after startup. etcd rejects membership changes until its peers have been connected for five seconds.
+ */
+const SETTLE_SECONDS = 7
 
 /**
  * Runs `count` random command lines with the etcdctl and etcdutl of `build` against three of its servers, and then with ours against
  * simulated ones. `exit` is 0 if all outputs agree; `report` lists the differences.
  */
 export async function compareSession(build, scratch, count, seed) {
-  const ports = await freePorts(NAMES.length * 2)
+  const ports = await findFreePorts(NAMES.length * 2)
   const members = NAMES.map((name, i) => ({ name, client: ports[2 * i], peer: ports[2 * i + 1] }))
   const shape = { release: build.version, token: 'sessions', members }
   const url = (port) => `http://127.0.0.1:${port}`
@@ -39,8 +41,8 @@ export async function compareSession(build, scratch, count, seed) {
       'endpoint',
       'status',
     )
-    await sleep(SETTLES_S * 1000)
-    writeFileSync(session, printSession(await record({ build, scratch, shape }, Rng.fromSeed(seed), count)))
+    await sleep(SETTLE_SECONDS * 1000)
+    writeFileSync(session, formatSession(await record({ build, scratch, shape }, Rng.fromSeed(seed), count)))
   } finally {
     await Promise.all(servers.map((server) => server.stop()))
   }
@@ -71,7 +73,7 @@ async function record(cluster, rng, count) {
   const now = { endpoints, peers, members, leases, isAsked: false }
   const ids = {}
   const cases = []
-  for (let place = 1; place <= count; place++) {
+  for (let caseNumber = 1; caseNumber <= count; caseNumber++) {
     const {
       tool,
       args,
@@ -80,33 +82,35 @@ async function record(cluster, rng, count) {
       during = [],
       exit = null,
       grants,
-    } = drawCommand(rng, now)
+    } = randomCommand(rng, now)
     /** @type {[string, ...string[]]} */
     const argv = [tool, ...(tool === 'etcdctl' ? [`--endpoints=${asked.join()}`] : []), ...args]
-    const said =
-      exit === 'interrupted' ? await runWatched(cluster, argv, during) : await run(cluster, argv, stdin)
-    if (/^Authentication (En|Dis)abled/.test(said.stdout)) now.isAsked = said.stdout.includes('Enabled')
-    const granted = grants ? grantedId(said.stdout) : null
+    const output =
+      exit === 'interrupted'
+        ? await runUntilInterrupted(cluster, argv, during)
+        : await run(cluster, argv, stdin)
+    if (/^Authentication (En|Dis)abled/.test(output.stdout)) now.isAsked = output.stdout.includes('Enabled')
+    const granted = grants ? grantedId(output.stdout) : null
     const name = `lease${Object.keys(ids).length + 1}`
     if (granted !== null) {
       ids[name] = granted
       now.leases.push(granted)
     }
     cases.push({
-      case: `${String(place).padStart(4, '0')}-${args.find((word) => !word.startsWith('-')) ?? 'none'}`,
-      // Some commands of the real one die of their own mistake.
-      notRun: said.stderr.includes('panic: ') ? 'the real one panics here' : null,
+      case: `${String(caseNumber).padStart(4, '0')}-${args.find((word) => !word.startsWith('-')) ?? 'none'}`,
+      // Some command lines make the real tool panic.
+      notRun: output.stderr.includes('panic: ') ? 'the real one panics here' : null,
       notCompared: null,
       cluster: JSON.stringify(shape),
       leader: null,
       env: {},
-      before: place === 1 ? [`sleep ${SETTLES_S}`] : [],
+      before: caseNumber === 1 ? [`sleep ${SETTLE_SECONDS}`] : [],
       argv,
       stdin,
       during,
       binds: granted === null ? {} : { [name]: granted },
       uses: {},
-      ...said,
+      ...output,
     })
   }
   return cases
@@ -123,12 +127,12 @@ function run({ build, scratch }, argv, stdin = '') {
   return runTool(build, argv, { cwd: scratch, stdin })
 }
 
-/** A command that does not end by itself: others write meanwhile, then it is interrupted. */
-async function runWatched(cluster, [tool, ...args], during) {
+/** Runs a command that does not exit by itself, executes the `during` commands meanwhile, and then interrupts it. */
+async function runUntilInterrupted(cluster, [tool, ...args], during) {
   const { build, scratch, shape } = cluster
   const child = spawn(join(build.dir, tool), args, {
     cwd: scratch,
-    env: envOf(build),
+    env: createEtcdEnv(build),
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   let [stdout, stderr] = ['', '']

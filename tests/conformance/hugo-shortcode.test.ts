@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, expect, test } from 'vitest'
 
-import { need } from './install.ts'
+import { requireProgram } from './install.ts'
 import { hugo } from './programs.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -14,13 +14,13 @@ const SVG =
 
 let hugoPath = ''
 beforeEach(async (context) => {
-  hugoPath = await need(context, hugo)
+  hugoPath = await requireProgram(context, hugo)
 })
 
-/** Builds a site with the module mounted, and one page. */
-function built(page: string): { html: string; errors: string; files: readonly string[] } {
-  const place = mkdtempSync(join(tmpdir(), 'etcdscope-hugo-'))
-  cpSync(join(root, 'hugo'), join(place, 'themes/etcdscope'), { recursive: true })
+/** Builds a one-page Hugo site that uses the etcdscope module. */
+function buildSite(page: string): { html: string; errors: string; files: readonly string[] } {
+  const siteDir = mkdtempSync(join(tmpdir(), 'etcdscope-hugo-'))
+  cpSync(join(root, 'hugo'), join(siteDir, 'themes/etcdscope'), { recursive: true })
   for (const [path, text] of Object.entries({
     'config.toml': 'theme = "etcdscope"',
     'layouts/index.html': '{{ .Content }}',
@@ -33,18 +33,19 @@ function built(page: string): { html: string; errors: string; files: readonly st
     'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.svg': SVG,
     'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.js': '//',
   })) {
-    mkdirSync(dirname(join(place, path)), { recursive: true })
-    writeFileSync(join(place, path), text)
+    mkdirSync(dirname(join(siteDir, path)), { recursive: true })
+    writeFileSync(join(siteDir, path), text)
   }
-  const { status, stdout, stderr } = spawnSync(hugoPath, { cwd: place, encoding: 'utf8' })
-  const html = status === 0 ? readFileSync(join(place, 'public/index.html'), 'utf8') : ''
-  const files = status === 0 ? readdirSync(join(place, 'public'), { recursive: true, encoding: 'utf8' }) : []
-  rmSync(place, { recursive: true })
+  const { status, stdout, stderr } = spawnSync(hugoPath, { cwd: siteDir, encoding: 'utf8' })
+  const html = status === 0 ? readFileSync(join(siteDir, 'public/index.html'), 'utf8') : ''
+  const files =
+    status === 0 ? readdirSync(join(siteDir, 'public'), { recursive: true, encoding: 'utf8' }) : []
+  rmSync(siteDir, { recursive: true })
   return { html, errors: stdout + stderr, files }
 }
 
-test('the shortcode loads the script of the named version once, and puts in each picture with its words', () => {
-  const { html, files } = built(
+test('the shortcode loads the requested version’s script once, and includes each poster with its caption', () => {
+  const { html, files } = buildSite(
     '{{< etcdscope scene="two-leaders" step="2" version="0.1.0" />}}\n\n{{< etcdscope src="outage.md" release="3.6" />}}',
   )
   expect(html.match(/(?<=<script src=")[^"]+/g)).toEqual(['/etcdscope-0.1.0/etcd-scope.js'])
@@ -57,15 +58,15 @@ test('the shortcode loads the script of the named version once, and puts in each
   expect(files).toContain('outage.md')
 })
 
-test('a scene that is none fails the build', () => {
-  expect(built('{{< etcdscope scene="two-leadres" />}}')).toMatchObject({
+test('an unknown scene fails the build', () => {
+  expect(buildSite('{{< etcdscope scene="two-leadres" />}}')).toMatchObject({
     html: '',
     errors: expect.stringContaining('has no "two-leadres"') as string,
   })
 })
 
-test('a bug has its picture, and of the guide only what a page names is published', () => {
-  const { html, files, errors } = built('{{< etcdscope bug="stale-read" />}}')
+test('a bug embed has its poster, and only the guide files that a page uses are published', () => {
+  const { html, files, errors } = buildSite('{{< etcdscope bug="stale-read" />}}')
   expect(html).toContain('<img src="/etcdscope/guide/en/bug-stale-read-card.svg" width="720"')
   expect(errors).not.toContain('no still picture')
   expect(files.filter((file) => /^etcdscope\/.*\./.test(file)).sort()).toEqual([

@@ -2,35 +2,38 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
 /**
- * `waldump.py` and `boltdump.py` read WAL and bbolt files and share no code with the engine. What they find in a data directory must be
- * what `etcdscope inspect --json` reports.
+ * Folder of `waldump.py` and `boltdump.py`, which parse WAL and bbolt files and share no code with the engine. Their
+ * results must match those of `etcdscope inspect --json`.
  */
 const TOOLS = fileURLToPath(new URL('readers', import.meta.url))
 
-/** What both say of a member's data dir, as two equal records, where they agree. `facts`: `dirs.<member>` of `inspect --json`. */
-export function bothSay(dir, facts) {
+/**
+ * Summarizes a data dir twice for comparison: `theirs` from the Python readers and `ours` from `facts`, which is
+ * `dirs.<member>` of `inspect --json`.
+ */
+export function readWithBothParsers(dir, facts) {
   const theirs = { ...theirWal(dir), db: facts.db === null ? null : theirDb(dir) }
   return { theirs, ours: { ...ourWal(facts), db: facts.db === null ? null : ourDb(facts.db) } }
 }
 
-/** The `--json` output of one of the readers. */
-export function dump(tool, dir) {
+/** Runs one of the Python readers and returns its parsed `--json` output. */
+export function runReader(tool, dir) {
   const { stdout, stderr } = spawnSync('python3', ['-B', `${TOOLS}/${tool}`, dir, '--json'], {
     encoding: 'utf8',
     maxBuffer: 1 << 29,
   })
   if (stdout === '') throw new Error(`${tool} ${dir}: ${stderr.trim()}`)
-  // A value a line. Ids have more digits than a number holds.
+  // The output has one value per line. Quote the 64-bit ids, which a number cannot hold.
   return JSON.parse(stdout.replace(/(": |^\s+)(\d{16,})(?=,?$)/gm, '$1"$2"'))
 }
 
-/** A member as etcd writes it. */
+/** Parses the member JSON in a conf change's context, turning 64-bit ids into strings. */
 function parseBig(json) {
   return JSON.parse(json.replace(/([:[]\s*)(\d{16,})(?=\s*[,}\]])/g, '$1"$2"'))
 }
 
 function theirWal(dir) {
-  const { files, problem } = dump('waldump.py', dir)
+  const { files, problem } = runReader('waldump.py', dir)
   const records = files.flatMap((file) => file.records)
   const of = (type) => records.filter((record) => record.type === type).map(({ data }) => data)
   const entries = of('entry')
@@ -51,8 +54,8 @@ function theirWal(dir) {
       last_index: log.at(-1)?.Index ?? 0,
       last_term: log.at(-1)?.Term ?? 0,
       overwritten_records: entries.length - log.length,
-      by_kind: counted(log.map(({ kind }) => kind)),
-      conf_changes: log.filter(({ kind }) => kind === 'conf_change').map(changeOf),
+      by_kind: countByName(log.map(({ kind }) => kind)),
+      conf_changes: log.filter(({ kind }) => kind === 'conf_change').map(toConfChange),
     },
     snapshots: of('snapshot').map(({ index, term }) => ({ index, term })),
     files: files.map((file) => {
@@ -63,7 +66,7 @@ function theirWal(dir) {
         bytes_used: file.bytes_used,
         rest_is_zero: file.rest_is_zero,
         records: file.records.length,
-        records_by_type: counted(file.records.map(({ type }) => type)),
+        records_by_type: countByName(file.records.map(({ type }) => type)),
         first_entry: indexes[0] ?? null,
         last_entry: indexes.at(-1) ?? null,
       }
@@ -72,7 +75,7 @@ function theirWal(dir) {
   }
 }
 
-function changeOf({ Index, payload }) {
+function toConfChange({ Index, payload }) {
   const { Type, NodeID, Context } = payload
   return { index: Index, type: Type, node: NodeID, context: Context ? parseBig(Context) : null }
 }
@@ -92,7 +95,7 @@ function ourWal({ cluster_id, member_id, hardstate, entries, wal }) {
 }
 
 function theirDb(dir) {
-  const { size, page_size, pages, metas, buckets, summary } = dump('boltdump.py', dir)
+  const { size, page_size, pages, metas, buckets, summary } = runReader('boltdump.py', dir)
   const rows = (name) => buckets.find((bucket) => bucket.name === name)?.rows ?? []
   const newest = metas.filter(({ ok }) => ok).sort((a, b) => b.txid - a.txid)[0]
   return {
@@ -130,7 +133,7 @@ function ourDb(db) {
   }
 }
 
-function counted(names) {
+function countByName(names) {
   const counts = {}
   for (const name of names) counts[name] = (counts[name] ?? 0) + 1
   return counts

@@ -7,14 +7,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import type { TestContext } from 'vitest'
 
-/** Holds one folder per installed program. It is outside the checkout, so it survives `npm ci`. */
-export const CACHE = resolve(
+/** The cache directory, with one folder per installed program. It is outside the checkout, so it survives `npm ci`. */
+export const CACHE_DIR = resolve(
   process.env.ETCDSCOPE_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'etcdscope'),
 )
 const LOW_PRIORITY = 10
 
-/** An outside program that a test needs. */
-export interface Program<T> {
+/** An external program that a conformance test needs. */
+export interface ExternalProgram<T> {
   readonly name: string
   /** Completes the sentence "To get it, ...". */
   readonly remedy: string
@@ -26,7 +26,10 @@ const attempts = new Map<string, Promise<unknown>>()
 const reported = new Set<string>()
 
 /** Returns the program, installing it if necessary. If that fails, skips the test and prints the reason. */
-export async function need<T>(context: Pick<TestContext, 'skip'>, program: Program<T>): Promise<T> {
+export async function requireProgram<T>(
+  context: Pick<TestContext, 'skip'>,
+  program: ExternalProgram<T>,
+): Promise<T> {
   const attempt = (attempts.get(program.name) as Promise<T> | undefined) ?? program.get()
   attempts.set(program.name, attempt)
   try {
@@ -44,14 +47,14 @@ export async function need<T>(context: Pick<TestContext, 'skip'>, program: Progr
  * Returns the cache folder `name`, after calling `install` to fill it if no earlier run has.
  * Installs that share a `queue` run one at a time, across all test processes.
  */
-export async function cached(
+export async function ensureInstalled(
   name: string,
   queue: string,
   install: (dir: string) => Promise<unknown>,
 ): Promise<string> {
-  const dir = join(CACHE, name)
+  const dir = join(CACHE_DIR, name)
   const marker = join(dir, '.complete')
-  const lock = join(tmpdir(), `etcdscope-${digest(CACHE)}-${queue}.lock`)
+  const lock = join(tmpdir(), `etcdscope-${shortHash(CACHE_DIR)}-${queue}.lock`)
   while (!existsSync(marker)) {
     if (!tryLock(lock)) {
       await sleep(500)
@@ -87,7 +90,7 @@ function tryLock(path: string): boolean {
 }
 
 /** Runs a command at low priority and returns its stdout. Rejects with its output if it fails. */
-export async function run(
+export async function runAtLowPriority(
   command: string,
   args: readonly string[],
   { cwd, env }: { cwd?: string; env?: NodeJS.ProcessEnv } = {},
@@ -107,7 +110,7 @@ export function lowerPriority(): void {
   setPriority(Math.max(getPriority(), LOW_PRIORITY))
 }
 
-/** A short hash for use in file names. */
-export function digest(text: string): string {
+/** Returns a short hash of `text` for use in file names. */
+export function shortHash(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8)
 }

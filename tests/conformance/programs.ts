@@ -4,45 +4,49 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import {
-  type Minor,
-  minorNameOf,
-  MINORS,
+  type MinorVersion,
+  minorVersionOf,
+  MINOR_VERSIONS,
   type Release,
-  usualPatch,
+  defaultPatchRelease,
 } from '../../src/model/releases/releases.ts'
-import { cached, digest, type Program, run } from './install.ts'
-import { attach } from './real-disk.mjs'
+import { ensureInstalled, shortHash, type ExternalProgram, runAtLowPriority } from './install.ts'
+import { attachStrace } from './real-disk.mjs'
 
-/** The outside programs of the conformance tests, their pinned versions and their registries. */
+/** The external programs that the conformance tests use, with their pinned versions and sources. */
 
 const NEEDS_GO = 'install Go 1.26 or later'
 const NEEDS_DEBIAN = 'run the tests on Debian 12, for example in a node:20-bookworm container'
-/** Omitting debug information, and inlining outside the standard library, shortens the builds. */
+/** Go flags that shorten builds by disabling debug information, and inlining outside the standard library. */
 const GO_FLAGS = ['-gcflags=all=-l -dwarf=false', '-gcflags=std=-dwarf=false', '-ldflags=-s -w']
 const GO_ENV = { CGO_ENABLED: '0', GOGC: '400' }
 
 /** The patch release that the simulator defaults to for each minor release, oldest first. */
-export const RELEASES: readonly Release[] = MINORS.map(usualPatch)
+export const RELEASES: readonly Release[] = MINOR_VERSIONS.map(defaultPatchRelease)
 
 export interface EtcdBuild {
-  readonly release: Minor
+  readonly release: MinorVersion
   readonly version: Release
-  /** Contains `etcd`, `etcdctl` and, from 3.5 on, `etcdutl`. */
+  /** Folder that contains `etcd`, `etcdctl` and, from 3.5 on, `etcdutl`. */
   readonly dir: string
 }
 
-/** A real etcd. For a patch release outside `RELEASES` only the server is built; its tools are those of the default patch. */
-export function etcd(version: Release): Program<EtcdBuild> {
-  const release = minorNameOf(version)
+/**
+ * Describes a real etcd release to install. For a patch release outside `RELEASES`, only the server is built, and
+ * etcdctl comes from the default patch.
+ */
+export function realEtcd(version: Release): ExternalProgram<EtcdBuild> {
+  const release = minorVersionOf(version)
   const install = async (): Promise<string> => {
     if (process.platform !== 'linux') throw new Error('real clusters need the loopback addresses of Linux')
     // 3.4 was not released as a Go module.
-    if (release === '3.4') return debian('etcd', version, ['etcd-server', 'etcd-client'])
-    const tools = version === usualPatch(release) ? null : await etcd(usualPatch(release)).get()
+    if (release === '3.4') return unpackDebianPackages('etcd', version, ['etcd-server', 'etcd-client'])
+    const tools =
+      version === defaultPatchRelease(release) ? null : await realEtcd(defaultPatchRelease(release)).get()
     const module = (name: string): string => `go.etcd.io/etcd/${name}/v3`
-    return cached(`etcd-${version}`, 'go', async (dir) => {
-      const own = tools === null && { etcdctl: module('etcdctl'), etcdutl: module('etcdutl') }
-      await goBuild(dir, version, { etcd: module('server'), ...own })
+    return ensureInstalled(`etcd-${version}`, 'go', async (dir) => {
+      const toolPackages = tools === null && { etcdctl: module('etcdctl'), etcdutl: module('etcdutl') }
+      await goBuild(dir, version, { etcd: module('server'), ...toolPackages })
       if (tools !== null) copyFileSync(join(tools.dir, 'etcdctl'), join(dir, 'etcdctl'))
     })
   }
@@ -53,53 +57,57 @@ export function etcd(version: Release): Program<EtcdBuild> {
   }
 }
 
-/** A test binary that lets etcd's Raft library answer data-driven scripts. */
-export const raftLibrary: Program<string> = {
+/** A Go test binary that runs data-driven scripts against etcd's Raft library. */
+export const raftLibrary: ExternalProgram<string> = {
   name: "etcd's Raft library",
   remedy: NEEDS_GO,
   async get() {
     const cwd = fileURLToPath(new URL('raft-library', import.meta.url))
     const sources = readdirSync(cwd).map((file) => readFileSync(join(cwd, file), 'utf8'))
-    const dir = await cached(`raft-${digest(sources.join())}`, 'go', (into) =>
-      run('go', ['test', '-c', '-vet=off', ...GO_FLAGS, '-o', join(into, 'raft')], { cwd, env: GO_ENV }),
+    const dir = await ensureInstalled(`raft-${shortHash(sources.join())}`, 'go', (into) =>
+      runAtLowPriority('go', ['test', '-c', '-vet=off', ...GO_FLAGS, '-o', join(into, 'raft')], {
+        cwd,
+        env: GO_ENV,
+      }),
     )
     return join(dir, 'raft')
   },
 }
 
-export const actionlint: Program<string> = {
+export const actionlint: ExternalProgram<string> = {
   name: 'actionlint',
   remedy: NEEDS_GO,
   async get() {
     const version = '1.7.12'
-    const dir = await cached(`actionlint-${version}`, 'go', (into) =>
+    const dir = await ensureInstalled(`actionlint-${version}`, 'go', (into) =>
       goBuild(into, version, { actionlint: 'github.com/rhysd/actionlint/cmd/actionlint' }),
     )
     return join(dir, 'actionlint')
   },
 }
 
-export const promtool: Program<string> = {
+export const promtool: ExternalProgram<string> = {
   name: 'promtool',
   remedy: NEEDS_DEBIAN,
-  get: async () => join(await debian('prometheus', '2.42.0', ['prometheus']), 'promtool'),
+  get: async () => join(await unpackDebianPackages('prometheus', '2.42.0', ['prometheus']), 'promtool'),
 }
 
-export const hugo: Program<string> = {
+export const hugo: ExternalProgram<string> = {
   name: 'Hugo',
   remedy: NEEDS_DEBIAN,
-  get: async () => join(await debian('hugo', '0.111.3', ['hugo'], ['libsass1', 'libwebp7']), 'hugo'),
+  get: async () =>
+    join(await unpackDebianPackages('hugo', '0.111.3', ['hugo'], ['libsass1', 'libwebp7']), 'hugo'),
 }
 
-/** Docsy needs a newer Hugo than Debian has. */
-export const recentHugo: Program<string> = {
+/** Hugo from conda-forge, because Docsy needs a newer version than Debian has. */
+export const recentHugo: ExternalProgram<string> = {
   name: 'Hugo for Docsy',
   remedy: 'install micromamba',
   async get() {
     const version = '0.162.1'
-    const dir = await cached(`hugo-${version}`, 'conda', (into) => {
+    const dir = await ensureInstalled(`hugo-${version}`, 'conda', (into) => {
       const channel = ['--override-channels', '--channel', 'conda-forge']
-      return run('micromamba', [
+      return runAtLowPriority('micromamba', [
         'create',
         '--yes',
         '--prefix',
@@ -112,15 +120,15 @@ export const recentHugo: Program<string> = {
   },
 }
 
-export const strace: Program<string> = {
+export const strace: ExternalProgram<string> = {
   name: 'strace',
   remedy: `${NEEDS_DEBIAN}, with permission to trace other processes (CAP_SYS_PTRACE)`,
   async get() {
-    const path = join(await debian('strace', '6.1', ['strace'], ['libunwind8']), 'strace')
+    const path = join(await unpackDebianPackages('strace', '6.1', ['strace'], ['libunwind8']), 'strace')
     // Fails where attaching to a process is not permitted.
     const target = spawn('sleep', ['600'])
     try {
-      const tracer = await attach(path, target.pid, ['-o', '/dev/null'])
+      const tracer = await attachStrace(path, target.pid, ['-o', '/dev/null'])
       tracer.kill()
     } finally {
       target.kill()
@@ -129,44 +137,55 @@ export const strace: Program<string> = {
   },
 }
 
-export const mkdocs: Program<string> = {
+export const mkdocs: ExternalProgram<string> = {
   name: 'MkDocs',
   remedy: 'install Python 3 with pip',
   async get() {
     const version = '1.6.1'
-    const dir = await cached(`mkdocs-${version}`, 'pip', async (into) => {
-      await run('python3', ['-m', 'pip', 'install', '--target', join(into, 'lib'), `mkdocs==${version}`])
+    const dir = await ensureInstalled(`mkdocs-${version}`, 'pip', async (into) => {
+      await runAtLowPriority('python3', [
+        '-m',
+        'pip',
+        'install',
+        '--target',
+        join(into, 'lib'),
+        `mkdocs==${version}`,
+      ])
       writeLauncher(into, 'mkdocs', 'PYTHONPATH="$here/lib" exec python3 -m mkdocs')
     })
     return join(dir, 'mkdocs')
   },
 }
 
-/** A folder whose `node_modules` has the dependencies of the `package.json` at `manifest`. */
-export function npmPackages(name: string, manifest: string): Program<string> {
+/**
+ * Describes an npm install of the `package.json` at `manifest`. It resolves to the folder that contains `node_modules`.
+ */
+export function npmPackages(name: string, manifest: string): ExternalProgram<string> {
   return {
     name,
     remedy: 'make sure that npm can reach its registry',
     get: () =>
-      cached(`${name.toLowerCase()}-${digest(readFileSync(manifest, 'utf8'))}`, 'npm', (dir) => {
+      ensureInstalled(`${name.toLowerCase()}-${shortHash(readFileSync(manifest, 'utf8'))}`, 'npm', (dir) => {
         copyFileSync(manifest, join(dir, 'package.json'))
-        return run('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts'], { cwd: dir })
+        return runAtLowPriority('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts'], {
+          cwd: dir,
+        })
       }),
   }
 }
 
 /** A program that comes with the operating system and is expected on the PATH. */
-export function system(name: 'bash' | 'curl' | 'python3' | 'unzip'): Program<unknown> {
+export function systemProgram(name: 'bash' | 'curl' | 'python3' | 'unzip'): ExternalProgram<unknown> {
   return {
     name,
     remedy: 'install it with your package manager',
-    get: () => run(name, [name === 'unzip' ? '-v' : '--version']),
+    get: () => runAtLowPriority(name, [name === 'unzip' ? '-v' : '--version']),
   }
 }
 
 /** Builds Go packages at `version` into `dir`. `packages` maps the name of each binary to its import path. */
 async function goBuild(dir: string, version: string, packages: Record<string, string>): Promise<void> {
-  const go = (...args: string[]): Promise<string> => run('go', args, { cwd: dir, env: GO_ENV })
+  const go = (...args: string[]): Promise<string> => runAtLowPriority('go', args, { cwd: dir, env: GO_ENV })
   // `go install` rejects modules with replace directives, which etcd has.
   await go('mod', 'init', 'conformance')
   await go('get', ...Object.values(packages).map((path) => `${path}@v${version}`))
@@ -174,15 +193,15 @@ async function goBuild(dir: string, version: string, packages: Record<string, st
 }
 
 /** Unpacks Debian packages without installing them, so it needs no root. Returns a folder with a launcher for each of their programs. */
-function debian(
+function unpackDebianPackages(
   name: string,
   version: string,
   packages: string[],
   libraries: string[] = [],
 ): Promise<string> {
-  return cached(`${name}-${version}`, 'apt', async (dir) => {
+  return ensureInstalled(`${name}-${version}`, 'apt', async (dir) => {
     const wanted = [...packages.map((one) => `${one}=${version}*`), ...libraries]
-    const apt = (...args: string[]): Promise<string> => run('apt-get', args, { cwd: dir })
+    const apt = (...args: string[]): Promise<string> => runAtLowPriority('apt-get', args, { cwd: dir })
     await apt('download', ...wanted).catch(async () => {
       // The system's package lists are missing or stale, and only root may update them.
       const lists = join(dir, 'lists')
@@ -193,7 +212,7 @@ function debian(
       rmSync(lists, { recursive: true })
     })
     for (const file of readdirSync(dir).filter((one) => one.endsWith('.deb'))) {
-      await run('dpkg', ['-x', file, '.'], { cwd: dir })
+      await runAtLowPriority('dpkg', ['-x', file, '.'], { cwd: dir })
       rmSync(join(dir, file))
     }
     const libraryPath = libraries.length > 0 ? 'LD_LIBRARY_PATH="$here/usr/lib/$(uname -m)-linux-gnu" ' : ''

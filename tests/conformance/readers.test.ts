@@ -3,47 +3,47 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeEach, expect, test } from 'vitest'
 
-import { bytesSource } from '../../src/base/byte-source.ts'
-import { utf8 } from '../../src/base/bytes.ts'
+import { sourceFromBytes } from '../../src/base/byte-source.ts'
+import { encodeUtf8 } from '../../src/base/bytes.ts'
 import { id64 } from '../../src/base/id64.ts'
 import { main } from '../../src/node/cli/main.ts'
-import { filesIn } from '../../src/etcd/datadir/inspect.ts'
-import { usedBytes } from '../../src/etcd/datadir/used-bytes.ts'
+import { expandArchive } from '../../src/etcd/datadir/inspect.ts'
+import { walSegmentUsedBytes } from '../../src/etcd/datadir/used-bytes.ts'
 import { Disk } from '../../src/etcd/disk/disk.ts'
 import { Membership } from '../../src/etcd/server/membership/membership.ts'
-import { commitChanges, createdDb } from '../../src/etcd/server/storage/backend-changes.ts'
+import { commitBackendChanges, initialDb } from '../../src/etcd/server/storage/backend-changes.ts'
 import { BackendImage } from '../../src/etcd/server/storage/backend-image.ts'
-import { NOTHING_HELD } from '../../src/etcd/server/storage/backend.ts'
+import { EMPTY_COMMITTED_STATE } from '../../src/etcd/server/storage/backend.ts'
 import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
-import { allSegments } from '../../src/etcd/wal/segments.ts'
+import { listSegments } from '../../src/etcd/wal/segments.ts'
 import { Wal } from '../../src/etcd/wal/wal.ts'
-import { encodeMetadata } from '../../src/model/pb/walpb.ts'
+import { encodeWalMetadata } from '../../src/model/pb/walpb.ts'
 import { etcdscope, parseWithIds } from './cli.ts'
-import { bothSay, dump } from './independent-readers.mjs'
-import { lowerPriority, need } from './install.ts'
-import { RELEASES, system } from './programs.ts'
+import { readWithBothParsers, runReader } from './independent-readers.mjs'
+import { lowerPriority, requireProgram } from './install.ts'
+import { RELEASES, systemProgram } from './programs.ts'
 
 lowerPriority()
-beforeEach((context) => need(context, system('python3')))
+beforeEach((context) => requireProgram(context, systemProgram('python3')))
 const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-readers-'))
 afterAll(() => rmSync(scratch, { recursive: true, force: true }))
 
-/** The sample unpacked, its zeros as holes. */
-function unpacked(sample: string): string {
+/** Extracts a sample into a temporary directory, writing the WAL's preallocated zeros as sparse holes. */
+function extractSample(sample: string): string {
   const archive = readFileSync(new URL(`../fixtures/datadir/${sample}.tar.gz`, import.meta.url))
-  const files = filesIn(sample, bytesSource(archive))
+  const files = expandArchive(sample, sourceFromBytes(archive))
   if (!files.ok) throw new Error(files.error)
   const root = mkdtempSync(join(scratch, 'sample-'))
   for (const { path, source } of files.value) {
     const target = join(root, path)
     mkdirSync(dirname(target), { recursive: true })
-    writeFileSync(target, source.read(0, path.endsWith('.wal') ? usedBytes(source) : source.size))
+    writeFileSync(target, source.read(0, path.endsWith('.wal') ? walSegmentUsedBytes(source) : source.size))
     truncateSync(target, source.size)
   }
   return root
 }
 
-/** Every member below `root` is read by both. */
+/** Asserts that the Python readers and `etcdscope inspect` agree on every member under `root`. */
 async function expectAgreement(root: string, members: readonly string[]): Promise<void> {
   let inspected = ''
   // The exit code is 1 for a damaged data directory.
@@ -51,7 +51,7 @@ async function expectAgreement(root: string, members: readonly string[]): Promis
   const { dirs } = parseWithIds(inspected) as { dirs: Record<string, unknown> }
   expect(Object.keys(dirs)).toEqual(members)
   for (const member of members) {
-    const { theirs, ours } = bothSay(join(root, member), dirs[member])
+    const { theirs, ours } = readWithBothParsers(join(root, member), dirs[member])
     expect(ours).toEqual(theirs)
   }
 }
@@ -62,12 +62,12 @@ test.each([
   ['c-snapshots', ['snappy']],
   ['c2-two-segments', ['segments']],
 ])('the readers and etcdscope inspect agree on the sample %s', async (sample, members) => {
-  await expectAgreement(unpacked(sample), members)
+  await expectAgreement(extractSample(sample), members)
 })
 
-test('they agree on a torn tail and on a flipped byte', async () => {
+test('the readers and etcdscope inspect agree on a torn tail and on a flipped byte', async () => {
   for (const damage of ['torn', 'flipped']) {
-    const root = unpacked('a-single')
+    const root = extractSample('a-single')
     const path = join(root, 'solo/member/wal/0000000000000000-0000000000000000.wal')
     const wal = readFileSync(path)
     if (damage === 'torn') writeFileSync(path, wal.subarray(0, 5484))
@@ -79,7 +79,7 @@ test('they agree on a torn tail and on a flipped byte', async () => {
   }
 })
 
-const SMALL = ['snapshotCount=10', 'snapshotCatchUpEntries=5', 'walSegmentBytes=1500', 'maxWals=2']
+const SMALL_LIMITS = ['snapshotCount=10', 'snapshotCatchUpEntries=5', 'walSegmentBytes=1500', 'maxWals=2']
 
 const EXPORTS = [
   [
@@ -116,12 +116,12 @@ stop n1
 ] as const
 
 test.each(RELEASES.flatMap((release) => EXPORTS.map(([name, script]) => [release, name, script] as const)))(
-  'they agree on an export of etcd %s: %s',
+  'the readers and etcdscope inspect agree on an export of etcd %s: %s',
   async (release, _, script) => {
     const root = mkdtempSync(join(scratch, 'export-'))
     const file = join(scratch, 'script')
     writeFileSync(file, script)
-    const sets = [`release=${release}`, ...SMALL].flatMap((set) => ['--set', set])
+    const sets = [`release=${release}`, ...SMALL_LIMITS].flatMap((set) => ['--set', set])
     const out = await etcdscope('export', '--script', file, ...sets, '--out', root, '--json')
     const { members } = JSON.parse(out) as { members: { name: string }[] }
     expect(members.length).toBeGreaterThanOrEqual(3)
@@ -134,10 +134,10 @@ test.each(RELEASES.flatMap((release) => EXPORTS.map(([name, script]) => [release
 
 test('waldump.py reads a log of several segments that the engine wrote', () => {
   const disk = new Disk()
-  const wal = Wal.create(disk, encodeMetadata({ nodeId: id64(0xa1), clusterId: id64(0xc0ffee) }), 1000)
+  const wal = Wal.create(disk, encodeWalMetadata({ nodeId: id64(0xa1), clusterId: id64(0xc0ffee) }), 1000)
   for (let index = 1; index <= 40; index++) {
     wal.save({ term: 2, vote: id64(0xa1), commit: index }, [
-      { type: 'EntryNormal', term: 2, index, data: utf8('') },
+      { type: 'EntryNormal', term: 2, index, data: encodeUtf8('') },
     ])
     wal.sync()
   }
@@ -148,14 +148,14 @@ test('waldump.py reads a log of several segments that the engine wrote', () => {
     mkdirSync(dirname(join(dir, path)), { recursive: true })
     writeFileSync(join(dir, path), disk.read(path))
   }
-  const { problem, files } = dump('waldump.py', dir) as {
+  const { problem, files } = runReader('waldump.py', dir) as {
     problem: unknown
     files: { records: { type: string; data: { Index?: number } | null }[] }[]
   }
   expect(problem).toBeNull()
   const records = files.flatMap((file) => file.records)
   const indexes = records.flatMap(({ type, data }) => (type === 'entry' ? [data?.Index] : []))
-  expect(files.length).toBe(allSegments(disk).length)
+  expect(files.length).toBe(listSegments(disk).length)
   expect(files.length).toBeGreaterThan(1)
   expect(indexes).toEqual(Array.from({ length: 40 }, (_, i) => i + 1))
   expect(records.findLast(({ type }) => type === 'state')?.data).toEqual({ term: 2, vote: 'a1', commit: 40 })
@@ -164,7 +164,7 @@ test('waldump.py reads a log of several segments that the engine wrote', () => {
 
 test('boltdump.py reads a compacted backend of several pages that the engine wrote', () => {
   const kv = new KvStore()
-  for (let i = 0; i < 500; i++) kv.put(utf8(`k${i % 9}`), utf8(`v${i}`))
+  for (let i = 0; i < 500; i++) kv.put(encodeUtf8(`k${i % 9}`), encodeUtf8(`v${i}`))
   kv.compact(300)
   const cluster = {
     membership: Membership.of([], []),
@@ -172,10 +172,13 @@ test('boltdump.py reads a compacted backend of several pages that the engine wro
     storageVersion: null,
     downgrade: null,
   }
-  const stored = { ...NOTHING_HELD, ...cluster, kv: kv.clone(), consistentIndex: 7, raft: null }
+  const stored = { ...EMPTY_COMMITTED_STATE, ...cluster, kv: kv.clone(), consistentIndex: 7, raft: null }
   const path = join(scratch, 'db')
-  writeFileSync(path, new BackendImage(commitChanges(createdDb(), NOTHING_HELD, stored), 7).bytes())
-  const { metas, buckets } = dump('boltdump.py', path) as {
+  writeFileSync(
+    path,
+    new BackendImage(commitBackendChanges(initialDb(), EMPTY_COMMITTED_STATE, stored), 7).bytes(),
+  )
+  const { metas, buckets } = runReader('boltdump.py', path) as {
     metas: unknown[]
     buckets: { name: string; rows: unknown[] }[]
   }

@@ -2,21 +2,22 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 import { RealCluster } from './real-cluster.mjs'
 
-/** Tries in a row that may end without a result. */
+/** Number of consecutive aborted attempts to tolerate. */
 const MAX_ABORTED = 10
 
 /**
- * How the bugs of `src/model/releases/bugs.ts` are forced on real servers. `force` gets a cluster that runs, in which n1 leads, and gives
- * `[whether the bug was seen, what was seen]`; it throws when the try did not come to its question. `disks`: it needs strace.
+ * Recipes that reproduce the bugs of `src/model/releases/bugs.ts` on real servers. `force` receives a running cluster
+ * led by n1 and returns `[whether the bug occurred, a description]`. It throws if the attempt was inconclusive. `disks`
+ * marks recipes that need strace.
  */
-export const RECIPES = {
+export const BUG_RECIPES = {
   'drops-reads-of-txn': {
     members: 3,
     async force(cluster) {
-      await need(cluster, 'put color red', 'put color green', 'compact 3')
+      await mustRun(cluster, 'put color red', 'put color green', 'compact 3')
       await cluster.run(String.raw`printf '\nput color blue\nget color --rev=2\n\n\n' | etcdctl txn`)
       await sleep(500)
-      const colors = await valuesOf(cluster, 'color')
+      const colors = await readLocalValues(cluster, 'color')
       return [new Set(colors).size > 1, `the members have ${colors.join(', ')}`]
     },
   },
@@ -24,8 +25,8 @@ export const RECIPES = {
   'asks-again-by-old-id': {
     members: 3,
     async force(cluster) {
-      await need(cluster, 'put k old')
-      // Later and later: at once it would end n1's office.
+      await mustRun(cluster, 'put k old')
+      // Raise the latency gradually, because a sudden jump would cost n1 its leadership.
       for (let millis = 500; millis <= 5000; millis += 500)
         await cluster.run(`latency n2 -> n1 ${millis}ms\nlatency n3 -> n1 ${millis}ms\nwait 550ms`)
       await cluster.run(`wait 4500ms
@@ -34,8 +35,8 @@ wait 8s
 cut n1 -> n2
 cut n1 -> n3
 wait 2200ms`)
-      await need(cluster, 'put k new --command-timeout=4s --endpoints=127.0.0.1:22379')
-      const read = await said(cluster, 'get k --print-value-only --command-timeout=4s')
+      await mustRun(cluster, 'put k new --command-timeout=4s --endpoints=127.0.0.1:22379')
+      const read = await tryEtcdctl(cluster, 'get k --print-value-only --command-timeout=4s')
       return [read === 'old', `after the put of new, n1 says ${read || 'nothing'}`]
     },
   },
@@ -44,11 +45,11 @@ wait 2200ms`)
     members: 1,
     disks: true,
     async force(cluster) {
-      await need(cluster, 'put before 1')
+      await mustRun(cluster, 'put before 1')
       await cluster.holdDisk('n1', 3000, 'write,pwrite64')
-      const answer = await said(cluster, 'put color red --command-timeout=2s')
+      const answer = await tryEtcdctl(cluster, 'put color red --command-timeout=2s')
       await cluster.run('crash n1\nrestart n1\nwait until leader')
-      const [color] = await valuesOf(cluster, 'color')
+      const [color] = await readLocalValues(cluster, 'color')
       return [
         answer === 'OK' && color === 'nothing',
         `${answer || 'no answer'}, and after the crash ${color}`,
@@ -59,9 +60,9 @@ wait 2200ms`)
   'forgets-compacted-revision': {
     members: 1,
     async force(cluster) {
-      // Rows go in portions of a thousand.
+      // Compaction deletes rows in batches of 1000.
       await putMany(cluster, 'color', 999)
-      await need(cluster, 'del color')
+      await mustRun(cluster, 'del color')
       await sleep(300)
       const revision = async () =>
         Number((await cluster.post('n1', 'maintenance/status', {})).header.revision)
@@ -81,7 +82,7 @@ wait 2200ms`)
         const success = Array.from({ length: 100 }, (_, j) => put(`k${i}-${j}`, 'v'.repeat(200)))
         await cluster.post('n1', 'kv/txn', { success })
       }
-      // Its comparisons take long, and other writes have the db committed meanwhile.
+      // A transaction with slow comparisons, during which other writes make the backend commit.
       const all = { key: btoa('k'), range_end: btoa('l'), target: 'VERSION', result: 'GREATER', version: '0' }
       const slow = { compare: Array.from({ length: 40 }, () => all), success: [put('color', 'red')] }
       for (let i = 0; i < 12; i++)
@@ -89,29 +90,29 @@ wait 2200ms`)
       await sleep(1)
       await cluster.post('n1', 'kv/txn', slow)
       await cluster.run('crash n1\nrestart n1\nwait until leader\nwait 4s')
-      await need(cluster, 'get x')
-      const colors = await valuesOf(cluster, 'color')
+      await mustRun(cluster, 'get x')
+      const colors = await readLocalValues(cluster, 'color')
       return [colors[0] === 'nothing' && colors.includes('red'), `the members have ${colors.join(', ')}`]
     },
   },
 
   'watches-from-the-start': {
     members: 3,
-    flags: (cluster) => ['--snapshot-count=10', ...keepsFew(cluster)],
+    flags: (cluster) => ['--snapshot-count=10', ...catchUpEntriesFlags(cluster)],
     async force(cluster) {
-      await need(cluster, 'put color red')
-      // etcdctl's watch would end when its member has no leader.
-      const heard = await cluster.watch('n3', { key: btoa('color') })
-      await need(cluster, 'put color green', 'put color blue')
+      await mustRun(cluster, 'put color red')
+      // Watch through the gateway, because etcdctl's watch ends when its member has no leader.
+      const events = await cluster.watch('n3', { key: btoa('color') })
+      await mustRun(cluster, 'put color green', 'put color blue')
       await cluster.run('wait 500ms\npartition n1 n2 | n3')
       cluster.breakLines('n3')
-      await putMany(cluster, 'other', keepsFew(cluster).length > 0 ? 60 : 5060)
+      await putMany(cluster, 'other', catchUpEntriesFlags(cluster).length > 0 ? 60 : 5060)
       await cluster.run('wait 500ms\nheal')
-      await need(cluster, 'put color last')
-      for (let i = 0; i < 300 && !heard.includes('last'); i++) await sleep(100)
-      if (!heard.includes('last') || !cluster.logOf('n3').includes('applying snapshot'))
+      await mustRun(cluster, 'put color last')
+      for (let i = 0; i < 300 && !events.includes('last'); i++) await sleep(100)
+      if (!events.includes('last') || !cluster.logOf('n3').includes('applying snapshot'))
         throw new Error('n3 got no snapshot')
-      return [heard.length > new Set(heard).size, `the watch heard ${heard.join(', ')}`]
+      return [events.length > new Set(events).size, `the watch heard ${events.join(', ')}`]
     },
   },
 
@@ -119,7 +120,7 @@ wait 2200ms`)
     members: 3,
     disks: true,
     async force(cluster) {
-      await need(cluster, 'lease grant 5', 'put lock mine --lease=$lease')
+      await mustRun(cluster, 'lease grant 5', 'put lock mine --lease=$lease')
       await cluster.run(`etcdctl lease keep-alive $lease --endpoints=127.0.0.1:22379 &
 wait 500ms
 slow-disk n1 10s
@@ -127,7 +128,7 @@ etcdctl put x 1 &
 wait 1s
 slow-disk n1 4ms
 wait 5s`)
-      const lock = () => need(cluster, 'get lock --print-value-only --endpoints=127.0.0.1:22379')
+      const lock = () => mustRun(cluster, 'get lock --print-value-only --endpoints=127.0.0.1:22379')
       if ((await lock()) === '') throw new Error('the lease ran out before the disk answered')
       await sleep(8000)
       const held = await lock()
@@ -138,13 +139,13 @@ wait 5s`)
   'compacts-last-tombstone': {
     members: 1,
     async force(cluster) {
-      await need(cluster, 'put color red', 'del color', 'compact 3 --physical')
-      const heard = await cluster.watch('n1', { key: btoa('color'), start_revision: 3 })
+      await mustRun(cluster, 'put color red', 'del color', 'compact 3 --physical')
+      const events = await cluster.watch('n1', { key: btoa('color'), start_revision: 3 })
       await sleep(500)
-      await need(cluster, 'put color blue')
+      await mustRun(cluster, 'put color blue')
       await sleep(500)
-      if (!heard.includes('blue')) throw new Error('the watch heard nothing at all')
-      return [!heard.includes('DELETE'), `the watch heard ${heard.join(', ')}`]
+      if (!events.includes('blue')) throw new Error('the watch heard nothing at all')
+      return [!events.includes('DELETE'), `the watch heard ${events.join(', ')}`]
     },
   },
 
@@ -152,38 +153,38 @@ wait 5s`)
     members: 1,
     flags: () => ['--snapshot-count=2'],
     async force(cluster) {
-      await need(cluster, 'put color red', ...Array.from({ length: 4 }, () => 'alarm list'))
+      await mustRun(cluster, 'put color red', ...Array.from({ length: 4 }, () => 'alarm list'))
       await cluster.run('wait 500ms\ncrash n1\nrestart n1\nwait 4s')
       if (cluster.logOf('n1').includes('failed to recover v3 backend from snapshot')) return [true, 'it dies']
-      await need(cluster, 'get color')
+      await mustRun(cluster, 'get color')
       return [false, 'it starts again']
     },
   },
 }
 
 /**
- * Runs a recipe until the bug is seen, at most `tries` times. A try that throws is repeated.
+ * Runs a recipe until the bug occurs, at most `tries` times. An attempt that throws is retried.
  * @returns {Promise<{ seen: boolean, report: string }>}
  */
-export async function forceBug(recipe, build, tries, strace) {
+export async function reproduceBug(recipe, build, tries, strace) {
   let report = ''
-  for (let played = 1; played <= tries; played++) {
-    const [seen, what] = await forceToEnd(recipe, build, strace)
-    report = `etcd ${build.version}, try ${played}: ${what}`
+  for (let attempt = 1; attempt <= tries; attempt++) {
+    const [seen, what] = await attemptWithRetries(recipe, build, strace)
+    report = `etcd ${build.version}, try ${attempt}: ${what}`
     if (seen) return { seen, report }
   }
   return { seen: false, report }
 }
 
-async function forceToEnd(recipe, build, strace) {
+async function attemptWithRetries(recipe, build, strace) {
   for (let i = 0; i < MAX_ABORTED; i++) {
-    const result = await forceOnce(recipe, build, strace).catch(() => null)
+    const result = await attemptOnce(recipe, build, strace).catch(() => null)
     if (result !== null) return result
   }
-  return forceOnce(recipe, build, strace)
+  return attemptOnce(recipe, build, strace)
 }
 
-async function forceOnce({ members, flags, force }, build, strace) {
+async function attemptOnce({ members, flags, force }, build, strace) {
   const cluster = new RealCluster(build, members, strace)
   try {
     await cluster.start(flags?.(cluster))
@@ -196,32 +197,34 @@ async function forceOnce({ members, flags, force }, build, strace) {
   }
 }
 
-/** Older releases always keep 5000 entries for a member that is behind. */
-function keepsFew(cluster) {
+/**
+ * Returns the flag that limits snapshot catch-up entries to 5. Older releases have no such flag and always keep 5000.
+ */
+function catchUpEntriesFlags(cluster) {
   const flags = ['--snapshot-catchup-entries=5', '--experimental-snapshot-catchup-entries=5']
   return flags.filter((flag) => cluster.takes(flag)).slice(0, 1)
 }
 
-/** What an etcdctl printed; nothing when it failed. */
-async function said(cluster, command) {
+/** Runs an etcdctl command and returns its trimmed stdout, which is empty if it failed. */
+async function tryEtcdctl(cluster, command) {
   const [{ stdout }] = await cluster.run(`etcdctl ${command}`)
   return stdout.trim()
 }
 
-/** Commands that must succeed for the try to count; what the last one printed. */
-async function need(cluster, ...commands) {
+/** Runs etcdctl commands and returns the stdout of the last. Throws if any fails, which aborts the attempt. */
+async function mustRun(cluster, ...commands) {
   const rows = await cluster.run(commands.map((command) => `etcdctl ${command}`).join('\n'))
   const failed = rows.find(({ exit }) => exit !== 0)
   if (failed !== undefined) throw new Error(`${failed.line}: ${failed.stderr.trim().slice(-80)}`)
   return rows.at(-1).stdout.trim()
 }
 
-/** What each member has by itself. */
-async function valuesOf(cluster, key) {
-  const asked = cluster.names.map((name) =>
+/** Returns each member's local value for `key`, using serializable reads. */
+async function readLocalValues(cluster, key) {
+  const responses = cluster.names.map((name) =>
     cluster.post(name, 'kv/range', { key: btoa(key), serializable: true }),
   )
-  return (await Promise.all(asked)).map(({ kvs }) => (kvs === undefined ? 'nothing' : atob(kvs[0].value)))
+  return (await Promise.all(responses)).map(({ kvs }) => (kvs === undefined ? 'nothing' : atob(kvs[0].value)))
 }
 
 async function putMany(cluster, key, count) {

@@ -7,28 +7,29 @@ import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-import { hexOf } from '../../src/base/id64.ts'
+import { idToHex } from '../../src/base/id64.ts'
 import { memberId } from '../../src/model/pb/membership.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { spawn } from './children.mjs'
-import { HeldDisk } from './real-disk.mjs'
+import { spawn } from './child-processes.mjs'
+import { DelayedDisk } from './real-disk.mjs'
 import { RealNetwork } from './real-network.mjs'
-import { envOf } from './real-server.mjs'
+import { createEtcdEnv } from './real-server.mjs'
 
-const LINE_MS = 60_000
+const COMMAND_TIMEOUT_MS = 60_000
 const HEALTHY_MS = 5_500
-/** So long any fsync may take. */
-const ANY_DISK_MICROS = 20_000
-/** The real servers listen so far above their doors. */
-const BEHIND = 1000
+/** The longest normal fsync. A `slow-disk` input up to this value restores normal speed. */
+const NORMAL_FSYNC_MICROS = 20_000
+/** Offset from a member's advertised peer port, where the proxy listens, to the port of the real server. */
+const PROXY_PORT_OFFSET = 1000
 
 /**
- * Servers of a real etcd that play a lab script. Their addresses are those of the simulation, on a loopback address of their own, so
- * that clusters can run side by side. DIFF: a crash is a kill, after which the kernel still writes what it had taken.
+ * A cluster of real etcd servers that runs lab scripts. It uses the simulation's ports on a unique loopback address, so
+ * that clusters can run in parallel. DIFF: a crash is a SIGKILL, so the kernel still flushes writes that were not
+ * synced.
  */
 export class RealCluster {
   #build
-  #host = ownHost()
+  #host = allocateLoopbackHost()
   #strace
   #dir = mkdtempSync(join(tmpdir(), 'etcdscope-real-'))
   #members = new Map()
@@ -40,7 +41,7 @@ export class RealCluster {
   #isBegun = false
   #network = new RealNetwork((id) => [...this.#members.values()].find((one) => one.id === id)?.name)
 
-  /** `strace`: its path, needed only to slow a disk down. */
+  /** `strace` is the path of the strace binary, needed only for slow disks. */
   constructor(build, count, strace) {
     this.#build = build
     this.#strace = strace
@@ -51,30 +52,36 @@ export class RealCluster {
     return [...this.#members.keys()]
   }
 
-  /** Whether its etcd takes `--flag=value`; its help does not name all. */
+  /** Returns whether this etcd build accepts `--flag=value`. Its help text does not list every flag. */
   takes(flag) {
     return spawnSync(join(this.#build.dir, 'etcd'), [flag, '--version']).status === 0
   }
 
-  /** From the start to the end. One row a client line, and who has ever died by itself. */
+  /**
+   * Starts the cluster, runs a script and shuts down. Returns one row per etcdctl command, and the members that exited
+   * on their own.
+   */
   async play(script) {
     try {
       await this.start()
       const rows = await this.run(script)
-      await Promise.all(this.#open.map((one) => endOf(one, 8000)))
+      await Promise.all(this.#open.map((one) => waitForExit(one, 8000)))
       return { rows, died: [...this.#died].map((name) => ({ name, words: this.#lastWords(name) })) }
     } finally {
       await this.close()
     }
   }
 
-  /** `flags`: for every server, at every start. Whoever starts it has to `close` it. */
+  /** Starts all members. `flags` apply to every start and restart. The caller must call `close`. */
   async start(flags = []) {
     this.#flags = flags
     for (const name of this.names) await this.#start(name)
   }
 
-  /** One row a client line: `{ line, stdout, stderr, exit }`. That of a line with `&` is filled in when it ends. */
+  /**
+   * Runs a script and returns `{ line, stdout, stderr, exit }` for each etcdctl command. The row of a background
+   * command is filled in when it exits.
+   */
   async run(script) {
     const lines = parseLabScript(script)
     if (!lines.ok) throw new Error(lines.error)
@@ -92,38 +99,44 @@ export class RealCluster {
       child?.kill('SIGKILL')
       disk?.close()
     }
-    await Promise.all(this.#open.map((one) => endOf(one, 0)))
+    await Promise.all(this.#open.map((one) => waitForExit(one, 0)))
     this.#network.close()
     await sleep(200)
     await rm(this.#dir, { recursive: true, force: true })
   }
 
-  /** Asks a member by its gateway: `kv/put`. Throws when it is refused. */
+  /** Calls a member's JSON gateway at a path such as `kv/put`. Throws on an error response. */
   async post(name, call, request) {
-    return (await this.#fetch(name, call, request, AbortSignal.timeout(LINE_MS))).json()
+    return (await this.#fetch(name, call, request, AbortSignal.timeout(COMMAND_TIMEOUT_MS))).json()
   }
 
-  /** A watch by the gateway, once it is open: a list that grows by each value that it hears, and by `DELETE`. */
+  /**
+   * Opens a watch through the gateway. Returns an array that grows with each event: the value for a put, or `DELETE`.
+   */
   async watch(name, request) {
     const { body } = await this.#fetch(name, 'watch', { create_request: request }, null)
     if (body === null) throw new Error('a watch has a stream')
-    const heard = []
+    const received = []
     createInterface({ input: Readable.from(body) })
       .on('error', () => null)
       .on('line', (line) => {
-        for (const { type, kv } of JSON.parse(line).result?.events ?? []) heard.push(type ?? atob(kv.value))
+        for (const { type, kv } of JSON.parse(line).result?.events ?? [])
+          received.push(type ?? atob(kv.value))
       })
-    return heard
+    return received
   }
 
-  /** Until the process ends, or `slow-disk` says otherwise. `calls`: as `HeldDisk` has them. */
+  /**
+   * Delays a member's WAL system calls by `millis` until it exits or `slow-disk` changes it. For `calls`, see
+   * `DelayedDisk.hold`.
+   */
   async holdDisk(name, millis, calls) {
     const member = this.#members.get(name)
     member.disk?.close()
-    member.disk = await HeldDisk.hold(this.#strace, member.child.pid, join(this.#dir, name), millis, calls)
+    member.disk = await DelayedDisk.hold(this.#strace, member.child.pid, join(this.#dir, name), millis, calls)
   }
 
-  /** Its connections to the others end, and what waited in them for a cut to be mended is lost. */
+  /** Closes a member's peer connections, discarding any data buffered on cut links. */
   breakLines(name) {
     this.#network.drop(name)
   }
@@ -135,16 +148,19 @@ export class RealCluster {
 
   async #fetch(name, call, request, signal) {
     const url = `${this.#members.get(name).client}/v3/${call}`
-    const answer = await fetch(url, { method: 'POST', body: JSON.stringify(request), signal })
-    if (!answer.ok) throw new Error(`${call}: ${await answer.text()}`)
-    return answer
+    const response = await fetch(url, { method: 'POST', body: JSON.stringify(request), signal })
+    if (!response.ok) throw new Error(`${call}: ${await response.text()}`)
+    return response
   }
 
-  /** `id`: of one that joins; the first ones have theirs by their address. */
+  /**
+   * Registers a member. `id` is given for a joining member, and is null for initial members, whose ids derive from
+   * their peer URLs.
+   */
   #add(name, id) {
-    const port = portOf(name)
+    const port = clientPortOf(name)
     const [client, peer] = [port, port + 1].map((at) => `http://${this.#host}:${at}`)
-    const own = id ?? hexOf(memberId([peer], 'etcd-cluster')).replace(/^0+/, '')
+    const own = id ?? idToHex(memberId([peer], 'etcd-cluster')).replace(/^0+/, '')
     this.#members.set(name, {
       name,
       id: own,
@@ -156,7 +172,7 @@ export class RealCluster {
       disk: null,
       paused: false,
       isRemoved: false,
-      // A name that is given again keeps its door.
+      // A member that is added again under the same name keeps its proxy.
       isOpen: this.#members.get(name)?.isOpen ?? false,
     })
   }
@@ -168,7 +184,7 @@ export class RealCluster {
   async #start(name, forceNewCluster = false) {
     const member = this.#members.get(name)
     const { port, client, peer, joins } = member
-    if (!member.isOpen) await this.#network.open(name, this.#host, port + 1, port + 1 + BEHIND)
+    if (!member.isOpen) await this.#network.open(name, this.#host, port + 1, port + 1 + PROXY_PORT_OFFSET)
     member.isOpen = true
     const known = [...this.#members.values()].filter((one) => (joins ? !one.isRemoved : !one.joins))
     const flags = {
@@ -176,7 +192,7 @@ export class RealCluster {
       'data-dir': name,
       'listen-client-urls': client,
       'advertise-client-urls': client,
-      'listen-peer-urls': `http://${this.#host}:${port + 1 + BEHIND}`,
+      'listen-peer-urls': `http://${this.#host}:${port + 1 + PROXY_PORT_OFFSET}`,
       'initial-advertise-peer-urls': peer,
       'initial-cluster': known.map((one) => `${one.name}=${one.peer}`).join(),
       'initial-cluster-state': joins ? 'existing' : 'new',
@@ -187,11 +203,11 @@ export class RealCluster {
     if (forceNewCluster) argv.push('--force-new-cluster')
     member.child = spawn(join(this.#build.dir, 'etcd'), argv, {
       cwd: this.#dir,
-      env: envOf(this.#build),
+      env: createEtcdEnv(this.#build),
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     const { child } = member
-    // Who is ended by us is no longer its member's child.
+    // A deliberate stop clears `member.child` first, so this records only unexpected exits.
     child.once('exit', () => member.child === child && this.#died.add(name))
     const log = createWriteStream(join(this.#dir, `${name}.log`), { flags: 'a' })
     for (const stream of [member.child.stdout, member.child.stderr]) stream.pipe(log, { end: false })
@@ -199,8 +215,8 @@ export class RealCluster {
 
   /** Waits until a starting member serves its peers or exits, so that a slow start does not use up the script's next `wait`. */
   async #untilServing({ child, port }) {
-    const url = `http://${this.#host}:${port + 1 + BEHIND}/version`
-    const deadline = Date.now() + LINE_MS
+    const url = `http://${this.#host}:${port + 1 + PROXY_PORT_OFFSET}/version`
+    const deadline = Date.now() + COMMAND_TIMEOUT_MS
     while (child.exitCode === null && child.signalCode === null && Date.now() < deadline) {
       const response = await fetch(url, { signal: AbortSignal.timeout(1000) }).catch(() => null)
       if (response !== null) return void (await response.body?.cancel())
@@ -258,7 +274,8 @@ export class RealCluster {
       case 'transfer':
         return this.#lead(member)
       case 'campaign':
-        // Only to say who leads when a story begins: a real member cannot be told to.
+        // A real member cannot be told to campaign, so support this only at the start of a script, to choose the
+        // leader.
         if (this.#isBegun) break
         await this.#until('leader')
         await sleep(1000)
@@ -266,7 +283,7 @@ export class RealCluster {
       case 'wipe':
         return rm(join(this.#dir, input.member), { recursive: true, force: true })
       case 'copy-dir':
-        // A wiped disk is copied, too.
+        // Create the directory first, so that a wiped data dir can be copied too.
         mkdirSync(join(this.#dir, input.member), { recursive: true })
         return cp(join(this.#dir, input.member), join(this.#dir, `copy-${input.as}`), { recursive: true })
       case 'put-back':
@@ -275,15 +292,15 @@ export class RealCluster {
           recursive: true,
         })
       case 'partition': {
-        const apart = input.groups.flatMap((group) =>
+        const cutLinks = input.groups.flatMap((group) =>
           group.flatMap((from) =>
             input.groups.filter((one) => one !== group).flatMap((one) => one.map((to) => `${from}>${to}`)),
           ),
         )
-        return this.#network.cut(apart)
+        return this.#network.cut(cutLinks)
       }
       case 'slow-disk':
-        return input.micros > ANY_DISK_MICROS
+        return input.micros > NORMAL_FSYNC_MICROS
           ? this.holdDisk(input.member, input.micros / 1000)
           : void member.disk?.letGo().catch(() => null)
       case 'heal':
@@ -299,28 +316,31 @@ export class RealCluster {
   }
 
   async #lead(member) {
-    const states = await Promise.all(this.#running.map(({ client }) => statusOf(client)))
+    const states = await Promise.all(this.#running.map(({ client }) => fetchStatus(client)))
     const leader = this.#running.find((_, i) => states[i] !== null && states[i].leader === states[i].id)
     if (leader === undefined || leader === member) return
     await this.#ask(`etcdctl --endpoints=${leader.client} move-leader ${member.id}`, { background: false })
   }
 
-  /** A line of etcdctl goes to the first member that runs, as ours does; where each is asked, to all. */
+  /**
+   * Runs an etcdctl command against the first running member, as the simulation does. `endpoint` and `defrag` go to all
+   * running members.
+   */
   async #ask(text, { background }) {
-    const everybody = /\betcdctl (?:-\S+ )*(endpoint|defrag)\b/.test(text)
-    const there = this.#running.length > 0 ? this.#running : [...this.#members.values()]
-    const endpoints = (everybody ? there : there.slice(0, 1)).map(({ client }) => client).join()
+    const targetsAll = /\betcdctl (?:-\S+ )*(endpoint|defrag)\b/.test(text)
+    const candidates = this.#running.length > 0 ? this.#running : [...this.#members.values()]
+    const endpoints = (targetsAll ? candidates : candidates.slice(0, 1)).map(({ client }) => client).join()
     const line = text
       .replace(/\s*&$/, '')
       .replaceAll('127.0.0.1:', `${this.#host}:`)
       .replace(/\b10\.0\.0\.(\d+):2380/g, (_, place) => `${this.#host}:${Number(place) * 10_000 + 2380}`)
       .replace(/\$(n\d+)/g, (_, name) => this.#members.get(name)?.id ?? '0')
       .replaceAll('$lease', this.#lease)
-      // Who asks is for the picture alone.
+      // Client names (`as c1`) matter only to the visualization.
       .replace(/\bas \w+ (?=etcdctl )/g, '')
-    const env = envOf(this.#build)
+    const env = createEtcdEnv(this.#build)
     if (!line.includes('--endpoints')) env.ETCDCTL_ENDPOINTS = endpoints
-    // A group of its own, so that Ctrl-C reaches all that a pipe is made of.
+    // Use a separate process group, so that SIGINT reaches every process in a pipeline.
     const child = spawn('bash', ['-c', line], {
       cwd: this.#dir,
       env,
@@ -328,8 +348,9 @@ export class RealCluster {
       detached: true,
     })
     const row = { line: text, stdout: '', stderr: '', exit: /** @type {number | null} */ (null), ms: 0 }
-    const asked = /endpoint status.* --endpoints=([^ ,]+)/.exec(line)?.[1]
-    if (asked !== undefined) void beliefOf(asked).then((metrics) => Object.assign(row, { metrics }))
+    const statusEndpoint = /endpoint status.* --endpoints=([^ ,]+)/.exec(line)?.[1]
+    if (statusEndpoint !== undefined)
+      void fetchLeadershipMetrics(statusEndpoint).then((metrics) => Object.assign(row, { metrics }))
     const began = Date.now()
     for (const name of ['stdout', 'stderr']) child[name].on('data', (bytes) => (row[name] += bytes))
     const ended = new Promise((resolve) => child.once('close', resolve)).then((exit) => {
@@ -338,7 +359,7 @@ export class RealCluster {
       this.#learn(row.stdout)
     })
     if (background) this.#open.push({ child, ended })
-    else await endOf({ child, ended }, LINE_MS)
+    else await waitForExit({ child, ended }, COMMAND_TIMEOUT_MS)
     return row
   }
 
@@ -353,15 +374,16 @@ export class RealCluster {
   async #until(what) {
     const voting = [...this.#members.values()].filter(({ isRemoved }) => !isRemoved).length
     /** @type {number | null} */
-    let well = null
-    for (const end = Date.now() + LINE_MS; Date.now() < end; await sleep(100)) {
-      const states = await Promise.all(this.#running.map(({ client }) => statusOf(client)))
+    let healthySince = null
+    for (const end = Date.now() + COMMAND_TIMEOUT_MS; Date.now() < end; await sleep(100)) {
+      const states = await Promise.all(this.#running.map(({ client }) => fetchStatus(client)))
       const led = states.flatMap((one) => (one !== null && one.leader !== '0' ? [one] : []))
       const isLed = led.length * 2 > voting && new Set(led.map(({ leader }) => leader)).size === 1
       if (what === 'leader' && isLed) return
-      const isWell = isLed && led.length === voting && new Set(led.map(({ applied }) => applied)).size === 1
-      well = isWell ? (well ?? Date.now()) : null
-      if (well !== null && Date.now() - well > HEALTHY_MS) return
+      const isHealthy =
+        isLed && led.length === voting && new Set(led.map(({ applied }) => applied)).size === 1
+      healthySince = isHealthy ? (healthySince ?? Date.now()) : null
+      if (healthySince !== null && Date.now() - healthySince > HEALTHY_MS) return
     }
   }
 
@@ -373,18 +395,18 @@ export class RealCluster {
 
 let hosts = 0
 
-/** A loopback address that no other cluster has, also none of another process. */
-export function ownHost() {
+/** Returns a loopback address that is unique to one cluster, even across test processes. */
+export function allocateLoopbackHost() {
   return `127.${1 + ((process.pid >> 8) % 250)}.${process.pid & 255}.${1 + (hosts++ % 250)}`
 }
 
-/** Where a member's clients find it, as in the simulation. */
-export function portOf(name) {
+/** Returns a member's client port, which is the same as in the simulation. */
+export function clientPortOf(name) {
   return 2379 + (name === 'n1' ? 0 : Number(name.slice(1)) * 10_000)
 }
 
-/** What `/metrics` says of who leads; null when it does not answer. */
-async function beliefOf(endpoint) {
+/** Reads a member's leadership gauges from `/metrics`. Returns null if it does not respond. */
+async function fetchLeadershipMetrics(endpoint) {
   try {
     const page = await (
       await fetch(`http://${endpoint}/metrics`, { signal: AbortSignal.timeout(4000) })
@@ -398,22 +420,22 @@ async function beliefOf(endpoint) {
   }
 }
 
-/** Waits for a line's end; it is interrupted when that takes too long. */
-async function endOf({ child, ended }, most) {
-  const isOver = await Promise.race([ended.then(() => true), sleep(most, false, { ref: false })])
+/** Waits for a command to exit, and interrupts it after `timeoutMs`. */
+async function waitForExit({ child, ended }, timeoutMs) {
+  const isOver = await Promise.race([ended.then(() => true), sleep(timeoutMs, false, { ref: false })])
   if (isOver || child.exitCode !== null || child.signalCode !== null) return
   process.kill(-child.pid, 'SIGINT')
   await ended
 }
 
-async function statusOf(client) {
+async function fetchStatus(client) {
   try {
-    const answer = await fetch(`${client}/v3/maintenance/status`, {
+    const response = await fetch(`${client}/v3/maintenance/status`, {
       method: 'POST',
       body: '{}',
       signal: AbortSignal.timeout(500),
     })
-    const { header, leader = '0', raftAppliedIndex = '0' } = await answer.json()
+    const { header, leader = '0', raftAppliedIndex = '0' } = await response.json()
     return { id: header.member_id, leader, applied: raftAppliedIndex }
   } catch {
     return null

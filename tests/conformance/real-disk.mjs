@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /** Attaches `strace` to a process and returns the tracer. Throws if tracing is not permitted. */
-export async function attach(strace, pid, args) {
+export async function attachStrace(strace, pid, args) {
   const tracer = spawn(strace, [...args, '-p', String(pid)], { stdio: ['ignore', 'ignore', 'pipe'] })
   let output = ''
   await new Promise((resolve, reject) => {
@@ -14,8 +14,11 @@ export async function attach(strace, pid, args) {
   return tracer
 }
 
-/** The disk of a real server that takes its time: strace holds up each call that concerns its log. The server is as it was released. */
-export class HeldDisk {
+/**
+ * Simulates a slow disk for an unmodified etcd server, by using strace to delay system calls on its current WAL
+ * segment.
+ */
+export class DelayedDisk {
   #tracer
   #calls
 
@@ -24,22 +27,25 @@ export class HeldDisk {
     this.#calls = calls
   }
 
-  /** `calls`: `fdatasync,fsync`, or `write,pwrite64` when nothing shall reach the kernel meanwhile. Throws when strace may not trace. */
+  /**
+   * Starts delaying `calls` by `millis`: `fdatasync,fsync` by default, or `write,pwrite64` to keep the data from
+   * reaching the kernel. Throws if tracing is not permitted.
+   */
   static async hold(strace, pid, dataDir, millis, calls = 'fdatasync,fsync') {
     const dir = join(dataDir, 'member/wal')
     const newest = readdirSync(dir).findLast((name) => name.endsWith('.wal')) ?? ''
     const log = `${dataDir}.calls`
     const held = [`--trace=${calls}`, `--inject=${calls}:delay_enter=${millis * 1000}`, '--signal=none']
-    const tracer = await attach(strace, pid, ['-f', '-o', log, '-P', join(dir, newest), ...held])
-    return new HeldDisk(tracer, log)
+    const tracer = await attachStrace(strace, pid, ['-f', '-o', log, '-P', join(dir, newest), ...held])
+    return new DelayedDisk(tracer, log)
   }
 
-  /** A call that has begun takes all of its time, as in the simulation. */
+  /** Stops delaying, after letting a call in progress take its full time, as in the simulation. */
   async letGo() {
-    const told = () => readFileSync(this.#calls, 'utf8')
-    const before = told()
+    const readTrace = () => readFileSync(this.#calls, 'utf8')
+    const before = readTrace()
     const isHeld = before !== '' && !before.endsWith('\n')
-    while (isHeld && this.#tracer.exitCode === null && !this.#tracer.killed && told() === before)
+    while (isHeld && this.#tracer.exitCode === null && !this.#tracer.killed && readTrace() === before)
       await sleep(10)
     this.#tracer.kill()
   }

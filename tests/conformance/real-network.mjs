@@ -3,28 +3,28 @@ import { connect, createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /**
- * The network between real etcd servers: each listens behind a door of ours, so that directions can be cut and slowed down. As with
- * TCP, nobody connects through a cut, and what is sent into one waits until it is mended, or until one side gives the connection up.
+ * TCP proxies between real etcd servers that can cut or delay each direction of a link. No new connection succeeds
+ * across a cut link, and data on an existing one is buffered until the link is restored or either side disconnects.
  */
 export class RealNetwork {
-  /** Directions that are cut, `n1>n2`. */
+  /** The directions that are cut, each written as `n1>n2`. */
   cuts = new Set()
-  /** Milliseconds that a direction takes, by `n1>n2`. */
+  /** Added latency in milliseconds, keyed by direction (`n1>n2`). */
   latency = new Map()
   #lines = new Set()
   #doors = []
   #nameOf
 
-  /** `nameOf(id)`: the member with this id in hex, undefined when there is none. */
+  /** `nameOf` maps a hex member id to the member's name, or to undefined if it is unknown. */
   constructor(nameOf) {
     this.#nameOf = nameOf
   }
 
-  /** Whoever calls `port` reaches `to`, which listens at `behind`. */
-  async open(to, host, port, behind) {
-    const door = createServer((caller) => this.#join(caller, connect(behind, host), to))
-    await once(door.listen(port, host), 'listening')
-    this.#doors.push(door)
+  /** Starts a proxy on `port` for the member `to`, whose server listens on `targetPort`. */
+  async open(to, host, port, targetPort) {
+    const proxy = createServer((caller) => this.#join(caller, connect(targetPort, host), to))
+    await once(proxy.listen(port, host), 'listening')
+    this.#doors.push(proxy)
   }
 
   cut(cuts) {
@@ -32,26 +32,26 @@ export class RealNetwork {
     for (const line of this.#lines) line.flow()
   }
 
-  /** Its process is gone, and with it what it had under way. */
+  /** Closes all of a member's connections and discards their buffered data, as when its process exits. */
   drop(name) {
     for (const line of [...this.#lines]) if (line.from === name || line.to === name) line.end()
   }
 
   close() {
     for (const line of [...this.#lines]) line.end()
-    for (const door of this.#doors) door.close()
+    for (const proxy of this.#doors) proxy.close()
   }
 
   #join(caller, callee, to) {
-    let known
-    const there = this.#pump(caller, callee, (first) => {
-      if (known === undefined) {
-        known = this.#nameOf(/x-server-from: ([0-9a-f]+)/i.exec(first.toString('latin1'))?.[1])
-        if (this.cuts.has(`${known}>${to}`) || this.cuts.has(`${to}>${known}`)) end()
+    let callerName
+    const flushForward = this.#pump(caller, callee, (first) => {
+      if (callerName === undefined) {
+        callerName = this.#nameOf(/x-server-from: ([0-9a-f]+)/i.exec(first.toString('latin1'))?.[1])
+        if (this.cuts.has(`${callerName}>${to}`) || this.cuts.has(`${to}>${callerName}`)) end()
       }
-      return [known, to]
+      return [callerName, to]
     })
-    const back = this.#pump(callee, caller, () => [to, known])
+    const flushBackward = this.#pump(callee, caller, () => [to, callerName])
     const end = () => {
       caller.destroy()
       callee.destroy()
@@ -59,30 +59,33 @@ export class RealNetwork {
     }
     const line = {
       get from() {
-        return known
+        return callerName
       },
       to,
       end,
       flow: () => {
-        there()
-        back()
+        flushForward()
+        flushBackward()
       },
     }
     this.#lines.add(line)
     for (const socket of [caller, callee]) socket.on('error', end).on('close', end)
   }
 
-  /** Hands on what `source` says, unless its direction is cut; gives what does so again when that may have changed. */
+  /**
+   * Forwards data from `source` to `sink`, buffering it while that direction is cut. Returns a function to call when
+   * the cuts change.
+   */
   #pump(source, sink, directionOf) {
     const held = []
     /** @type {string[] | null} */
     let direction = null
-    let said = Promise.resolve()
+    let writes = Promise.resolve()
     const flow = () => {
-      // Who does not say its name only asks for a version.
+      // A caller that does not identify itself is only asking for the version, and is never cut off.
       if (direction !== null && this.cuts.has(direction.join('>'))) return
       const due = Date.now() + (this.latency.get(direction?.join('>')) ?? 0)
-      for (const bytes of held.splice(0)) said = said.then(() => say(sink, bytes, due))
+      for (const bytes of held.splice(0)) writes = writes.then(() => writeWhenDue(sink, bytes, due))
     }
     source.on('data', (bytes) => {
       direction = directionOf(bytes)
@@ -93,7 +96,7 @@ export class RealNetwork {
   }
 }
 
-async function say(sink, bytes, due) {
+async function writeWhenDue(sink, bytes, due) {
   const wait = due - Date.now()
   if (wait > 0) await sleep(wait)
   if (!sink.destroyed) sink.write(bytes)

@@ -2,15 +2,16 @@ import { closeSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-import { spawn } from './children.mjs'
+import { spawn } from './child-processes.mjs'
 
-const PATIENCE_MS = 120_000
+const READY_TIMEOUT_MS = 120_000
 
 /**
- * The environment for the programs of `build`: first on the PATH, and without the user's `ETCD*` variables.
+ * Returns the environment for running `build`'s programs: its folder first on the PATH, and none of the user's `ETCD*`
+ * variables.
  * @returns {NodeJS.ProcessEnv}
  */
-export function envOf(build) {
+export function createEtcdEnv(build) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('ETCD')))
   return { ...env, PATH: `${build.dir}:${env.PATH}`, ...(build.release === '3.4' && { ETCDCTL_API: '3' }) }
 }
@@ -37,7 +38,7 @@ export function startServer(build, dir, { name, client, peer }, flags = []) {
   ]
   const child = spawn(join(build.dir, 'etcd'), args, {
     cwd: dir,
-    env: envOf(build),
+    env: createEtcdEnv(build),
     stdio: ['ignore', log, log],
   })
   closeSync(log)
@@ -62,7 +63,7 @@ export function startServer(build, dir, { name, client, peer }, flags = []) {
  * @returns {Promise<{ exit: number, stdout: string, stderr: string }>}
  */
 export function runTool(build, [tool, ...args], { cwd = build.dir, stdin = '', timeout = 25_000 } = {}) {
-  const child = spawn(join(build.dir, tool), args, { cwd, env: envOf(build) })
+  const child = spawn(join(build.dir, tool), args, { cwd, env: createEtcdEnv(build) })
   const timer = setTimeout(() => child.kill(), timeout)
   const output = { stdout: '', stderr: '' }
   for (const name of ['stdout', 'stderr'])
@@ -77,7 +78,7 @@ export function runTool(build, [tool, ...args], { cwd = build.dir, stdin = '', t
 
 /** Repeats an etcdctl command until it succeeds, and returns its stdout. Throws if one of `servers` exits meanwhile. */
 export async function etcdctlWhenReady(build, servers, endpoint, ...args) {
-  const deadline = Date.now() + PATIENCE_MS
+  const deadline = Date.now() + READY_TIMEOUT_MS
   for (;;) {
     const { exit, stdout, stderr } = await runTool(build, ['etcdctl', `--endpoints=${endpoint}`, ...args])
     if (exit === 0) return stdout

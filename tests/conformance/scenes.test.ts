@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 
-import { PLAYED_FOR_REAL } from '../../src/model/story/played-for-real.ts'
-import { compareClusters, simulate } from './compare-clusters.mjs'
-import { need } from './install.ts'
-import { etcd, RELEASES } from './programs.ts'
+import { VERIFIED_RELEASES_BY_STORY } from '../../src/model/story/verified-releases.ts'
+import { compareClusters, simulateStory } from './compare-clusters.mjs'
+import { requireProgram } from './install.ts'
+import { realEtcd, RELEASES } from './programs.ts'
 import { playableScenes } from './real-scenes.mjs'
 
-/** All simulations run up front; see `simulate`. */
+/** One case per release and scene. All simulations run up front; see `simulateStory`. */
 const CASES = playableScenes(RELEASES).map(
-  ({ release, scene }) => [release, scene.name, scene, simulate(scene, release)] as const,
+  ({ release, scene }) => [release, scene.name, scene, simulateStory(scene, release)] as const,
 )
 
-test('every scene that the page says real servers have played is played here', () => {
-  const claimed = Object.entries(PLAYED_FOR_REAL).flatMap(([name, releases]) =>
+test('every scene that the app marks as verified on real servers is tested here', () => {
+  const claimed = Object.entries(VERIFIED_RELEASES_BY_STORY).flatMap(([name, releases]) =>
     releases.map((release) => `${name} ${release}`),
   )
   const played = CASES.map(([release, name]) => `${name} ${release}`)
@@ -20,11 +20,12 @@ test('every scene that the page says real servers have played is played here', (
 })
 
 test.concurrent.for(CASES)(
-  'etcd %s ends the scene %s as the simulation does',
+  'real etcd %s gives the same results as the simulation for the scene %s',
   async ([release, name, scene, ours], context) => {
-    const build = await need(context, etcd(release))
-    // The page claims that every line ends the same, including those that depend on a timed-out write.
-    const exact = PLAYED_FOR_REAL[name]?.includes(release) ?? false
+    const build = await requireProgram(context, realEtcd(release))
+    // For a verified scene, the app claims that every command has the same outcome, even those that depend on a
+    // timed-out write.
+    const exact = VERIFIED_RELEASES_BY_STORY[name]?.includes(release) ?? false
     const differs = await compareClusters(build, scene, ours, { exact })
     context.expect(differs, scene.script).toEqual([])
   },

@@ -1,5 +1,5 @@
 import { afterAll } from 'vitest'
 
-import { killChildren } from './children.mjs'
+import { killChildren } from './child-processes.mjs'
 
 afterAll(killChildren)

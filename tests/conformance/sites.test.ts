@@ -14,11 +14,17 @@ import { fileURLToPath } from 'node:url'
 import { inflateSync } from 'node:zlib'
 import { afterAll, describe, test, type TestContext } from 'vitest'
 
-import { markdownOf, runPage } from '../../e2e/docs-pages.ts'
+import { buildDocsMarkdown, runDocsPage } from '../../e2e/docs-pages.ts'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { serve } from '../../tools/serve.mjs'
 import { DOCS_PAGES } from '../docs-pages.ts'
-import { CACHE, lowerPriority, need, type Program, run } from './install.ts'
+import {
+  CACHE_DIR,
+  lowerPriority,
+  requireProgram,
+  type ExternalProgram,
+  runAtLowPriority,
+} from './install.ts'
 import { hugo, mkdocs, npmPackages, recentHugo } from './programs.ts'
 
 /**
@@ -32,19 +38,19 @@ delete process.env.NODE_ENV
 
 interface Site {
   readonly name: string
-  /** The generator, unless it is in the site's `package.json`. */
-  readonly program?: Program<string>
+  /** The site generator, unless it is a dependency in the site's `package.json`. */
+  readonly program?: ExternalProgram<string>
   readonly args: readonly string[]
   readonly out: string
   /** Where the generator expects static files, if it cannot read them from the package. */
   readonly assets?: string
-  /** Pages of etcd's documentation to add. At least `least` of their blocks must print the captured output. */
+  /** Pages of etcd's documentation to add. At least `minMatching` of their blocks must print the captured output. */
   readonly blocks?: {
     pages: readonly string[]
     folder: string
     under: string
     ending?: string
-    least?: number
+    minMatching?: number
   }
   /** Set if the home page embeds three clusters. */
   readonly embeds?: { chinese: string; feed?: string; darken: (page: Page) => Promise<void> }
@@ -90,7 +96,7 @@ const SITES: readonly Site[] = [
   },
   {
     name: 'Docsy',
-    blocks: { pages: Object.keys(DOCS_PAGES), folder: 'content/docs', under: 'docs/', least: 94 },
+    blocks: { pages: Object.keys(DOCS_PAGES), folder: 'content/docs', under: 'docs/', minMatching: 94 },
     program: recentHugo,
     args: ['--quiet', '--minify'],
     out: 'public',
@@ -112,7 +118,7 @@ afterAll(async () => {
   for (const cleanup of cleanups.reverse()) await cleanup()
 })
 
-const browser: Program<Browser> = {
+const browser: ExternalProgram<Browser> = {
   name: 'Chromium',
   remedy: 'install it and set CHROMIUM_PATH',
   async get() {
@@ -126,19 +132,21 @@ let released: Promise<unknown> | undefined
 
 describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
   let built: Promise<{ url: string; folder: string }> | undefined
-  /** Builds the site for the first test that needs it, and opens a blank page. */
+  /** Builds the site on first use, and opens a blank browser page. */
   const open = async (context: TestContext): Promise<{ url: string; folder: string; page: Page }> => {
     const fixture = join(root, 'tests/fixtures/sites', site.name.toLowerCase())
     const manifest = join(fixture, 'package.json')
-    const packages = existsSync(manifest) ? await need(context, npmPackages(site.name, manifest)) : null
-    const generator = site.program === undefined ? 'npx' : await need(context, site.program)
-    const launched = await need(context, browser)
+    const packages = existsSync(manifest)
+      ? await requireProgram(context, npmPackages(site.name, manifest))
+      : null
+    const generator = site.program === undefined ? 'npx' : await requireProgram(context, site.program)
+    const launched = await requireProgram(context, browser)
     const { url, folder } = await (built ??= buildSite(site, fixture, packages, generator))
     const page = await launched.newPage({ colorScheme: 'light', locale: 'en-US' })
     context.onTestFinished(() => page.close())
     page.setDefaultTimeout(120_000)
     await page.route(
-      (address) => !address.href.startsWith(url),
+      (requestUrl) => !requestUrl.href.startsWith(url),
       (route) => route.abort(),
     )
     return { url, folder, page }
@@ -150,24 +158,24 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
       const { url, page } = await open(context)
       let asCaptured = 0
       for (const name of blocks.pages) {
-        await page.goto(`${url}${blocks.under}${fileOf(name)}${blocks.ending ?? '/'}`)
-        const ran = await runPage(page, name)
+        await page.goto(`${url}${blocks.under}${pageFileName(name)}${blocks.ending ?? '/'}`)
+        const results = await runDocsPage(page, name)
         expect(
-          ran.filter(({ difference }) => difference !== ''),
+          results.filter(({ difference }) => difference !== ''),
           name,
         ).toEqual([])
-        asCaptured += ran.filter(({ outcome }) => outcome === 'as captured').length
+        asCaptured += results.filter(({ outcome }) => outcome === 'as captured').length
       }
-      expect(asCaptured).toBeGreaterThanOrEqual(blocks.least ?? 1)
+      expect(asCaptured).toBeGreaterThanOrEqual(blocks.minMatching ?? 1)
     })
 
   if (embeds === undefined) return
   const { chinese, feed, darken } = embeds
 
-  test('shows three clusters, which follow its dark mode', async (context) => {
+  test('shows three embeds that follow the site’s dark mode', async (context) => {
     const { url, page } = await open(context)
     await page.goto(url)
-    const frames = await clusters(page)
+    const frames = await startEmbeds(page)
     for (const frame of frames) {
       await expect(frame.locator('html')).toHaveAttribute('data-theme', 'paper')
       await expect(frame.locator('[data-member]')).toHaveCount(5)
@@ -176,29 +184,29 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     for (const frame of frames) await expect(frame.locator('html')).toHaveAttribute('data-theme', 'night')
   })
 
-  test('shows them in Chinese on its Chinese page, no wider than a phone', async (context) => {
+  test('shows the embeds in Chinese on its Chinese page, without overflowing a phone', async (context) => {
     const { url, page } = await open(context)
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto(url + chinese)
-    for (const frame of await clusters(page))
+    for (const frame of await startEmbeds(page))
       await expect(frame.locator('[data-said]')).toContainText(/[一-鿿]/)
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390)
   })
 
-  test('prints their pictures', async (context) => {
+  test('includes the posters when printed', async (context) => {
     const { url, page } = await open(context)
     await page.goto(url)
-    await clusters(page)
-    const printed = coloursOf(await page.pdf())
+    await startEmbeds(page)
+    const printed = extractFillColors(await page.pdf())
     for (const scene of ['first-election', 'two-leaders', 'write-path']) {
       const poster = readFileSync(`${root}dist/guide/en/${scene}-1.svg`, 'utf8')
-      const drawn = [...poster.matchAll(/ fill="(#\w{6})"/g)].map(([, colour = '']) => colour)
-      expect([...new Set(drawn)].filter((colour) => !printed.has(colour))).toEqual([])
+      const drawn = [...poster.matchAll(/ fill="(#\w{6})"/g)].map(([, color = '']) => color)
+      expect([...new Set(drawn)].filter((color) => !printed.has(color))).toEqual([])
     }
   })
 
   if (feed !== undefined)
-    test('has the picture and the caption in its feed', async (context) => {
+    test('includes the poster and the caption in its feed', async (context) => {
       const text = readFileSync(join((await open(context)).folder, feed), 'utf8')
       expect(text).toContain('https://docs.example/etcdscope/guide/en/two-leaders-1.svg')
       expect(text).toMatch(/The network is cut in two|A partition separates|An etcd cluster of 5/)
@@ -212,45 +220,52 @@ async function buildSite(
   packages: string | null,
   generator: string,
 ): Promise<{ url: string; folder: string }> {
-  await (released ??= run('npm', ['run', '-s', 'release'], { cwd: root }))
+  await (released ??= runAtLowPriority('npm', ['run', '-s', 'release'], { cwd: root }))
   const packed = readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
-  // On the cache's file system, so that the packages can be hard-linked.
-  mkdirSync(CACHE, { recursive: true })
-  const cwd = mkdtempSync(join(CACHE, 'site-'))
+  // Build on the cache's file system, so that the packages can be hard-linked.
+  mkdirSync(CACHE_DIR, { recursive: true })
+  const cwd = mkdtempSync(join(CACHE_DIR, 'site-'))
   cleanups.push(() => rmSync(cwd, { recursive: true, force: true }))
   cpSync(fixture, cwd, { recursive: true })
   if (packages === null) writeFileSync(join(cwd, 'package.json'), '{}')
   else {
-    await run('cp', ['-al', join(packages, 'node_modules'), cwd])
+    await runAtLowPriority('cp', ['-al', join(packages, 'node_modules'), cwd])
     cpSync(join(packages, 'package-lock.json'), join(cwd, 'package-lock.json'))
-    // npm would overwrite it through the link.
+    // npm would otherwise overwrite the cached copy through the hard link.
     rmSync(join(cwd, 'node_modules/.package-lock.json'))
   }
-  await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', `${root}release/${packed}`], {
-    cwd,
-  })
+  await runAtLowPriority(
+    'npm',
+    ['install', '--no-audit', '--no-fund', '--prefer-offline', `${root}release/${packed}`],
+    {
+      cwd,
+    },
+  )
   if (site.assets !== undefined)
     cpSync(join(cwd, 'node_modules/etcdscope/static'), join(cwd, site.assets), { recursive: true })
   const { pages = [], folder: content = '' } = site.blocks ?? {}
   mkdirSync(join(cwd, content), { recursive: true })
   for (const name of pages)
-    writeFileSync(join(cwd, content, `${fileOf(name)}.md`), markdownOf(name, process.env.ETCD_WEBSITE))
-  await run(generator, site.args, { cwd })
+    writeFileSync(
+      join(cwd, content, `${pageFileName(name)}.md`),
+      buildDocsMarkdown(name, process.env.ETCD_WEBSITE),
+    )
+  await runAtLowPriority(generator, site.args, { cwd })
   const folder = join(cwd, site.out)
   const served = await serve({ root: folder })
   cleanups.push(() => served.close())
   return { url: served.url, folder }
 }
 
-function fileOf(page: string): string {
+function pageFileName(page: string): string {
   return page.replaceAll('/', '-')
 }
 
-/** Every cluster of the page, once somebody wanted to play with it. */
-async function clusters(page: Page): Promise<FrameLocator[]> {
+/** Starts every embed on the page and returns their frames. */
+async function startEmbeds(page: Page): Promise<FrameLocator[]> {
   const frames: FrameLocator[] = []
   for (const element of await page.locator('etcd-scope').all()) {
-    // Its picture and its sentence are there before.
+    // The cover shows its caption before the embed is started.
     await expect(element).toContainText(/\p{L}.*[.。？?]/u)
     await element.getByRole('button').click()
     const frame = element.locator('iframe').contentFrame()
@@ -262,7 +277,7 @@ async function clusters(page: Page): Promise<FrameLocator[]> {
 }
 
 /** Returns the fill colors of a PDF's shapes, as `#rrggbb`. */
-function coloursOf(pdf: Buffer): Set<string> {
+function extractFillColors(pdf: Buffer): Set<string> {
   const text = pdf.toString('latin1')
   const found = new Set<string>()
   for (const { index, 0: begins } of text.matchAll(/stream\r?\n/g)) {

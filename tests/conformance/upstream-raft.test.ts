@@ -2,14 +2,17 @@ import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { diffOf, textFiles } from '../support/raft-transcript/script-files.ts'
+import { runScriptAndDiff, listScriptFiles } from '../support/raft-transcript/script-files.ts'
 
-/** The Raft library's own test scripts are not ours to copy, so they are read from beside the checkout. */
+/**
+ * Folder of the Raft library's own test scripts. They are not copied into this repository, so they are read from beside
+ * the checkout.
+ */
 const SCRIPTS = fileURLToPath(new URL('../../../shared/fixtures/raft/', import.meta.url))
 
 if (existsSync(SCRIPTS))
-  test.each(textFiles(SCRIPTS))('%s produces the output of the Raft library', (file) => {
-    expect(diffOf(SCRIPTS + file)).toBe('')
+  test.each(listScriptFiles(SCRIPTS))('%s produces the output of the Raft library', (file) => {
+    expect(runScriptAndDiff(SCRIPTS + file)).toBe('')
   })
 else
   test("upstream's Raft scripts", ({ skip }) => {

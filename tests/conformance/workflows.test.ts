@@ -6,24 +6,24 @@ import { fileURLToPath } from 'node:url'
 import { strToU8, zipSync } from 'fflate'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { need, run } from './install.ts'
-import { actionlint, system } from './programs.ts'
+import { requireProgram, runAtLowPriority } from './install.ts'
+import { actionlint, systemProgram } from './programs.ts'
 
-/** The step of the Pages workflow that lays out the site, run as it stands. Only `gh` is a stand-in: a folder for each tag. */
+/** Runs the Pages workflow's site assembly step unmodified, with a fake `gh` that serves one folder per tag. */
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const workflow = readFileSync(join(root, '.github/workflows/pages.yml'), 'utf8')
 const [, step = ''] = /- name: Make the site\n {8}run: \|\n((?: {10}.*\n)+)/.exec(workflow) ?? []
-const place = mkdtempSync(join(tmpdir(), 'etcdscope-pages-'))
+const workDir = mkdtempSync(join(tmpdir(), 'etcdscope-pages-'))
 const put = (file: string, data: string | Uint8Array, mode = 0o644): void => {
-  mkdirSync(join(place, file, '..'), { recursive: true })
-  writeFileSync(join(place, file), data, { mode })
+  mkdirSync(join(workDir, file, '..'), { recursive: true })
+  writeFileSync(join(workDir, file), data, { mode })
 }
 const zipOf = (version: string, page: string): Uint8Array =>
   zipSync({ [`etcdscope-${version}/index.html`]: strToU8(page) })
 const runStep = (): void => {
-  const PATH = `${join(place, 'bin')}${delimiter}${process.env.PATH ?? ''}`
-  execFileSync('bash', ['-e', '-c', step], { cwd: place, env: { ...process.env, PATH }, stdio: 'pipe' })
+  const PATH = `${join(workDir, 'bin')}${delimiter}${process.env.PATH ?? ''}`
+  execFileSync('bash', ['-e', '-c', step], { cwd: workDir, env: { ...process.env, PATH }, stdio: 'pipe' })
 }
 
 beforeAll(() => {
@@ -34,11 +34,11 @@ beforeAll(() => {
   put('tags/v0.1.0/etcdscope-0.1.0.zip', zipOf('0.1.0', 'the first'))
   put('tags/v0.2.0/etcdscope-0.2.0.zip', zipOf('0.2.0', 'the second'))
 })
-afterAll(() => rmSync(place, { recursive: true }))
+afterAll(() => rmSync(workDir, { recursive: true }))
 
-test('a new version leaves the folders of all earlier ones', async (context) => {
-  await need(context, system('bash'))
-  await need(context, system('unzip'))
+test('publishing a new version keeps the folders of all earlier versions', async (context) => {
+  await requireProgram(context, systemProgram('bash'))
+  await requireProgram(context, systemProgram('unzip'))
   put(
     'bin/gh',
     '#!/bin/sh\ncase $2 in\nlist) ls tags ;;\ndownload) cp tags/"$3"/*.zip site/ ;;\nesac\n',
@@ -46,14 +46,14 @@ test('a new version leaves the folders of all earlier ones', async (context) => 
   )
   runStep()
   const pages = ['.', 'etcdscope-0.3.0', 'etcdscope-0.2.0', 'etcdscope-0.1.0'].map((folder) =>
-    readFileSync(join(place, 'site', folder, 'index.html'), 'utf8'),
+    readFileSync(join(workDir, 'site', folder, 'index.html'), 'utf8'),
   )
   expect(pages).toEqual(['the third', 'the third', 'the second', 'the first'])
 })
 
-test('where the earlier versions cannot be had, nothing is published without them', async (context) => {
-  await need(context, system('bash'))
-  rmSync(join(place, 'site'), { recursive: true, force: true })
+test('the step fails if the earlier versions cannot be downloaded', async (context) => {
+  await requireProgram(context, systemProgram('bash'))
+  rmSync(join(workDir, 'site'), { recursive: true, force: true })
   put('bin/gh', '#!/bin/sh\nexit 1\n', 0o755)
   expect(runStep).toThrow(/Command failed/)
 })
@@ -63,8 +63,8 @@ test('nothing is published before the tests have passed', () => {
   expect(workflow).toMatch(/\n {2}publish:\n {4}needs: test\n/)
 })
 
-test('actionlint finds no mistake in a workflow', async (context) => {
+test('actionlint reports no errors in the workflows', async (context) => {
   const files = readdirSync(join(root, '.github/workflows')).map((file) => `.github/workflows/${file}`)
   expect(files).toContain('.github/workflows/test.yml')
-  expect(await run(await need(context, actionlint), files, { cwd: root })).toBe('')
+  expect(await runAtLowPriority(await requireProgram(context, actionlint), files, { cwd: root })).toBe('')
 })

@@ -6,7 +6,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
-import { closingLine, countVitest, exitCodeOf, sum } from './test-counts.mjs'
+import { formatSummaryLine, countVitest, exitCodeOf, sumCounts } from './test-counts.mjs'
 
 /**
  * Runs the randomized unit tests on fresh seeds.
@@ -34,12 +34,12 @@ if (![values.seed, values.scale].every((text) => /^[1-9]\d*$/.test(text))) {
 const results = values.merge ? positionals.map(readJson) : [explore(values.seed, values.scale, positionals)]
 if (values.out !== undefined) writeFileSync(values.out, JSON.stringify(results[0]))
 for (const { seed, scale, counts, failures } of results) {
-  console.log(`seed ${seed}, scale ${scale}: ${closingLine(counts)}`)
+  console.log(`seed ${seed}, scale ${scale}: ${formatSummaryLine(counts)}`)
   for (const { file, title } of failures)
     console.log(`  ${title}\n    npm run fuzz -- --seed ${seed} --scale ${scale} ${file}`)
 }
-const total = sum(results.map(({ counts }) => counts))
-console.log(closingLine(total))
+const total = sumCounts(results.map(({ counts }) => counts))
+console.log(formatSummaryLine(total))
 process.exitCode = exitCodeOf(total, true)
 
 function explore(seed, scale, filters) {

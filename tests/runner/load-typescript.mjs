@@ -4,8 +4,9 @@ import { register } from 'node:module'
 import { isMainThread } from 'node:worker_threads'
 
 /**
- * Lets Node itself import TypeScript, which Node 20 cannot (`--import` this file). Vitest would turn every use of an imported
- * name into a call of a getter, and the engine would take twice as long. So `vite.config.ts` leaves the engine to Node.
+ * Lets Node import TypeScript directly, which Node 20 cannot do on its own (pass this file to `--import`). Vitest turns
+ * every use of an imported name into a getter call, which makes the engine twice as slow, so `vite.config.ts` leaves
+ * the engine to Node.
  */
 if (isMainThread) register(import.meta.url)
 

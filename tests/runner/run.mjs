@@ -4,7 +4,14 @@ import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import { findBrowser } from '../../tools/find-browser.mjs'
-import { closingLine, countPlaywright, countVitest, exitCodeOf, NO_TESTS, sum } from './test-counts.mjs'
+import {
+  formatSummaryLine,
+  countPlaywright,
+  countVitest,
+  exitCodeOf,
+  NO_TESTS,
+  sumCounts,
+} from './test-counts.mjs'
 
 /**
  * Runs a suite or a single stage: `node tests/runner/run.mjs NAME [ARGUMENT…]`. A stage passes further arguments, such as a file filter, to
@@ -51,10 +58,10 @@ for (const stage of SUITES[name] ?? [name]) {
 }
 console.log()
 for (const { stage, counts, seconds } of rows)
-  console.log(`${stage.padEnd(12)}${String(seconds).padStart(5)} s   ${closingLine(counts)}`)
-const total = sum(rows.map(({ counts }) => counts))
+  console.log(`${stage.padEnd(12)}${String(seconds).padStart(5)} s   ${formatSummaryLine(counts)}`)
+const total = sumCounts(rows.map(({ counts }) => counts))
 if (total.notRun > 0) console.log(`Not run: upstream's Raft scripts, which are not on this machine.`)
-console.log(`\n${closingLine(total, name === 'ci' || name === 'conformance')}`)
+console.log(`\n${formatSummaryLine(total, name === 'ci' || name === 'conformance')}`)
 process.exitCode = exitCodeOf(total, Boolean(process.env.CI))
 
 function succeeds(program, args, env = {}) {

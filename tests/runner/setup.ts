@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 
-import { LANGS } from '../../src/web/i18n/catalogue.ts'
-import { loadTexts } from '../../src/web/i18n/texts.ts'
+import { LANGS } from '../../src/web/i18n/catalog.ts'
+import { loadTranslations } from '../../src/web/i18n/translator.ts'
 import { FIRST_SEED, FUZZ_SCALE } from '../support/seeds.ts'
 
 fc.configureGlobal({ seed: FIRST_SEED, numRuns: 100 * FUZZ_SCALE })
 
-/** Tests speak every language at once; a page loads the one that it shows. */
-await Promise.all(LANGS.map(loadTexts))
+/** Load all languages up front. A page loads only the one that it shows. */
+await Promise.all(LANGS.map(loadTranslations))

@@ -31,14 +31,14 @@ export function countPlaywright({ stats: { expected, unexpected, flaky, skipped 
 }
 
 /** @param {readonly Counts[]} all */
-export function sum(all) {
+export function sumCounts(all) {
   const total = { ...NO_TESTS }
   for (const counts of all) for (const key of Object.keys(total)) total[key] += counts[key]
   return total
 }
 
 /** `N passed, N failed`, followed by `, N skipped` if any test was skipped or `alwaysSkips` is set. */
-export function closingLine({ passed, failed, skipped }, alwaysSkips = false) {
+export function formatSummaryLine({ passed, failed, skipped }, alwaysSkips = false) {
   return `${passed} passed, ${failed} failed${skipped > 0 || alwaysSkips ? `, ${skipped} skipped` : ''}`
 }
 

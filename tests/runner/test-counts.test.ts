@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { closingLine, countPlaywright, countVitest, exitCodeOf, sum } from './test-counts.mjs'
+import { formatSummaryLine, countPlaywright, countVitest, exitCodeOf, sumCounts } from './test-counts.mjs'
 
 const file = (name: string, status: string, ...statuses: readonly string[]) => ({
   name,
@@ -9,11 +9,11 @@ const file = (name: string, status: string, ...statuses: readonly string[]) => (
 })
 
 test('a skipped test is counted, and fails the run in CI only', () => {
-  const counts = sum([
+  const counts = sumCounts([
     countVitest({ testResults: [file('a.test.ts', 'passed', 'passed', 'skipped', 'todo')] }),
     countPlaywright({ stats: { expected: 2, unexpected: 0, flaky: 0, skipped: 1 } }),
   ])
-  expect(closingLine(counts)).toBe('3 passed, 0 failed, 3 skipped')
+  expect(formatSummaryLine(counts)).toBe('3 passed, 0 failed, 3 skipped')
   expect([exitCodeOf(counts, false), exitCodeOf(counts, true)]).toEqual([0, 1])
 })
 
@@ -27,5 +27,5 @@ test('only upstream’s Raft scripts may be absent in CI', () => {
 test('a file that fails to load, a flaky test and an empty run all fail', () => {
   expect(countVitest({ testResults: [file('a.test.ts', 'failed')] }).failed).toBe(1)
   expect(countPlaywright({ stats: { expected: 1, unexpected: 0, flaky: 1, skipped: 0 } }).failed).toBe(1)
-  expect(exitCodeOf(sum([]), false)).toBe(1)
+  expect(exitCodeOf(sumCounts([]), false)).toBe(1)
 })

@@ -1,5 +1,5 @@
 import { runAsProcess, runProgram, type CommandSpec } from '../../src/node/cli/program.ts'
-import type { Io } from '../../src/node/cli/io.ts'
+import type { CommandIo } from '../../src/node/cli/io.ts'
 import { etcdctlTranscript } from './etcdctl-transcript/etcdctl-transcript.ts'
 import { raftTranscript } from './raft-transcript/raft-transcript.ts'
 import { whyFuzzCommand } from './why-fuzz/why-fuzz.ts'
@@ -40,7 +40,7 @@ const COMMANDS: readonly CommandSpec[] = [
 ]
 
 /** Runs one of the test tools. Returns the exit code: 0, 1 when a check failed, 2 for bad usage. */
-export function devtool(argv: readonly string[], io: Io): Promise<number> {
+export function devtool(argv: readonly string[], io: CommandIo): Promise<number> {
   return runProgram(
     { name: 'devtool', description: 'Test tools of etcdscope.', commands: COMMANDS },
     argv,

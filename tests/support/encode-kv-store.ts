@@ -1,7 +1,7 @@
 import type { ByteWriter } from '../../src/base/byte-writer.ts'
 import type { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 
-/** Canonical bytes of a store, for tests: equal bytes are equal stores. */
+/** Writes a canonical encoding of a store, for tests: two stores are equal exactly when their bytes are. */
 export function encodeKvStore(store: KvStore, out: ByteWriter): void {
   const rows = store['rows']
   out

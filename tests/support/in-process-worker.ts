@@ -1,47 +1,47 @@
-import type { WorkerReport, ToWorker } from '../../src/model/protocol/messages.ts'
-import { Host } from '../../src/worker/host.ts'
+import type { WorkerMessage, WorkerRequest } from '../../src/model/protocol/messages.ts'
+import { WorkerHost } from '../../src/worker/host.ts'
 
 type Listener = (event: { readonly data: unknown; preventDefault(): void; readonly message: string }) => void
 
-/** A worker in this very thread, for Node: records are copied at the border as a real worker's are. */
+/** A worker that runs on the current thread, for tests in Node. Messages are cloned, as they are for a real worker. */
 export interface InProcessWorker {
   readonly worker: Worker
-  /** As if the thread had died. */
-  die(message: string): void
+  /** Simulates a crash of the worker thread. */
+  crash(message: string): void
 }
 
-/** What `createSession` takes as `spawn`. */
+/** Spawns an in-process worker. Pass it to `createSession` as `spawn`. */
 export function spawnInProcess(): Promise<Worker> {
-  return Promise.resolve(inProcessWorker().worker)
+  return Promise.resolve(createInProcessWorker().worker)
 }
 
-export function inProcessWorker(): InProcessWorker {
+export function createInProcessWorker(): InProcessWorker {
   const listeners = new Map<string, Set<Listener>>()
   let alive = true
-  const tell = (kind: string, data: unknown, message = ''): void => {
+  const dispatch = (kind: string, data: unknown, message = ''): void => {
     for (const listener of listeners.get(kind) ?? [])
       listener({ data, message, preventDefault: () => undefined })
   }
-  const soon = (go: () => void): void => void Promise.resolve().then(() => (alive ? go() : undefined))
-  const host = new Host({
-    post: (report: WorkerReport) => {
+  const defer = (go: () => void): void => void Promise.resolve().then(() => (alive ? go() : undefined))
+  const host = new WorkerHost({
+    post: (report: WorkerMessage) => {
       const copy = structuredClone(report)
-      soon(() => tell('message', copy))
+      defer(() => dispatch('message', copy))
     },
-    later: soon,
-    parts: {
-      line: () => import('../../src/worker/line.ts'),
-      lens: async () => (await import('../../src/worker/panels/answer-lens.ts')).answerLens,
+    defer,
+    chunks: {
+      line: () => import('../../src/worker/run-line.ts'),
+      lens: async () => (await import('../../src/worker/panels/handle-panel-query.ts')).handlePanelQuery,
       promises: async () => (await import('../../src/sim/cluster/checkers/index.ts')).CHECKERS,
-      inspect: async () => (await import('../../src/worker/inspect/inspect-part.ts')).inspectFiles,
-      guide: async () => (await import('../../src/worker/guide/answer-guide.ts')).answerGuide,
-      dirs: async () => (await import('../../src/worker/inspect/inspect-part.ts')).refusesDataDirs,
+      inspect: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).handleInspectRequest,
+      guide: async () => (await import('../../src/worker/guide/handle-guide-request.ts')).handleGuideRequest,
+      dirs: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).validateDataDirs,
     },
   })
   const worker = {
-    postMessage: (message: ToWorker) => {
+    postMessage: (message: WorkerRequest) => {
       const copy = structuredClone(message)
-      soon(() => host.take(copy))
+      defer(() => host.handleMessage(copy))
     },
     addEventListener: (kind: string, listener: Listener) => {
       listeners.set(kind, (listeners.get(kind) ?? new Set()).add(listener))
@@ -55,8 +55,8 @@ export function inProcessWorker(): InProcessWorker {
   }
   return {
     worker: worker as unknown as Worker,
-    die: (message) => {
-      tell('error', null, message)
+    crash: (message) => {
+      dispatch('error', null, message)
       alive = false
     },
   }

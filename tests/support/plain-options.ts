@@ -1,7 +1,7 @@
 import type { RaftConfig } from '../../src/etcd/raft/config.ts'
 
-/** A node as the library's own tests make it: nothing optional is on. */
-export const PLAIN_OPTIONS: Omit<RaftConfig, 'id' | 'storage' | 'rng' | 'applied'> = {
+/** Raft options as in etcd-io/raft's own tests, with all optional features off. */
+export const BASE_RAFT_OPTIONS: Omit<RaftConfig, 'id' | 'storage' | 'rng' | 'applied'> = {
   electionTick: 10,
   heartbeatTick: 1,
   asyncStorageWrites: false,

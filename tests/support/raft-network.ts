@@ -1,6 +1,6 @@
 import { assert, defined } from '../../src/base/assert.ts'
-import { textOf, utf8 } from '../../src/base/bytes.ts'
-import { bigintOf, id64 } from '../../src/base/id64.ts'
+import { decodeUtf8, encodeUtf8 } from '../../src/base/bytes.ts'
+import { idToBigint, id64 } from '../../src/base/id64.ts'
 import { Rng } from '../../src/base/rng.ts'
 import {
   type ConfChangeType,
@@ -8,11 +8,11 @@ import {
   type ConfState,
   type Entry,
   type Message,
-  message,
+  createMessage,
   type MessageType,
 } from '../../src/model/pb/raftpb.ts'
-import { confChangeIn } from '../../src/etcd/raft/confchange/conf-change-v2.ts'
-import { PLAIN_OPTIONS } from './plain-options.ts'
+import { confChangeFromEntry } from '../../src/etcd/raft/confchange/conf-change-v2.ts'
+import { BASE_RAFT_OPTIONS } from './plain-options.ts'
 import {
   type ProposeResult,
   type RaftConfig,
@@ -21,9 +21,9 @@ import {
 } from '../../src/etcd/raft/raw-node.ts'
 import { EMPTY_CONF_STATE, MemoryStorage } from '../../src/etcd/raft/storage.ts'
 
-/** For tests: nodes 1, 2, 3, … and a network between them that does what it is told. */
+/** Test harness with Raft nodes 1, 2, 3, … connected by a scriptable network. */
 
-/** How a node starts: the terms of its log from index 1 on (the first is a snapshot), and what it had promised. */
+/** A node's initial state: the terms of its log from index 1 (the first is a snapshot), and its hard state. */
 export interface NodeStart {
   readonly log?: readonly number[]
   readonly term?: number
@@ -31,22 +31,25 @@ export interface NodeStart {
   readonly commit?: number
 }
 
-export interface NetworkPlan {
+export interface NetworkOptions {
   readonly voters: number
-  /** By number; the others start with an empty log of term 1. */
+  /** Initial states by node number. Other nodes start with an empty log in term 1. */
   readonly start?: Readonly<Record<number, NodeStart>>
   readonly options?: Partial<RaftConfig>
 }
 
-export function network(plan: NetworkPlan): RaftNetwork {
+export function createRaftNetwork(plan: NetworkOptions): RaftNetwork {
   const net = new RaftNetwork(plan.options ?? {})
   const voters = Array.from({ length: plan.voters }, (_, i) => id64(i + 1))
   for (let n = 1; n <= plan.voters; n++) net.add(n, { ...EMPTY_CONF_STATE, voters }, plan.start?.[n] ?? {})
   return net
 }
 
-/** `['v4', 'l2', 'r1']` in one step, or through a joint configuration. */
-export function change(
+/**
+ * Builds a conf change from words such as `['v4', 'l2', 'r1']` (add voter, add learner, remove), applied directly or
+ * through a joint configuration.
+ */
+export function confChangeFromWords(
   words: readonly string[],
   transition: ConfChangeV2['transition'] = 'ConfChangeTransitionAuto',
 ): ConfChangeV2 {
@@ -62,19 +65,22 @@ export function change(
   return { transition, changes, context: null }
 }
 
-export const EXPLICIT: ConfChangeV2['transition'] = 'ConfChangeTransitionJointExplicit'
+export const JOINT_EXPLICIT: ConfChangeV2['transition'] = 'ConfChangeTransitionJointExplicit'
 
-/** Messages are kept in order until they are delivered; a node's Readys are dealt with synchronously. */
+/**
+ * An in-memory network of Raft nodes. Messages are queued in order until delivered, and each node's Ready is handled
+ * synchronously.
+ */
 export class RaftNetwork {
   private readonly nodes = new Map<number, RawNode>()
   private readonly appliedBy = new Map<number, Entry[]>()
-  /** What is under way. */
+  /** Messages in flight. */
   queue: Message[] = []
-  /** Everything that was ever sent. */
+  /** Every message sent so far. */
   readonly sent: Message[] = []
-  /** Read states that came out, by node. */
+  /** The read states that the nodes have emitted. */
   readonly reads: { node: number; index: number; context: string }[] = []
-  private loses: (m: Message) => boolean = () => false
+  private shouldDrop: (m: Message) => boolean = () => false
 
   constructor(private readonly options: Partial<RaftConfig>) {}
 
@@ -98,14 +104,14 @@ export class RaftNetwork {
     return this.numbers.filter((n) => this.role(n) === 'leader')
   }
 
-  /** Texts of what the node's state machine was given. */
+  /** Returns the payloads that a node has applied, as text. */
   applied(n: number): readonly string[] {
     return (this.appliedBy.get(n) ?? [])
       .filter(({ type, data }) => type === 'EntryNormal' && data !== null)
-      .map(({ data }) => textOf(data ?? new Uint8Array(0)))
+      .map(({ data }) => decodeUtf8(data ?? new Uint8Array(0)))
   }
 
-  /** Terms of the node's stored entries, from its first index on. */
+  /** Returns the terms of a node's stored entries, from its first index on. */
   terms(n: number): readonly number[] {
     const { storage } = this.node(n)
     const entries = storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity)
@@ -119,7 +125,12 @@ export class RaftNetwork {
     if (!empty) storage.applySnapshot({ data: null, metadata: { confState, index: 1, term: 1 } })
     const terms = start.log ?? [1]
     const entries = terms.map((term, i): Entry => {
-      return { type: 'EntryNormal', term, index: i + 1, data: i === 0 ? null : utf8(`${term}.${i + 1}`) }
+      return {
+        type: 'EntryNormal',
+        term,
+        index: i + 1,
+        data: i === 0 ? null : encodeUtf8(`${term}.${i + 1}`),
+      }
     })
     if (!empty) storage.append(entries.slice(1))
     const term = start.term ?? (empty ? 0 : (terms.at(-1) ?? 0))
@@ -127,12 +138,12 @@ export class RaftNetwork {
     this.start(n, storage)
   }
 
-  /** A node that knows nobody yet. */
+  /** Adds a node with an empty configuration. */
   join(n: number): void {
     this.add(n, EMPTY_CONF_STATE)
   }
 
-  /** It starts again from what it has stored, and applies anew. */
+  /** Restarts a node from its storage, so that it applies its entries again. */
   restart(n: number): void {
     this.start(n, this.node(n).storage.clone())
   }
@@ -141,43 +152,43 @@ export class RaftNetwork {
     const id = id64(n)
     const rng = Rng.fromSeed(1).fork(id)
     const applied = storage.firstIndex() - 1
-    this.nodes.set(n, new RawNode({ ...PLAIN_OPTIONS, ...this.options, id, storage, rng, applied }))
+    this.nodes.set(n, new RawNode({ ...BASE_RAFT_OPTIONS, ...this.options, id, storage, rng, applied }))
     this.appliedBy.set(n, [])
   }
 
   propose(n: number, text: string): ProposeResult {
-    return this.node(n).propose(utf8(text))
+    return this.node(n).propose(encodeUtf8(text))
   }
 
-  /** From now on these messages are lost. */
-  lose(loses: (m: Message) => boolean): void {
-    this.loses = loses
+  /** Drops all messages that match the predicate from now on. */
+  dropWhere(shouldDrop: (m: Message) => boolean): void {
+    this.shouldDrop = shouldDrop
   }
 
-  /** Nothing reaches these and nothing leaves them. */
+  /** Drops all messages to and from these nodes. */
   isolate(...alone: readonly number[]): void {
     const ids = alone.map((n) => id64(n))
-    this.lose(
+    this.dropWhere(
       ({ from, to }) => ids.includes(from) !== ids.includes(to) || (ids.includes(from) && from !== to),
     )
   }
 
-  /** Two groups that do not hear each other. */
-  split(group: readonly number[]): void {
+  /** Partitions `group` from the other nodes. */
+  partition(group: readonly number[]): void {
     const ids = group.map((n) => id64(n))
-    this.lose(({ from, to }) => ids.includes(from) !== ids.includes(to))
+    this.dropWhere(({ from, to }) => ids.includes(from) !== ids.includes(to))
   }
 
   heal(): void {
-    this.lose(() => false)
+    this.dropWhere(() => false)
   }
 
   tick(n: number, times = 1): void {
     for (let i = 0; i < times; i++) this.node(n).tick()
   }
 
-  /** Writes, applies and sends what the node has to; gives what it sent, which is under way then. */
-  handle(n: number): readonly Message[] {
+  /** Handles a node's Readys: persists, applies and queues its messages. Returns the messages that it sent. */
+  handleReady(n: number): readonly Message[] {
     const node = this.node(n)
     const sent: Message[] = []
     while (node.hasReady()) {
@@ -187,58 +198,62 @@ export class RaftNetwork {
       node.storage.append(rd.entries)
       for (const entry of rd.committedEntries) this.apply(n, entry)
       for (const { index, requestCtx } of rd.readStates)
-        this.reads.push({ node: n, index, context: textOf(requestCtx) })
+        this.reads.push({ node: n, index, context: decodeUtf8(requestCtx) })
       sent.push(...rd.messages)
       node.advance(rd)
     }
     node.drainEvents()
-    this.queue.push(...sent.filter((m) => !this.loses(m)))
+    this.queue.push(...sent.filter((m) => !this.shouldDrop(m)))
     this.sent.push(...sent)
     return sent
   }
 
-  /** One round: everyone deals with what it has, then everything under way arrives. */
+  /** Runs one round: every node handles its Readys, then all queued messages are delivered. */
   round(): void {
-    for (const n of this.numbers) this.handle(n)
-    const arriving = this.queue.filter((m) => !this.loses(m))
+    for (const n of this.numbers) this.handleReady(n)
+    const arriving = this.queue.filter((m) => !this.shouldDrop(m))
     this.queue = []
-    for (const m of arriving) this.nodes.get(numberOf(m.to))?.step(m)
+    for (const m of arriving) this.nodes.get(nodeNumberOf(m.to))?.step(m)
   }
 
-  /** Until nobody has anything to do. */
+  /** Runs rounds until no node has a Ready and no message is in flight. */
   settle(): void {
     do this.round()
     while (this.queue.length > 0 || [...this.nodes.values()].some((node) => node.hasReady()))
   }
 
-  /** Campaigns and settles. */
+  /** Makes a node campaign, and runs until the network is idle. */
   elect(n: number): void {
     this.node(n).campaign()
     this.settle()
   }
 
-  /** A tick for everyone and all that follows from it, again and again. */
-  pass(ticks: number): void {
+  /** Ticks every node and runs until the network is idle, `ticks` times. */
+  runTicks(ticks: number): void {
     for (let i = 0; i < ticks; i++) {
       for (const n of this.numbers) this.tick(n)
       this.settle()
     }
   }
 
-  /** Gives a node a message, and what it answers. */
-  ask(to: number, type: MessageType, fields: Partial<Message> & { readonly by: number }): readonly Message[] {
+  /** Delivers a message to a node, and returns the messages that it sends in response. */
+  deliver(
+    to: number,
+    type: MessageType,
+    fields: Partial<Message> & { readonly by: number },
+  ): readonly Message[] {
     const { by, ...rest } = fields
-    this.handle(to)
-    this.node(to).step(message(type, { to: id64(to), from: id64(by), ...rest }))
-    return this.handle(to)
+    this.handleReady(to)
+    this.node(to).step(createMessage(type, { to: id64(to), from: id64(by), ...rest }))
+    return this.handleReady(to)
   }
 
   private apply(n: number, entry: Entry): void {
     const node = this.node(n)
     this.appliedBy.get(n)?.push(entry)
-    const conf = confChangeIn(entry)
+    const conf = confChangeFromEntry(entry)
     const confState = conf === null ? null : node.applyConfChange(conf)
-    // What a leader would send is what it has applied.
+    // Keep the snapshot that a leader would send up to date with what it has applied.
     const former = node.storage.snapshot().metadata.confState
     node.storage.setSnapshotToSend({
       data: null,
@@ -247,6 +262,6 @@ export class RaftNetwork {
   }
 }
 
-export function numberOf(id: Message['to']): number {
-  return Number(bigintOf(id))
+export function nodeNumberOf(id: Message['to']): number {
+  return Number(idToBigint(id))
 }

@@ -3,21 +3,21 @@ import { Rng } from '../../src/base/rng.ts'
 import { defaultConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import type { Input, Name } from '../../src/model/input/input.ts'
-import { endOf } from '../../src/model/position.ts'
+import { endOfInstant } from '../../src/model/position.ts'
 import type { RecordedInput, Recording } from '../../src/model/recording/recording.ts'
-import type { TraceKind, TraceOf } from '../../src/model/events/trace.ts'
+import type { TraceKind, TraceEventOf } from '../../src/model/events/trace.ts'
 import { CheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
 import { CHECKERS, type Checker, type Violation } from '../../src/sim/cluster/checkers/index.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 
-/** For tests of this folder: runs to look at, in few words. */
+/** Creates a simulated cluster for tests, with the default config plus `changes`. */
 
-export function cluster(members = 3, seed = 1, changes: Partial<ClusterConfig> = {}): Simulation {
+export function createCluster(members = 3, seed = 1, changes: Partial<ClusterConfig> = {}): Simulation {
   return Simulation.create(seed, { ...defaultConfig(members, changes.release), ...changes })
 }
 
-export function recording(
+export function createRecording(
   inputs: readonly RecordedInput[],
   members = 5,
   seed = 1,
@@ -36,56 +36,65 @@ export function runFor(sim: Simulation, seconds: number): void {
   runTo(sim, sim.pos.at / 1_000_000 + seconds)
 }
 
-/** Steps until `done` holds; fails after `seconds`. */
+/** Steps the simulation until `done` returns true. Throws after `seconds` of simulated time. */
 export function runUntil(sim: Simulation, done: () => boolean, seconds = 20): void {
   const end = sim.pos.at + seconds * 1_000_000
   while (!done()) {
-    if ((sim.nextAt() ?? Infinity) > end) throw new Error(`did not come true within ${seconds} s`)
+    if ((sim.nextAt() ?? Infinity) > end) throw new Error(`condition not met within ${seconds} s`)
     sim.step()
   }
 }
 
 export function runUntilLeader(sim: Simulation): SimMember {
   runUntil(sim, () => sim.leader() !== null)
-  return leader(sim)
+  return leaderOf(sim)
 }
 
-export function leader(sim: Simulation): SimMember {
-  return defined(sim.leader(), 'somebody leads')
+export function leaderOf(sim: Simulation): SimMember {
+  return defined(sim.leader(), 'there is a leader')
 }
 
-export function followers(sim: Simulation): readonly Name[] {
-  const { name } = leader(sim)
+export function followerNames(sim: Simulation): readonly Name[] {
+  const { name } = leaderOf(sim)
   return sim.members.filter((member) => member.name !== name).map((member) => member.name)
 }
 
-/** Sends a request and runs until it has ended. */
-export function ask(sim: Simulation, to: Name, request: ClientRequest): TraceOf<'client-done'> {
+/** Sends a client request, and runs the simulation until it completes. */
+export function sendRequest(sim: Simulation, to: Name, request: ClientRequest): TraceEventOf<'client-done'> {
   sim.apply({ kind: 'client', client: 'c1', request, to: [to] })
   const { length } = sim.trace
-  let done: TraceOf<'client-done'> | undefined
+  let done: TraceEventOf<'client-done'> | undefined
   runUntil(sim, () => (done = eventsOf(sim, 'client-done', length)[0]) !== undefined)
   return defined(done, 'the request has ended')
 }
 
-export function put(sim: Simulation, to: Name, key: string, value: string): TraceOf<'client-done'> {
-  return ask(sim, to, { verb: 'put', key, value })
+export function put(sim: Simulation, to: Name, key: string, value: string): TraceEventOf<'client-done'> {
+  return sendRequest(sim, to, { verb: 'put', key, value })
 }
 
-export function get(sim: Simulation, to: Name, key: string, serializable = false): TraceOf<'client-done'> {
-  return ask(sim, to, { verb: 'get', key, serializable })
+export function get(
+  sim: Simulation,
+  to: Name,
+  key: string,
+  serializable = false,
+): TraceEventOf<'client-done'> {
+  return sendRequest(sim, to, { verb: 'get', key, serializable })
 }
 
-export function eventsOf<K extends TraceKind>(sim: Simulation, kind: K, from = 0): TraceOf<K>[] {
-  return sim.trace.since(from).filter((event): event is TraceOf<K> => event.kind === kind)
+export function eventsOf<K extends TraceKind>(sim: Simulation, kind: K, from = 0): TraceEventOf<K>[] {
+  return sim.trace.since(from).filter((event): event is TraceEventOf<K> => event.kind === kind)
 }
 
-/** Runs with every checker watching. */
-export function watch(sim: Simulation, until: number, inputs: readonly RecordedInput[] = []): Violation[] {
+/** Runs the simulation with all invariant checkers enabled, and returns the violations. */
+export function runWithCheckers(
+  sim: Simulation,
+  until: number,
+  inputs: readonly RecordedInput[] = [],
+): Violation[] {
   const checkers = CheckerSet.of(CHECKERS)
   const found: Violation[] = []
   let seen = 0
-  const look = (): void => {
+  const check = (): void => {
     const events = sim.trace.since(seen)
     seen = sim.trace.length
     found.push(...checkers.observe(events, sim))
@@ -93,21 +102,21 @@ export function watch(sim: Simulation, until: number, inputs: readonly RecordedI
   for (const { pos, input } of inputs) {
     while ((sim.nextAt() ?? Infinity) <= pos.at) {
       sim.step()
-      look()
+      check()
     }
     sim.advanceTo(pos.at)
-    if (sim.refuses(input) === null) sim.apply(input)
-    look()
+    if (sim.validate(input) === null) sim.apply(input)
+    check()
   }
   while ((sim.nextAt() ?? Infinity) <= until) {
     sim.step()
-    look()
+    check()
   }
   return found
 }
 
-/** What one checker says to events that somebody made up. */
-export function judge(
+/** Feeds hand-written events to one checker, and returns the details of its violations. */
+export function checkEvents(
   checker: Checker,
   sim: Simulation,
   events: Parameters<Checker['observe']>[0],
@@ -115,7 +124,10 @@ export function judge(
   return checker.observe(events, sim).map(({ detail }) => detail)
 }
 
-/** Faults at random, from 1 s to `seconds`, for a cluster of `members`; ends with everything healed. */
+/**
+ * Returns random faults and requests between 1 s and `seconds` for a cluster of `members`. By default, all faults are
+ * cleared at the end.
+ */
 export function randomInputs(
   seed: number,
   members: number,
@@ -126,10 +138,10 @@ export function randomInputs(
   const names = Array.from({ length: members }, (_, i) => `n${i + 1}`)
   const inputs: RecordedInput[] = []
   for (let at = 1_000_000; at < seconds * 1_000_000; at += rng.between(1, 900_000)) {
-    inputs.push({ pos: endOf(at), input: randomInput(rng, names) })
+    inputs.push({ pos: endOfInstant(at), input: randomInput(rng, names) })
   }
   if (!healAtEnd) return inputs
-  const end = endOf(seconds * 1_000_000)
+  const end = endOfInstant(seconds * 1_000_000)
   const last: Input[] = [
     { kind: 'heal' },
     { kind: 'loss', permille: 0 },

@@ -1,15 +1,15 @@
-import { quorumOf } from '../../src/base/quorum.ts'
+import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
 import { isKeyRequest } from '../../src/model/input/client-request.ts'
 import type { SceneTexts } from '../../src/web/scene/scene-texts.ts'
-import { NO_ENTRIES } from '../../src/web/scene/entry-at.ts'
-import { EVERYTHING } from '../../src/model/protocol/view/signs.ts'
-import type { StageInput } from '../../src/web/scene/stage-scene.ts'
+import { EMPTY_ENTRY_LOOKUP } from '../../src/web/scene/entry-lookup.ts'
+import { FULL_DETAIL } from '../../src/model/protocol/view/layers.ts'
+import type { StageSceneInput } from '../../src/web/scene/stage-scene.ts'
 
-/** Hand-made moments for the scene's tests. */
-export const AT = 12_462_000
+/** Simulated time of the hand-built fixtures that the scene tests use. */
+export const FIXTURE_TIME = 12_462_000
 
-export function aMember(name: string, over: Partial<MemberView> = {}): MemberView {
+export function aMember(name: string, overrides: Partial<MemberView> = {}): MemberView {
   return {
     name,
     id: name,
@@ -33,21 +33,21 @@ export function aMember(name: string, over: Partial<MemberView> = {}): MemberVie
     commit: 19,
     applied: 19,
     revision: 6,
-    list: { words: [], more: 0 },
-    timer: { startedAt: AT, firesAt: AT + 1_300_000 },
+    list: { items: [], more: 0 },
+    timer: { startedAt: FIXTURE_TIME, firesAt: FIXTURE_TIME + 1_300_000 },
     quorumCheck: null,
     ballots: null,
     transferee: null,
     believesItLeads: false,
-    halves: [],
+    voterSets: [],
     progress: null,
     disk: { fsyncMicros: 4000, sync: null, walBytes: 1, durableBytes: 1 },
     tickMicros: 100_000,
-    ...over,
+    ...overrides,
   }
 }
 
-export function aWorld(members: readonly MemberView[], over: Partial<World> = {}): World {
+export function aWorld(members: readonly MemberView[], overrides: Partial<World> = {}): World {
   const voters = members.filter((member) => !member.isLearner).length
   return {
     members,
@@ -59,30 +59,30 @@ export function aWorld(members: readonly MemberView[], over: Partial<World> = {}
       term: 4,
       revision: 6,
       voters,
-      quorum: quorumOf(voters),
+      quorum: quorumSize(voters),
       running: members.length,
       checkers: 7,
       committed: { last: 0, runs: [], lost: [] },
       joint: null,
-      asked: 'n2',
-      standings: [],
+      contactMember: 'n2',
+      memberships: [],
       version: null,
       mixed: null,
     },
     violations: [],
-    ...over,
+    ...overrides,
   }
 }
 
-/** n2 leads, the others follow. */
-export function calmWorld(count: number, groups: World['links']['groups'] = null): World {
+/** Returns a healthy world in which n2 is the leader and the other members follow. */
+export function healthyWorld(count: number, groups: World['links']['groups'] = null): World {
   const members = Array.from({ length: count }, (_, i) =>
     aMember(`n${i + 1}`, i === 1 ? { role: 'leader', timer: null } : {}),
   )
   return aWorld(members, { links: { groups, cuts: [], lossPermille: 0 } })
 }
 
-export function aFlight(id: number, over: Partial<Flight> = {}): Flight {
+export function aFlight(id: number, overrides: Partial<Flight> = {}): Flight {
   return {
     id,
     type: 'MsgHeartbeat',
@@ -97,29 +97,29 @@ export function aFlight(id: number, over: Partial<Flight> = {}): Flight {
     reject: false,
     reads: false,
     request: 0,
-    sent: { at: AT - 7000, seq: 1 },
-    arrivesAt: AT + 7000,
-    died: null,
+    sent: { at: FIXTURE_TIME - 7000, seq: 1 },
+    arrivesAt: FIXTURE_TIME + 7000,
+    dropped: null,
     delayed: false,
-    ...over,
+    ...overrides,
   }
 }
 
-export const TEXTS: SceneTexts = {
+export const FIXTURE_SCENE_TEXTS: SceneTexts = {
   rulesOff: [],
   termLong: (term) => `term ${term}`,
   termShort: (term) => `t${term}`,
   role: (member, cutOff) => (cutOff ? `${member.role}, cut off` : member.role),
-  facts: (member) => `last ${member.last.term}·${member.last.index}`,
+  details: (member) => `last ${member.last.term}·${member.last.index}`,
   commit: (index) => `commit ${index}`,
   flight: (flight) => (flight.type === 'MsgHeartbeat' ? '' : flight.type),
   dropped: 'dropped',
   heartbeat: 'heartbeat',
   yes: 'yes',
   no: 'no',
-  answer: (request) => request.state,
-  sign: (sign) => [sign, ''],
-  wall: 'partition',
+  simpleState: (request) => request.state,
+  layerCallout: (sign) => [sign, ''],
+  partition: 'partition',
   down: 'down',
   vote: 'vote?',
   brace: (here, of, isEnough) => [`${here} of ${of}`, isEnough ? 'go on' : 'must wait'],
@@ -131,27 +131,27 @@ export const TEXTS: SceneTexts = {
   request: (request) =>
     isKeyRequest(request.what) ? `${request.what.verb} ${request.what.key}` : request.what.verb,
   state: (request) => request.state,
-  meaning: (sign) => [sign, ''],
-  fate: ({ came, leader, revision }) => [came, leader ?? String(revision)],
+  annotation: (sign) => [sign, ''],
+  writeOutcome: ({ outcome, leader, revision }) => [outcome, leader ?? String(revision)],
 }
 
-export function aStage(world: World, over: Partial<StageInput> = {}): StageInput {
+export function aStage(world: World, overrides: Partial<StageSceneInput> = {}): StageSceneInput {
   return {
     world,
     flights: [],
-    at: AT,
+    at: FIXTURE_TIME,
     size: { width: 872, height: 500 },
     reserved: [],
-    planned: null,
+    plannedGroups: null,
     selection: null,
     hover: null,
-    light: null,
-    rush: false,
-    shown: EVERYTHING,
-    entryAt: NO_ENTRIES,
+    highlights: null,
+    isHighRate: false,
+    detail: FULL_DETAIL,
+    entryAt: EMPTY_ENTRY_LOOKUP,
     electionMicros: 1_000_000,
     viewMs: (at) => at / 10,
-    texts: TEXTS,
-    ...over,
+    texts: FIXTURE_SCENE_TEXTS,
+    ...overrides,
   }
 }

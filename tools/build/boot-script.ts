@@ -3,7 +3,7 @@ import type { Plugin } from 'vite'
 import { bundleScript, hashedName } from './bundle-script.ts'
 
 /** Builds `src/web/boot/main.ts` into a script that runs before the first paint, and adds it and the font preloads to `index.html`. */
-export function firstScript(): Plugin {
+export function bootScriptPlugin(): Plugin {
   return {
     name: 'first-script',
     apply: 'build',
@@ -23,7 +23,7 @@ export function firstScript(): Plugin {
           SCRIPT_URLS: {
             page: urlOf('page'),
             worker: urlOf('worker'),
-            tour: urlOf('part-OpeningStrip'),
+            tour: urlOf('part-TourStrip'),
             chinese: urlOf('part-zh'),
           },
         })

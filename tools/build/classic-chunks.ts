@@ -1,28 +1,30 @@
 import { parseSync, type ESTree, type Plugin, type Rolldown } from 'vite'
 
 /**
- * Turns the build's ES chunks into classic scripts that register themselves, so that what is loaded late (`import()` in
- * the source) is an injected `<script>`. Opaque origins and `file://` load no module script, and `import()` reaches
- * nothing there. A part runs once, after the parts that it imports. An entry's file holds every part that the entry
- * imports: the first load is one script.
- * Invariant of the source: what one part exports to another is never assigned again after the part has run.
+ * Converts the build's ES chunks into self-registering classic scripts, so that `import()` in the source becomes an
+ * injected `<script>`. Opaque origins and `file://` support neither module scripts nor `import()`.
+ *
+ * A chunk runs once, after the chunks that it imports. An entry's file includes all chunks that it imports statically,
+ * so the initial load is one script.
+ *
+ * The source must never reassign a binding that one chunk exports to another after that chunk has run.
  */
-export function classicParts(): Plugin {
+export function classicChunksPlugin(): Plugin {
   return {
     name: 'classic-parts',
     apply: 'build',
     enforce: 'post',
-    // A classic part preloads nothing: Vite's helper round every `import()` only calls what it is given.
+    // Classic chunks are not preloaded, so replace Vite's `import()` helper with one that only calls its argument.
     transform: {
       filter: { id: PRELOAD_HELPER },
       handler: () => ({ code: 'export const __vitePreload = (load) => load()', map: null }),
     },
     generateBundle(_options, bundle) {
       const chunks = Object.values(bundle).filter((output) => output.type === 'chunk')
-      for (const chunk of chunks) chunk.code = classic(chunk)
+      for (const chunk of chunks) chunk.code = toClassicScript(chunk)
       for (const entry of chunks.filter(({ isEntry }) => isEntry)) {
-        const first = firstOf(entry, bundle)
-        entry.code = `${loader()}${first.map(({ code }) => code).join('')}${entry.code}${started(entry.fileName)}\n`
+        const first = staticImportsOf(entry, bundle)
+        entry.code = `${loaderCode()}${first.map(({ code }) => code).join('')}${entry.code}${startCode(entry.fileName)}\n`
         for (const { fileName } of first) Reflect.deleteProperty(bundle, fileName)
       }
     },
@@ -38,17 +40,20 @@ export function classicParts(): Plugin {
 
 const PRELOAD_HELPER = /vite\/preload-helper/
 
-/** Runs the entry. A page hears nothing of a rejected promise in its worker, so `reportError` turns it into an `error` event. */
-function started(fileName: string): string {
+/**
+ * Returns the code that runs the entry. A page is not notified of a rejected promise in its worker, so `reportError`
+ * turns it into an `error` event.
+ */
+function startCode(fileName: string): string {
   return `__parts.load(${quoted(fileName)}).catch(error=>reportError(error))`
 }
 
-function loader(): string {
+function loaderCode(): string {
   return `self.__parts=(${LOADER})(self.document?Reflect.get(Document.prototype,"currentScript",document).src:location.href);`
 }
 
-/** What `entry` cannot run without: the chunks that it imports, and those that they import. */
-function firstOf(
+/** Returns the chunks that `entry` imports statically, directly or transitively. */
+function staticImportsOf(
   entry: Rolldown.OutputChunk,
   bundle: Rolldown.OutputBundle,
 ): readonly Rolldown.OutputChunk[] {
@@ -56,20 +61,20 @@ function firstOf(
   const first: Rolldown.OutputChunk[] = []
   for (const name of names) {
     const chunk = bundle[name]
-    if (chunk?.type !== 'chunk') throw new Error(`Two entries import ${name}, or it is no part.`)
+    if (chunk?.type !== 'chunk') throw new Error(`Two entries import ${name}, or it is not a chunk.`)
     first.push(chunk)
     for (const needed of chunk.imports) names.add(needed)
   }
   return first
 }
 
-function classic({ code, fileName, imports }: Rolldown.OutputChunk): string {
+function toClassicScript({ code, fileName, imports }: Rolldown.OutputChunk): string {
   const needs = JSON.stringify(imports.map(base))
-  return `__parts.define(${quoted(fileName)},${needs},function(__need,__give,__url){"use strict";${body(code)}})\n`
+  return `__parts.define(${quoted(fileName)},${needs},function(__need,__give,__url){"use strict";${rewriteModuleSyntax(code)}})\n`
 }
 
-/** The chunk without `import`, `export` and `import.meta`. */
-function body(code: string): string {
+/** Rewrites a chunk's code without `import`, `export` and `import.meta`. */
+function rewriteModuleSyntax(code: string): string {
   const edits: (readonly [start: number, end: number, text: string])[] = []
   const visit = (value: unknown): void => {
     if (Array.isArray(value)) return value.forEach(visit)
@@ -91,12 +96,13 @@ function isNode(value: unknown): value is ESTree.Node {
   return typeof value === 'object' && value !== null && 'type' in value && 'start' in value
 }
 
-/** What stands in its place in a classic script; null when it may stay. */
+/** Returns the classic-script replacement for a syntax node, or null if it can stay. */
 function replacement(node: ESTree.Node): string | null {
   switch (node.type) {
     case 'ImportDeclaration': {
       const names = node.specifiers.map((one) => {
-        if (one.type !== 'ImportSpecifier') throw new Error(`A part imports by name, not ${one.type}.`)
+        if (one.type !== 'ImportSpecifier')
+          throw new Error(`A chunk must use named imports, not ${one.type}.`)
         return `${nameOf(one.imported)}:${one.local.name}`
       })
       return `const{${names.join()}}=__need(${quoted(node.source.value)});`
@@ -113,14 +119,15 @@ function replacement(node: ESTree.Node): string | null {
 }
 
 function nameOf(node: ESTree.ModuleExportName): string {
-  if (node.type === 'Literal') throw new Error(`A part's name is an identifier, not "${node.value}".`)
+  if (node.type === 'Literal')
+    throw new Error(`A part's export name must be an identifier, not "${node.value}".`)
   return node.name
 }
 
 function constant(node: ESTree.Expression): string {
   if (node.type === 'Literal' && typeof node.value === 'string') return node.value
   const text = node.type === 'TemplateLiteral' && node.quasis.length === 1 ? node.quasis[0] : undefined
-  if (text === undefined) throw new Error('A part is loaded by a constant name.')
+  if (text === undefined) throw new Error('A chunk must be imported by a constant name.')
   return text.value.raw
 }
 
@@ -133,9 +140,9 @@ function base(path: string): string {
 }
 
 /**
- * Runs in the page or the worker, before the first part, so it is text. The parts by file name: `define` is called by
- * a part's script, `load` injects the scripts that have not come, and may be asked again after a failure. A blob holds all of
- * its parts, behind the entry: they have come by the time its script has ended.
+ * Source text of the chunk loader, which runs in the page or worker before any chunk. A chunk's script calls `define`.
+ * `load` injects the missing scripts, and can be retried after a failure. A blob contains all its chunks after the
+ * entry, so they are defined once its script has run.
  */
 const LOADER = `function(entry){
 const known=new Map(),coming=new Map();

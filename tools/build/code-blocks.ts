@@ -3,10 +3,10 @@ import type { Plugin } from 'vite'
 import { bundleScript, hashedName } from './bundle-script.ts'
 
 /**
- * Builds `etcd-run.js`, which other sites load by that name, and the two scripts in `run/` that it loads on the first click: the output
- * panels and a cluster with etcdctl.
+ * Builds `etcd-run.js`, which other sites load by that name, and the two scripts in `run/` that it loads on the first
+ * click: the output panels, and a cluster with etcdctl.
  */
-export function docsRun(): Plugin {
+export function codeBlocksPlugin(): Plugin {
   return {
     name: 'docs-run',
     apply: 'build',

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** Writes `dist/licences.txt`: those of etcdscope and of every package that may be in the page. */
+/** Writes `dist/licences.txt` with the licenses of etcdscope and of every package that may be bundled in the page. */
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const packages = execFileSync('npm', ['ls', '--omit=dev', '--all', '--parseable'], {
   cwd: root,

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import subsetFont from 'subset-font'
 
 /**
- * Writes `src/web/app/fonts/` from the packages of the two faces, with all their letters: without the weights below 400, and without the
- * ligatures of code, none of which the page shows. That is 40 kB less for every reader. Run it when a package has a new version.
+ * Writes `src/web/app/fonts/` from the two font packages. Keeps all glyphs, but drops weights below 400 and code
+ * ligatures, which the page never uses. That saves 40 kB per visitor. Run it after updating either package.
  */
 const FACES = [
   { face: 'inter', name: 'inter-latin-opsz-normal', variationAxes: { wght: { min: 400, max: 900 } } },
@@ -14,13 +14,13 @@ const FACES = [
     variationAxes: { wght: { min: 400, max: 800 } },
   },
 ]
-const ALL_LETTERS = `${String.fromCodePoint(...Array.from({ length: 0x2300 }, (_, i) => i))}\ufffd`
+const ALL_CHARACTERS = `${String.fromCodePoint(...Array.from({ length: 0x2300 }, (_, i) => i))}\ufffd`
 
-for (const { face, name, ...how } of FACES) {
-  const whole = readFileSync(
+for (const { face, name, ...options } of FACES) {
+  const original = readFileSync(
     new URL(`../../node_modules/@fontsource-variable/${face}/files/${name}.woff2`, import.meta.url),
   )
-  const less = await subsetFont(whole, ALL_LETTERS, { targetFormat: 'woff2', ...how })
-  writeFileSync(new URL(`../../src/web/app/fonts/${name}.woff2`, import.meta.url), less)
-  console.log(`${name}: ${whole.length} bytes, now ${less.length}`)
+  const subset = await subsetFont(original, ALL_CHARACTERS, { targetFormat: 'woff2', ...options })
+  writeFileSync(new URL(`../../src/web/app/fonts/${name}.woff2`, import.meta.url), subset)
+  console.log(`${name}: ${original.length} bytes, now ${subset.length}`)
 }

@@ -5,31 +5,34 @@ import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const TYPES = ['api.d.ts', 'react.d.ts']
-/** Under the package. Makers of sites copy a folder `static` to the top of the site. */
-export const SITE = 'static/etcdscope'
-/** The command finds our stories and colours as it does in the source: it lies where its source does. */
-const COMMAND = 'command/src/node/cli/etcdscope.mjs'
+/** The site's path inside the package. Static site generators copy a `static` folder to the site root. */
+export const PACKAGE_SITE_DIR = 'static/etcdscope'
+/**
+ * The bundled CLI is at the same relative path as its source, so that it finds the stories and color tokens in the same
+ * way.
+ */
+const CLI_PATH = 'command/src/node/cli/etcdscope.mjs'
 
 /**
- * Makes a folder the package `etcdscope`, for npm and as a module of Hugo: its `package.json`, the types, the shortcode and the papers.
- * The site in `SITE` and the command are added by others.
+ * Turns a folder into the `etcdscope` package, for npm and as a Hugo module: its `package.json`, types, shortcode and
+ * docs. The site in `PACKAGE_SITE_DIR` and the CLI are added separately.
  * @param {string} folder
  */
 export function makePackage(folder) {
   const { name, version, description, license, engines } = JSON.parse(
     readFileSync(join(root, 'package.json'), 'utf8'),
   )
-  const facts = {
+  const manifest = {
     name,
     version,
     description,
     license,
     engines,
-    main: `${SITE}/etcd-scope.js`,
+    main: `${PACKAGE_SITE_DIR}/etcd-scope.js`,
     types: TYPES[0],
-    bin: { etcdscope: COMMAND },
+    bin: { etcdscope: CLI_PATH },
   }
-  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(facts, null, 2)}\n`)
+  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
   for (const file of TYPES) cpSync(join(root, 'src/embed/element', file), join(folder, file))
   for (const file of ['LICENSE', 'NOTICE', 'CHANGELOG.md']) cpSync(join(root, file), join(folder, file))
   cpSync(join(root, 'hugo'), folder, { recursive: true })
@@ -37,7 +40,7 @@ export function makePackage(folder) {
     recursive: true,
     filter: (path) => !/decisions$|\.png$/.test(path),
   })
-  // The stories that the papers link to lie with the command.
+  // The stories that the docs link to are stored with the CLI.
   for (const file of readdirSync(join(folder, 'docs')).filter((one) => one.endsWith('.md'))) {
     const path = join(folder, 'docs', file)
     writeFileSync(path, readFileSync(path, 'utf8').replaceAll('](../guide/', '](../command/guide/'))
@@ -53,22 +56,22 @@ export function makePackage(folder) {
 }
 
 /**
- * Adds `npx etcdscope` as one file, which needs no other package.
+ * Adds the `npx etcdscope` CLI as a single file without dependencies, and returns its path.
  * @param {string} folder
  */
-export function addCommand(folder) {
+export function addCli(folder) {
   const contents = `import { start } from './src/node/cli/start.ts'\nawait start()`
   buildSync({
     stdin: { contents, resolveDir: root },
-    outfile: join(folder, COMMAND),
+    outfile: join(folder, CLI_PATH),
     banner: { js: '#!/usr/bin/env node' },
     bundle: true,
     platform: 'node',
     format: 'esm',
     logLevel: 'warning',
   })
-  chmodSync(join(folder, COMMAND), 0o755)
+  chmodSync(join(folder, CLI_PATH), 0o755)
   for (const path of ['guide', 'src/web/app/tokens.css'])
     cpSync(join(root, path), join(folder, 'command', path), { recursive: true })
-  return join(folder, COMMAND)
+  return join(folder, CLI_PATH)
 }

@@ -2,28 +2,31 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 
-/** Pages that are read by themselves, pictures for others, and single stories, which the whole guide has, too: who visits the cluster needs none of them without a network. */
-const LEFT_OUT = /^(guide\/|assets\/story-|sitemap\.xml$|sw\.js$)/
+/**
+ * Files that the app does not need offline: static guide pages and their images, single-story chunks (the full guide
+ * includes them), the sitemap and the service worker.
+ */
+const NOT_PRECACHED = /^(guide\/|assets\/story-|sitemap\.xml$|sw\.js$)/
 
 /**
- * Makes a built site work without a network after one visit. What a reader has open stays as it is; a new release is fetched beside it,
- * and takes its place at the next visit.
+ * Adds a service worker to a built site, so that it works offline after one visit. An open page is not affected by a
+ * new release, which is fetched in the background and used on the next visit.
  */
-export function makeOffline(site) {
+export function addOfflineSupport(site) {
   const page = join(site, 'index.html')
   writeFileSync(join(site, 'offline.js'), REGISTER)
   const html = readFileSync(page, 'utf8')
   const tag = '<script src="./offline.js" defer></script>'
   if (!html.includes(tag)) writeFileSync(page, html.replace('</head>', `  ${tag}\n  </head>`))
-  const files = filesIn(site)
-    .filter((file) => !LEFT_OUT.test(file))
+  const files = listFilesRecursively(site)
+    .filter((file) => !NOT_PRECACHED.test(file))
     .sort()
   const hash = createHash('sha256')
   for (const file of files) hash.update(file).update(readFileSync(join(site, file)))
-  writeFileSync(join(site, 'sw.js'), worker(hash.digest('hex').slice(0, 16), ['./', ...files]))
+  writeFileSync(join(site, 'sw.js'), serviceWorkerSource(hash.digest('hex').slice(0, 16), ['./', ...files]))
 }
 
-export function filesIn(folder) {
+export function listFilesRecursively(folder) {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) =>
@@ -33,13 +36,19 @@ export function filesIn(folder) {
     )
 }
 
-/** A page from a file has no such thing. One that stands in somebody's page leaves nothing on his origin. */
+/**
+ * Registers the service worker, except on `file://`, where there is none, and in embeds, which must leave nothing on
+ * the host's origin.
+ */
 const REGISTER = `if (top === self && !/[#&]embed=/.test(location.hash) && isSecureContext && self.origin !== 'null' && navigator.serviceWorker !== undefined)
   navigator.serviceWorker.register('./sw.js').catch(() => undefined)
 `
 
-/** One cache a release and a folder: several releases may lie side by side. */
-function worker(hash, files) {
+/**
+ * Returns the service worker's source. Each release and scope has its own cache, so that several releases can be hosted
+ * side by side.
+ */
+function serviceWorkerSource(hash, files) {
   return `const OWN = 'etcdscope ' + registration.scope + ' '
 const CACHE = OWN + '${hash}'
 const FILES = ${JSON.stringify(files)}

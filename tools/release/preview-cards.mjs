@@ -4,11 +4,14 @@ import { dirname } from 'node:path'
 
 import { BROWSER_ARGS, findBrowser } from '../find-browser.mjs'
 
-/** What chats and feeds show of a link. They take no SVG, so a browser draws it. */
+/** Size of a link preview image. Chat apps and feeds do not accept SVG, so a browser renders it to PNG. */
 const SIZE = { width: 1200, height: 630 }
 
-/** `cards`: from the file of a picture to the file of its card. `font`: the page's, as a file. */
-export async function drawCards(cards, font, background) {
+/**
+ * Renders SVG posters as PNG link previews. `cards` holds pairs of source and target paths, and `font` is the path of
+ * the page's font file.
+ */
+export async function renderPreviewCards(cards, font, background) {
   const browser = await chromium.launch({
     executablePath: await findBrowser(console.log),
     args: BROWSER_ARGS,

@@ -5,26 +5,29 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 
-import { addCommand, makePackage, SITE } from './npm-package.mjs'
-import { filesIn, makeOffline } from './offline.mjs'
+import { addCli, makePackage, PACKAGE_SITE_DIR } from './npm-package.mjs'
+import { listFilesRecursively, addOfflineSupport } from './offline.mjs'
 
 /**
- * Makes `release/`: the site in a folder that is named after its version, the same as a zip, a package for npm and Hugo, and their checksums.
- * `ETCDSCOPE_URL` is the address that it will have.
+ * Builds `release/`: the site in a versioned folder, the same as a zip, a package for npm and Hugo, and their
+ * checksums. `ETCDSCOPE_URL` is the site's public URL.
  */
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const name = `etcdscope-${version}`
 if (!readFileSync(join(root, 'CHANGELOG.md'), 'utf8').includes(`\n## ${version}`)) {
-  console.error(`CHANGELOG.md says nothing of ${version}`)
+  console.error(`CHANGELOG.md has no section for ${version}`)
   process.exit(1)
 }
 const run = (command, args, cwd = root) =>
   execFileSync(command, args, { cwd, stdio: ['ignore', 'inherit', 'inherit'] })
 
 const texts = join(root, 'src')
-const owed = filesIn(texts).filter((file) => /: inEnglish\(/.test(readFileSync(join(texts, file), 'utf8')))
-if (owed.length > 0) console.log(`Partly English on the Chinese page: src/${owed.join(', src/')}`)
+const untranslated = listFilesRecursively(texts).filter((file) =>
+  /: inEnglish\(/.test(readFileSync(join(texts, file), 'utf8')),
+)
+if (untranslated.length > 0)
+  console.log(`Partly English on the Chinese page: src/${untranslated.join(', src/')}`)
 
 run('npm', ['run', '-s', 'build'])
 const out = join(root, 'release')
@@ -32,24 +35,24 @@ const site = join(out, name)
 rmSync(out, { recursive: true, force: true })
 mkdirSync(out)
 cpSync(join(root, 'dist'), site, { recursive: true })
-makeOffline(site)
+addOfflineSupport(site)
 for (const file of ['LICENSE', 'NOTICE', 'CHANGELOG.md']) cpSync(join(root, file), join(site, file))
 
-// The same files give the same zip.
+// Use a fixed modification time, so that the zip is reproducible.
 const mtime = new Date('2000-01-01T12:00:00Z')
-const entries = filesIn(site)
+const entries = listFilesRecursively(site)
   .sort()
   .map((file) => [`${name}/${file}`, [readFileSync(join(site, file)), { mtime }]])
 writeFileSync(join(out, `${name}.zip`), zipSync(Object.fromEntries(entries)))
 
 const packed = join(out, 'package')
-// It lies on the origin of somebody's documentation: it brings no service worker and no site map there.
-cpSync(join(root, 'dist'), join(packed, SITE), {
+// The package is served from another site's origin, so it includes no service worker and no sitemap.
+cpSync(join(root, 'dist'), join(packed, PACKAGE_SITE_DIR), {
   recursive: true,
   filter: (path) => !path.endsWith('sitemap.xml'),
 })
 makePackage(packed)
-addCommand(packed)
+addCli(packed)
 run('npm', ['pack', '--silent', '--pack-destination', out], packed)
 rmSync(packed, { recursive: true })
 

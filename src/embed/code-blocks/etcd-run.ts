@@ -1,17 +1,28 @@
-import { ownScript } from '../element/own-script.ts'
-import { sheetOf, type RunPage } from './handover.ts'
-import { blocksOf, commandOf, releaseOf, type FoundBlock } from './page-blocks.ts'
+import { getCurrentScript } from '../element/current-script.ts'
+import { createStyleSheet, type RunnablePage } from './runnable-page.ts'
+import {
+  findCodeBlocks,
+  findFirstEtcdCommand,
+  readDeclaredRelease,
+  type CodeBlock,
+} from './find-code-blocks.ts'
 
-/** `etcd-run.js`: a quiet *Run* below each block of the page that asks etcd something. All else is loaded by the first press. */
+/**
+ * Entry point of `etcd-run.js`, which adds a small Run button below each code block that has an etcd command.
+ * Everything else loads on the first click.
+ */
 
-/** By the build. */
+/** Paths of the lazily loaded scripts, injected by the build. */
 declare const LATE_FILES: { readonly panels: string; readonly cluster: string }
 
-const script = ownScript()
+const script = getCurrentScript()
 const folder = new URL('./', script?.src ?? location.href).href
 
-/** The button takes no room: it lies in the block's own margin, so no text moves when it comes. `--gap`: how high that is. */
-const STYLE = sheetOf(
+/**
+ * Styles that place the button inside the block's bottom margin, so that adding it causes no layout shift. `--gap` is
+ * the height of that margin.
+ */
+const STYLE = createStyleSheet(
   `:host{display:block;position:relative;margin:0!important}` +
     `button{padding:0 8px;border:0;background:none;color:inherit;font:inherit;font-size:13px;opacity:.78;cursor:pointer}` +
     `button:hover,button:focus-visible{opacity:1;text-decoration:underline}` +
@@ -20,88 +31,94 @@ const STYLE = sheetOf(
     `@media print{button{display:none}}`,
 )
 
-let page: RunPage | null = null
-let known = ''
+let page: RunnablePage | null = null
+let lastPageKey = ''
 let panels: Promise<unknown> | null = null
 
 function load(file: string): Promise<unknown> {
-  const late = document.createElement('script')
-  late.src = folder + file
+  const element = document.createElement('script')
+  element.src = folder + file
   return new Promise((done, fail) => {
-    late.onload = done
-    late.onerror = fail
-    document.head.append(late)
+    element.onload = done
+    element.onerror = fail
+    document.head.append(element)
   })
 }
 
-function look(): void {
-  // A page that is still being brought to life must be as its server made it.
-  const isWaking =
+function scanPage(): void {
+  // Changing the DOM before Docusaurus or VitePress has hydrated it would cause a hydration mismatch.
+  const isHydrating =
     document.querySelector('html:not([data-has-hydrated=true]) #__docusaurus') ??
     ('__VP_HASH_MAP__' in self && !('__vue_app__' in (document.getElementById('app') ?? { __vue_app__: 1 })))
-  if (isWaking) return lookSoon()
-  const release = releaseOf(document, script)
-  // Pages about a release that is not here stay as they are.
-  const blocks = release === null || /^3\.[4-7](\.|$)/.test(release) ? blocksOf(document, script) : []
+  if (isHydrating) return scheduleScan()
+  const release = readDeclaredRelease(document, script)
+  // Leave pages about an unsupported etcd release unchanged.
+  const blocks = release === null || /^3\.[4-7](\.|$)/.test(release) ? findCodeBlocks(document, script) : []
   const isChinese = /^zh/i.test(document.documentElement.lang)
-  const now = location.pathname + blocks.map(({ text }) => text).join()
-  if (page === null || now !== known) {
+  const pageKey = location.pathname + blocks.map(({ text }) => text).join()
+  if (page === null || pageKey !== lastPageKey) {
     for (const host of page?.hosts.values() ?? []) host.remove()
     const hosts = new Map(
-      blocks.flatMap((block, i) => (block.runs ? [[i, hostOf(block, i, isChinese)]] : [])),
+      blocks.flatMap((block, i) => (block.runnable ? [[i, createRunHost(block, i, isChinese)]] : [])),
     )
     page = { blocks, hosts, release, isChinese, folder, cluster: LATE_FILES.cluster, load }
-    known = now
+    lastPageKey = pageKey
   }
-  const placed = [...page.hosts].map(([i, host]) => [frameOf((blocks[i] as FoundBlock).pre), host] as const)
+  const placed = [...page.hosts].map(
+    ([i, host]) => [findBlockWrapper((blocks[i] as CodeBlock).pre), host] as const,
+  )
   for (const [frame, host] of placed) if (frame.nextSibling !== host) frame.after(host)
-  // As wide as its block, and hidden with it in a tab that is not chosen. All is read before anything is written.
-  const looks = placed.map(([frame, host]) => {
+  // Match the block's width, and hide with it in an inactive tab. Read all styles before writing any, to avoid layout
+  // thrashing.
+  const hostStyles = placed.map(([frame, host]) => {
     const { marginBottom, maxWidth, display } = getComputedStyle(frame)
     return [
       host,
       `--gap:${marginBottom};max-width:${maxWidth};${display === 'none' ? 'display:none' : ''}`,
     ] as const
   })
-  for (const [host, css] of looks) host.style.cssText = css
+  for (const [host, css] of hostStyles) host.style.cssText = css
 }
 
 let timer = 0
-function lookSoon(): void {
+function scheduleScan(): void {
   timer ||= window.setTimeout(() => {
     timer = 0
-    look()
+    scanPage()
   }, 150)
 }
 
-/** The block with all that its site has put around it. */
-function frameOf(pre: Element): Element {
+/** Returns the outermost wrapper that the site's syntax highlighter put around a `<pre>`. */
+function findBlockWrapper(pre: Element): Element {
   let frame = pre.closest('.lntable,.highlighttable,.highlight table') ?? pre
   for (let outer = frame.parentElement; outer !== null; outer = outer.parentElement) {
-    const holdsMore = [...outer.querySelectorAll('pre')].some((one) => !frame.contains(one))
-    if (holdsMore || !/highlight|chroma|language-|code-?(block|hilite)|sourceCode/i.test(outer.className)) {
-      if (holdsMore || outer.parentElement?.matches('.highlight') !== true) break
+    const hasOtherBlocks = [...outer.querySelectorAll('pre')].some((one) => !frame.contains(one))
+    if (
+      hasOtherBlocks ||
+      !/highlight|chroma|language-|code-?(block|hilite)|sourceCode/i.test(outer.className)
+    ) {
+      if (hasOtherBlocks || outer.parentElement?.matches('.highlight') !== true) break
     }
     frame = outer
   }
   return frame
 }
 
-function hostOf({ text }: FoundBlock, block: number, isChinese: boolean): HTMLElement {
+function createRunHost({ text }: CodeBlock, block: number, isChinese: boolean): HTMLElement {
   const host = document.createElement('etcd-run')
   const root = host.attachShadow({ mode: 'open' })
   const button = document.createElement('button')
-  const word = isChinese ? '运行' : 'Run'
+  const label = isChinese ? '运行' : 'Run'
   root.adoptedStyleSheets = [STYLE]
   button.id = 'run'
-  button.textContent = word
-  button.ariaLabel = `${word} ${commandOf(text) ?? ''}`
+  button.textContent = label
+  button.ariaLabel = `${label} ${findFirstEtcdCommand(text) ?? ''}`
   button.onclick = () => {
-    const pressed = page as RunPage
-    button.textContent = word
+    const currentPage = page as RunnablePage
+    button.textContent = label
     panels ??= load(LATE_FILES.panels)
     panels.then(
-      () => globalThis.etcdscopeRun?.(pressed, block),
+      () => globalThis.etcdscopeRun?.(currentPage, block),
       () => {
         panels = null
         button.textContent = isChinese ? '加载失败，再试一次' : 'Could not load. Try again'
@@ -113,10 +130,10 @@ function hostOf({ text }: FoundBlock, block: number, isChinese: boolean): HTMLEl
 }
 
 function start(): void {
-  look()
-  // Some sites change their pages without loading them.
-  new MutationObserver(lookSoon).observe(document.body, { childList: true, subtree: true })
-  for (const event of ['click', 'resize']) addEventListener(event, lookSoon)
+  scanPage()
+  // Single-page sites replace their content without a page load.
+  new MutationObserver(scheduleScan).observe(document.body, { childList: true, subtree: true })
+  for (const event of ['click', 'resize']) addEventListener(event, scheduleScan)
 }
 
 if (document.readyState === 'loading') addEventListener('DOMContentLoaded', start)

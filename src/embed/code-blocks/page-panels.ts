@@ -1,62 +1,70 @@
-import type { BlockAct, FromBlocksWorker } from '../../model/blocks.ts'
-import { ClusterLink } from './cluster-link.ts'
-import type { RunPage } from './handover.ts'
-import { Panel } from './panel.ts'
-import { pictureOf } from './picture.ts'
-import { CHINESE, ENGLISH } from './words.ts'
+import type { BlockAction, BlocksWorkerResponse } from '../../model/doc-blocks.ts'
+import { ClusterConnection } from './cluster-connection.ts'
+import type { RunnablePage } from './runnable-page.ts'
+import { OutputPanel } from './output-panel.ts'
+import { createBlockEmbed } from './block-embed.ts'
+import { CODE_BLOCK_MESSAGES_ZH, CODE_BLOCK_MESSAGES_EN } from './messages.ts'
 
-/** What the first press on *Run* loads: the answers of one page, and the cluster that they share. */
+/** Manages the output panels of one page and the cluster that they share. Loaded on the first click on Run. */
 class PagePanels {
-  private readonly panels = new Map<number, Panel>()
-  private opened: Promise<FromBlocksWorker> | null = null
-  /** The block below which the picture stands. */
-  private pictured: number | null = null
+  private readonly panels = new Map<number, OutputPanel>()
+  private opened: Promise<BlocksWorkerResponse> | null = null
+  /** Index of the block below which the embedded cluster is shown, or null if none is. */
+  private embedBlock: number | null = null
 
-  constructor(readonly page: RunPage) {}
+  constructor(readonly page: RunnablePage) {}
 
-  async act(act: BlockAct): Promise<void> {
+  async act(act: BlockAction): Promise<void> {
     const { blocks, release } = this.page
-    const panel = this.panelOf(act.block)
-    if (link === null || link.isLost) link = new ClusterLink(this.page)
-    this.opened ??= link.ask({
-      does: 'open',
+    const panel = this.getPanel(act.block)
+    if (connection === null || connection.hasLoadFailed) connection = new ClusterConnection(this.page)
+    this.opened ??= connection.request({
+      action: 'open',
       release,
-      blocks: blocks.map(({ text, runs, before }) => ({ text, runs, before })),
+      blocks: blocks.map(({ text, runnable, before }) => ({ text, runnable, before })),
     })
     const { opened } = this
-    const [first, reply] = await Promise.all([opened, link.ask(act)])
+    const [first, reply] = await Promise.all([opened, connection.request(act)])
     if (opened !== this.opened) return
     if (reply.error !== undefined) {
       console.warn(`etcd-run.js: ${first.error ?? reply.error}`)
       this.opened = null
       return panel.fail()
     }
-    // Answers that appear above the block must not push it out of sight.
+    // Keep the clicked block in place when output appears above it.
     const host = this.page.hosts.get(act.block)
     const top = host?.getBoundingClientRect().top ?? 0
-    for (const answer of reply.answers)
-      this.panelOf(answer.block).show(answer, reply.release, answer.block === act.block)
-    const reader = reply.answers.find(({ block, state }) => block !== act.block && state === 'secret')
-    if (reader === undefined) this.keep(host, top)
-    const hasPicture = reply.answers.some(({ block, asked }) => block === act.block && asked)
-    if (this.pictured !== null && act.does !== 'stop' && act.does !== 'type')
-      await this.showPicture(hasPicture ? act.block : null)
+    for (const result of reply.results)
+      this.getPanel(result.block).show(result, reply.release, result.block === act.block)
+    const passwordPrompt = reply.results.find(({ block, state }) => block !== act.block && state === 'secret')
+    if (passwordPrompt === undefined) this.restoreScroll(host, top)
+    const canEmbed = reply.results.some(
+      ({ block, contactedMember }) => block === act.block && contactedMember,
+    )
+    if (this.embedBlock !== null && act.action !== 'stop' && act.action !== 'type')
+      await this.showEmbed(canEmbed ? act.block : null)
   }
 
-  private keep(host: HTMLElement | undefined, top: number): void {
+  private restoreScroll(host: HTMLElement | undefined, top: number): void {
     scrollBy({ top: (host?.getBoundingClientRect().top ?? 0) - top, behavior: 'instant' })
   }
 
-  private panelOf(block: number): Panel {
+  private getPanel(block: number): OutputPanel {
     const { hosts, blocks, isChinese } = this.page
     const host = hosts.get(block) as HTMLElement
     const panel =
       this.panels.get(block) ??
-      new Panel(host, blocks[block]?.pre ?? host, block, isChinese ? CHINESE : ENGLISH, {
-        act: (act) => void this.act(act),
-        startOver: () => this.startOver(host),
-        togglePicture: () => void this.showPicture(this.pictured === block ? null : block),
-      })
+      new OutputPanel(
+        host,
+        blocks[block]?.pre ?? host,
+        block,
+        isChinese ? CODE_BLOCK_MESSAGES_ZH : CODE_BLOCK_MESSAGES_EN,
+        {
+          act: (act) => void this.act(act),
+          startOver: () => this.startOver(host),
+          toggleEmbed: () => void this.showEmbed(this.embedBlock === block ? null : block),
+        },
+      )
     this.panels.set(block, panel)
     return panel
   }
@@ -65,31 +73,31 @@ class PagePanels {
     const { top } = host.getBoundingClientRect()
     for (const panel of this.panels.values()) panel.remove()
     this.panels.clear()
-    this.opened = this.pictured = null
-    this.keep(host, top)
+    this.opened = this.embedBlock = null
+    this.restoreScroll(host, top)
   }
 
-  /** There is one picture; null closes it. */
-  private async showPicture(block: number | null): Promise<void> {
-    const host = this.page.hosts.get(block ?? this.pictured ?? -1)
+  /** Moves the page's single embedded cluster below `block`, or closes it if `block` is null. */
+  private async showEmbed(block: number | null): Promise<void> {
+    const host = this.page.hosts.get(block ?? this.embedBlock ?? -1)
     const top = host?.getBoundingClientRect().top ?? 0
-    this.panels.get(this.pictured ?? -1)?.showPicture(null)
-    this.keep(host, top)
-    this.pictured = block
-    if (block === null || link === null) return
+    this.panels.get(this.embedBlock ?? -1)?.showEmbed(null)
+    this.restoreScroll(host, top)
+    this.embedBlock = block
+    if (block === null || connection === null) return
     const [{ picture }] = await Promise.all([
-      link.ask({ does: 'picture', block }),
+      connection.request({ action: 'picture', block }),
       customElements.get('etcd-scope') ?? this.page.load('etcd-scope.js').catch(() => undefined),
     ])
-    if (picture !== undefined && this.pictured === block)
-      this.panels.get(block)?.showPicture(pictureOf(picture, this.page.isChinese))
+    if (picture !== undefined && this.embedBlock === block)
+      this.panels.get(block)?.showEmbed(createBlockEmbed(picture, this.page.isChinese))
   }
 }
 
-let link: ClusterLink | null = null
-let shown: PagePanels | null = null
+let connection: ClusterConnection | null = null
+let currentPanels: PagePanels | null = null
 
 globalThis.etcdscopeRun = (page, block) => {
-  if (shown?.page !== page) shown = new PagePanels(page)
-  void shown.act({ does: 'run', block })
+  if (currentPanels?.page !== page) currentPanels = new PagePanels(page)
+  void currentPanels.act({ action: 'run', block })
 }

@@ -1,40 +1,48 @@
 /**
- * The types of `window.etcdscope` and of `<etcd-scope>`, as the package has them. The page's own code is written against this file, so
- * it says what the page does. `docs/embed.md` explains the calls; `docs/stability.md` says what may change.
+ * Published types of `window.etcdscope` and `<etcd-scope>`. The app is compiled against this file, so it matches the
+ * implementation. See `docs/embed.md` for usage and `docs/stability.md` for what may change.
  */
 
-/** `window.etcdscope`: the page by script. Promises reject with one sentence when the page refuses. */
+/** The scripting API at `window.etcdscope`. On an invalid request, promises reject with a one-sentence error. */
 export interface Etcdscope {
   readonly version: string
-  /** The cluster stands, and so does the scene or the lesson that the address names. */
+  /** Resolves once the cluster has loaded, along with any scene or lesson named in the URL. */
   ready(): Promise<void>
-  /** The moment shown. */
+  /** Returns the state of the cluster and of playback at the playhead. */
   state(): MomentSnapshot
-  /** One line of lab script, at the moment shown. `watch`: the reader sees it happen, and the answer comes when it has been shown. */
+  /**
+   * Runs one lab script line at the playhead. With `watch`, the line plays on screen and the promise resolves once it
+   * has been shown.
+   */
   act(line: string, how?: { readonly watch?: boolean }): Promise<PrintedLine>
-  /** `speed`: simulated seconds a second, from 0.001 to 100, or as the director chooses. */
+  /**
+   * Starts playback. `speed` is in simulated seconds per real second, from 0.001 to 100, or `'director'` for automatic
+   * pacing.
+   */
   play(speed?: Speed): void
   pause(): void
-  /** `n`: so many steps, backward below 0; one without it. `unit`: an event without it. */
+  /** Moves the playhead by `n` steps (default 1), backward if `n` is negative. `unit` defaults to `'event'`. */
   step(n?: number, unit?: StepUnit): Promise<void>
   undo(): Promise<void>
   show(view: ShowView): void
-  /** A moment, `12.480s`, or a landmark, `next election`, `previous commit`. */
+  /** Moves the playhead to a time such as `12.480s`, or to a landmark such as `next election` or `previous commit`. */
   seek(at: string): Promise<void>
   load(source: LoadSource): Promise<void>
   recording(): Recording
-  /** Of all that the run did up to the moment shown: equal for equal runs of one version. */
+  /**
+   * Returns a hash of all events up to the playhead. Identical runs have the same hash within one version of etcdscope.
+   */
   traceHash(): string
-  /** The address of the moment shown. */
+  /** Returns a URL that opens this run at the playhead. */
   link(): string
-  /** Gives what ends the listening. */
+  /** Subscribes to an event and returns a function that unsubscribes. */
   on<K extends ApiEvent['event']>(event: K, listener: (e: ApiEventOf<K>) => void): () => void
 }
 
 export type Speed = 'director' | number
 export type StepUnit = 'sentence' | 'event' | 'message'
 
-/** How a line of lab script ended, as a shell would tell it. */
+/** The output and exit code of a lab script line. */
 export interface PrintedLine {
   readonly stdout: string
   readonly stderr: string
@@ -49,20 +57,23 @@ export interface ShowView {
   readonly present?: boolean
 }
 
-/** One of scene, lesson and exercise; or a recording, a seed or a script, also a seed with a script. */
+/**
+ * The source for `load`: one of a scene, lesson, exercise, recording, seed or script. A seed may be combined with a
+ * script.
+ */
 export interface LoadSource {
   readonly scene?: string
   readonly lesson?: string
   readonly exercise?: string
-  /** Of the scene or the lesson, from 1 as in an address. */
+  /** Step of the scene or lesson to open, starting at 1 as in URLs. */
   readonly step?: number
-  /** As `recording()` gave it, or read from a file. */
+  /** A recording returned by `recording()` or parsed from a saved file. */
   readonly recording?: unknown
   readonly seed?: number
   readonly script?: string
 }
 
-/** A whole run as plain data. What is in it may change: keep it, and give it back to `load`. */
+/** A complete run as plain data. Treat it as opaque: store it and pass it to `load`, because its fields may change. */
 export interface Recording {
   readonly version: number
   readonly seed: number
@@ -70,7 +81,9 @@ export interface Recording {
   readonly inputs: readonly object[]
 }
 
-/** The moment shown, as plain data: what `etcdscope run --json` prints, and what only a page has. */
+/**
+ * The state at the playhead as plain data: the fields that `etcdscope run --json` prints, plus playback and UI state.
+ */
 export interface MomentSnapshot {
   readonly seed: number
   readonly at: string
@@ -91,7 +104,7 @@ export interface MomentSnapshot {
   readonly playing: boolean
   readonly speed: Speed
   readonly lesson: string | null
-  /** Of the scene, lesson or exercise that is open, from 1. */
+  /** Current step of the open scene, lesson or exercise, starting at 1. Null if none is open. */
   readonly step: number | null
   readonly selection: string | null
   readonly inFlight: readonly FlightSnapshot[]
@@ -110,12 +123,12 @@ export interface MemberSnapshot {
   readonly revision: number
 }
 
-/** A line that was given to `act`, and how it ended. */
+/** A line passed to `act`, with its output and exit code. */
 export interface ClientLine extends PrintedLine {
   readonly line: string
 }
 
-/** A message on its way. */
+/** A message in flight between two nodes. */
 export interface FlightSnapshot {
   readonly id: number
   readonly type: string
@@ -131,34 +144,37 @@ export type ApiEvent =
   | { readonly event: 'election'; readonly leader: string; readonly term: number; readonly at: string }
   | { readonly event: 'commit'; readonly leader: string; readonly index: number; readonly at: string }
   | { readonly event: 'violation'; readonly claim: string; readonly at: string }
-  /** The reader came to another step of a lesson. */
+  /** Emitted when the user moves to another step of a lesson. */
   | { readonly event: 'lessonStep'; readonly lesson: string; readonly step: number }
   | { readonly event: 'selection'; readonly selection: string | null }
   | { readonly event: 'error'; readonly message: string }
 export type ApiEventOf<K extends ApiEvent['event']> = Extract<ApiEvent, { event: K }>
 
-/** What can be asked of a frame, too: by `postMessage`, or as a method of `<etcd-scope>`. */
+/** Name of an API method that can also be called on a frame, through `postMessage` or on `<etcd-scope>`. */
 export type Call = Exclude<keyof Etcdscope, 'version' | 'on'>
 
-/** `<etcd-scope>`: its calls wait until the cluster is there, and bring it when it is not. */
+/** The `<etcd-scope>` element. Its methods start the cluster if necessary and wait until it is ready. */
 export type EtcdScopeElement = HTMLElement & {
   readonly [K in Call]: (...args: Parameters<Etcdscope[K]>) => Promise<Awaited<ReturnType<Etcdscope[K]>>>
 }
 
-/** The attributes of `<etcd-scope>` beside those that every element has. */
+/** Attributes of `<etcd-scope>`, in addition to the global HTML attributes. */
 export interface EtcdScopeAttributes {
   scene?: string
-  /** One of the bugs that etcd had, `stale-read`: its story, behind a card that names the releases. */
+  /**
+   * Id of a historical etcd bug, such as `stale-read`. Shows a card with the affected releases that opens the bug's
+   * story.
+   */
   bug?: string
   lesson?: string
   exercise?: string
   step?: string | number
-  /** A story of your own: the address of its Markdown file. */
+  /** URL of a Markdown file with your own story. */
   src?: string
   href?: string
-  /** What is selected: `member:n2`. */
+  /** The initial selection, such as `member:n2`. */
   select?: string
-  /** Of etcd, for a run that `href` begins anew: `3.6`. */
+  /** The etcd release, such as `3.6`, for a new run started by `href`. */
   release?: string
   parts?: string
   controls?: 'none' | 'play' | 'full'
@@ -171,16 +187,16 @@ export interface EtcdScopeAttributes {
   poster?: string
 }
 
-type NewsEvents = { [K in ApiEvent['event'] as `etcdscope:${K}`]: CustomEvent<ApiEventOf<K>> }
+type EtcdscopeEventMap = { [K in ApiEvent['event'] as `etcdscope:${K}`]: CustomEvent<ApiEventOf<K>> }
 
 declare global {
   interface Window {
-    /** Only in the page of etcdscope itself, and so in a frame of your own origin. */
+    /** Defined only in the etcdscope page itself, so a host page can reach it only in a same-origin frame. */
     readonly etcdscope?: Etcdscope
   }
   interface HTMLElementTagNameMap {
     'etcd-scope': EtcdScopeElement
   }
-  /** They bubble: whoever listens at the document hears all clusters of the page. */
-  interface GlobalEventHandlersEventMap extends NewsEvents {}
+  /** The `etcdscope:*` events bubble, so a listener on the document receives them from every embed in the page. */
+  interface GlobalEventHandlersEventMap extends EtcdscopeEventMap {}
 }

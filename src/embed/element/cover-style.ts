@@ -1,8 +1,9 @@
 /**
- * Picture and words lie where the frame will have them: the words under it, and the way on at their side.
- * `--kept`: the shape that the element's own content had before the script came, which the text around it has made room for.
+ * CSS for the shadow root of `<etcd-scope>`. The cover places its image, caption and button where the frame will show
+ * its own. `--kept` is the aspect ratio of the element's content before the script loaded, which is preserved to avoid
+ * a layout shift.
  */
-export const STYLE = `
+export const COVER_STYLE = `
 :host{display:block;position:relative;box-sizing:border-box;max-width:var(--most,100%);margin:var(--margin,1.5em 0);overflow:hidden;border:1px solid #8884;border-radius:6px;container-type:inline-size}
 :host([hidden]){display:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;color-scheme:normal;opacity:0}

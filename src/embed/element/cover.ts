@@ -1,100 +1,109 @@
-import { CARD, posterPath, wordsPath } from './frame-address.ts'
+import { BUG_CARD_STEP, posterPath, captionsScriptPath } from './frame-url.ts'
 
-/** What the steps of stories say, by language and name: each comes in a small script, which needs no leave that the element has not. */
+/**
+ * Step captions by `lang/story`. Each story's are set by a small script, which needs no CORS or CSP permission beyond
+ * what the element already has.
+ */
 declare global {
   var etcdscopeSaid: Partial<Record<string, readonly string[]>> | undefined
 }
 
-export interface CoverParts {
+export interface CoverElements {
   readonly figure: HTMLElement
   readonly button: HTMLButtonElement
 }
 
-export interface CoverWishes {
+export interface CoverOptions {
   readonly site: string
   readonly lang: string
   readonly title: string
   readonly start: string
-  /** Somebody wants to see the cluster itself. */
+  /** Called when the user clicks to start the live cluster. */
   readonly onOpen: () => void
-  /** He may be about to. */
-  readonly onNear: () => void
-  /** There is no picture, or it does not come: the cover has nothing to show. */
-  readonly onBare: () => void
+  /** Called when the pointer enters the start button, so that the frame can preload. */
+  readonly onHover: () => void
+  /** Called when there is no poster image, or it fails to load. */
+  readonly onNoPoster: () => void
 }
 
 /**
- * What stands in the frame's place until a reader wants to play: the picture and the words of the moment, and a button. Its author's own
- * stand between the tags; the build has some for each step that has a name.
+ * Creates the placeholder shown until the user starts an embed: a poster image, a caption and a button. Uses the
+ * element's children if it has any, and otherwise the prebuilt poster and caption of the story step.
  */
-export function coverOf(element: HTMLElement, wishes: CoverWishes): CoverParts {
-  const { site, lang, onOpen } = wishes
-  const [figure, caption, said] = [make('figure'), make('figcaption'), make('div')]
-  const [picture, button] = [make('slot'), make('button')]
+export function createCover(element: HTMLElement, options: CoverOptions): CoverElements {
+  const { site, lang, onOpen } = options
+  const [figure, caption, captionText] = [
+    createElement('figure'),
+    createElement('figcaption'),
+    createElement('div'),
+  ]
+  const [picture, button] = [createElement('slot'), createElement('button')]
   picture.name = 'poster'
   picture.onclick = onOpen
-  button.textContent = wishes.start
+  button.textContent = options.start
   button.onclick = onOpen
-  // Whoever is about to press it waits less.
-  button.onpointerenter = wishes.onNear
-  said.append(make('slot'))
-  caption.append(said, button)
+  // Preload on hover to shorten the wait after the click.
+  button.onpointerenter = options.onHover
+  captionText.append(createElement('slot'))
+  caption.append(captionText, button)
   figure.append(picture, caption)
 
-  const bare = (): void => {
+  const markNoPoster = (): void => {
     figure.setAttribute('data-bare', '')
-    wishes.onBare()
+    options.onNoPoster()
   }
   const fill = (): void => {
     const bug = element.getAttribute('bug')
     const story =
       bug === null ? (element.getAttribute('scene') ?? element.getAttribute('lesson')) : `bug-${bug}`
     const step = Number(element.getAttribute('step') ?? 1)
-    const isSilent = element.textContent.trim() === ''
-    if (bug !== null && isSilent)
-      void wordsOf(site, lang, `bug-${bug}-${CARD}`).then((words) => said.append(...cardOf(words)))
-    else if (story !== null && isSilent)
-      void wordsOf(site, lang, story).then((words) => said.append(words[step - 1] ?? ''))
-    const own = ownPicture(element)
-    const drawn =
+    const hasNoText = element.textContent.trim() === ''
+    if (bug !== null && hasNoText)
+      void loadCaptions(site, lang, `bug-${bug}-${BUG_CARD_STEP}`).then((captions) =>
+        captionText.append(...createBugCard(captions)),
+      )
+    else if (story !== null && hasNoText)
+      void loadCaptions(site, lang, story).then((captions) => captionText.append(captions[step - 1] ?? ''))
+    const authorImage = findAuthorImage(element)
+    const builtPoster =
       story === null
         ? null
         : site +
           (bug === null
             ? posterPath(lang, story, step, element.getAttribute('signs'))
-            : posterPath(lang, story, CARD))
-    const poster = element.getAttribute('poster') ?? drawn
-    if (own !== undefined) own.slot = 'poster'
-    else if (poster !== null) picture.append(imageOf(poster, wishes.title, bare))
-    else bare()
+            : posterPath(lang, story, BUG_CARD_STEP))
+    const poster = element.getAttribute('poster') ?? builtPoster
+    if (authorImage !== undefined) authorImage.slot = 'poster'
+    else if (poster !== null) picture.append(createPosterImage(poster, options.title, markNoPoster))
+    else markNoPoster()
   }
-  // What stands between the tags is read after the first of them.
+  // While the document is being parsed, the element's children may not exist yet.
   if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', fill)
   else fill()
   return { figure, button }
 }
 
-/** The one that its author has put between the tags. */
-export function ownPicture(element: Element): Element | undefined {
+/** Returns the child that contains an image supplied by the page's author, if any. */
+export function findAuthorImage(element: Element): Element | undefined {
   return [...element.children].find((child) => child.matches(':is(img,picture,svg),:has(img,svg)'))
 }
 
-/** What is said of a bug; nothing where there is none of that name. */
-function cardOf([title, sentence = '', releases = '', issue = '']: readonly string[]): readonly (
+/** Builds the card for an etcd bug: title, summary, affected releases and issue link. Empty for an unknown bug. */
+function createBugCard([title, summary = '', releases = '', issue = '']: readonly string[]): readonly (
   | Node
   | string
 )[] {
   if (title === undefined) return []
-  const [name, small, link] = [make('b'), make('small'), make('a')]
+  const [name, small, link] = [createElement('b'), createElement('small'), createElement('a')]
   name.append(title)
   link.append(`etcd#${issue}`)
   link.href = `https://github.com/etcd-io/etcd/issues/${issue}`
   small.append(`${releases} · `, link)
-  return [name, sentence, small]
+  return [name, summary, small]
 }
 
-function imageOf(poster: string, title: string, onMissing: () => void): HTMLImageElement {
-  const image = make('img')
+function createPosterImage(poster: string, title: string, onMissing: () => void): HTMLImageElement {
+  const image = createElement('img')
   image.src = poster
   image.alt = title
   image.onerror = () => {
@@ -104,15 +113,15 @@ function imageOf(poster: string, title: string, onMissing: () => void): HTMLImag
   return image
 }
 
-async function wordsOf(site: string, lang: string, story: string): Promise<readonly string[]> {
+async function loadCaptions(site: string, lang: string, story: string): Promise<readonly string[]> {
   const name = `${lang}/${story}`
-  // It goes into the address of a script, and whoever wrote the attribute may not be allowed to run one.
+  // The id becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
   if (!/^[a-z\d-]+$/.test(story)) return []
   if (globalThis.etcdscopeSaid?.[name] === undefined) {
-    const script = make('script')
-    script.src = site + wordsPath(lang, story)
-    await new Promise((come) => {
-      script.onload = script.onerror = come
+    const script = createElement('script')
+    script.src = site + captionsScriptPath(lang, story)
+    await new Promise((resolve) => {
+      script.onload = script.onerror = resolve
       document.head.append(script)
     })
     script.remove()
@@ -120,6 +129,6 @@ async function wordsOf(site: string, lang: string, story: string): Promise<reado
   return globalThis.etcdscopeSaid?.[name] ?? []
 }
 
-function make<K extends keyof HTMLElementTagNameMap>(tag: K): HTMLElementTagNameMap[K] {
+function createElement<K extends keyof HTMLElementTagNameMap>(tag: K): HTMLElementTagNameMap[K] {
   return document.createElement(tag)
 }

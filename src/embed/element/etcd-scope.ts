@@ -1,25 +1,31 @@
 import type { Call, EtcdScopeAttributes } from './api.d.ts'
-import { STYLE } from './cover-style.ts'
-import { coverOf, ownPicture, type CoverParts } from './cover.ts'
-import { frameAddress, leastHeight, type FrameWishes } from './frame-address.ts'
-import { ownScript } from './own-script.ts'
-import { looksDark } from './page-colours.ts'
-import { storyAt } from './story-file.ts'
+import { COVER_STYLE } from './cover-style.ts'
+import { createCover, findAuthorImage, type CoverElements } from './cover.ts'
+import { buildFrameUrl, minEmbedHeight, type FrameUrlOptions } from './frame-url.ts'
+import { getCurrentScript } from './current-script.ts'
+import { isInDarkTheme } from './host-theme.ts'
+import { fetchEncodedStory } from './story-file.ts'
 
 /**
- * `<etcd-scope scene="two-leaders">`: a cluster in a paragraph of somebody's page. A classic script without dependencies, built as
- * `dist/etcd-scope.js` beside the page that it opens. Until a reader wants to play, a cover stands there (`cover.ts`); what is asked of the
- * element before its frame is ready waits.
+ * Defines `<etcd-scope scene="two-leaders">`, which embeds a cluster in any page. Built as `dist/etcd-scope.js`, a
+ * classic script with no dependencies, next to the app that it loads in a frame. A cover (`cover.ts`) is shown until
+ * the user starts it, and method calls are queued until the frame is ready.
  */
 
-const HERE = ownScript()?.src ?? location.href
-const SITE = new URL('./', HERE).href
-/** With its name: neither a folder of files nor every server that authors try their pages with finds it by the folder's. */
-const PAGE = `${SITE}index.html`
-const OWN_ORIGIN = new URL(SITE).origin
+const SCRIPT_URL = getCurrentScript()?.src ?? location.href
+const SITE_URL = new URL('./', SCRIPT_URL).href
+/**
+ * URL of the app. It names `index.html` explicitly, because `file:` URLs and some development servers do not serve
+ * directory indexes.
+ */
+const APP_URL = `${SITE_URL}index.html`
+const OWN_ORIGIN = new URL(SITE_URL).origin
 
-/** Calls of `window.etcdscope`, which the element has too: the compiler asks for each. */
-const CALLS: Readonly<Record<Call, 1>> = {
+/**
+ * The `window.etcdscope` methods that the element forwards. A record, so that the compiler checks that the list is
+ * complete.
+ */
+const API_METHODS: Readonly<Record<Call, 1>> = {
   ready: 1,
   state: 1,
   act: 1,
@@ -35,10 +41,10 @@ const CALLS: Readonly<Record<Call, 1>> = {
   link: 1,
 }
 
-/** Sites take a button's looks away: in a text it has to be seen. */
-const PROSE = `[data-etcdscope]{padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
+/** Default style for control buttons in the host page's text, since many sites reset button styles. */
+const CONTROL_BUTTON_STYLE = `[data-etcdscope]{padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
 
-const WORDS = {
+const MESSAGES = {
   en: {
     start: 'Try it live',
     title: 'An etcd cluster, running in this page',
@@ -47,10 +53,13 @@ const WORDS = {
   zh: { start: '动手试试', title: '在这个页面里运行的 etcd 集群', missing: '故事没能加载。' },
 } as const
 
-/** For so long after it has appeared the frame takes no press: the second of a double click was meant for the cover. */
-const DEAF_MS = 700
+/**
+ * How long a newly revealed frame ignores clicks, so that the second half of a double click on the cover does not reach
+ * it.
+ */
+const IGNORE_CLICKS_MS = 700
 
-interface Waiting {
+interface PendingCall {
   readonly done: (value: unknown) => void
   readonly fail: (error: Error) => void
 }
@@ -68,70 +77,72 @@ class EtcdScope extends HTMLElement {
     'lang',
   ]
 
-  private cover: CoverParts | null = null
+  private cover: CoverElements | null = null
   private frame: HTMLIFrameElement | null = null
   private isReady = false
-  /** It takes the cover's place once it is ready. Until then it only loads. */
-  private isWanted = false
-  /** Of `src`, as a link carries it. */
+  /** Whether the frame should replace the cover once it is ready. While false, the frame only preloads. */
+  private isStarted = false
+  /** The story fetched from `src`, encoded as for `#story=`. Null if there is no `src`. */
   private story: string | null = null
-  /** Calls that wait for the frame, then for its answer, by their number. */
-  private readonly asked = new Map<number, Waiting>()
+  /** Calls that are waiting for the frame or for its response, by request id. */
+  private readonly pendingCalls = new Map<number, PendingCall>()
   private queue: readonly (() => void)[] = []
-  private calls = 0
-  private stops: readonly (() => void)[] = []
+  private lastCallId = 0
+  private cleanups: readonly (() => void)[] = []
 
   connectedCallback(): void {
-    const hadRoom = this.shadowRoot === null && ownPicture(this) !== undefined ? this.room : null
+    const initialHeight =
+      this.shadowRoot === null && findAuthorImage(this) !== undefined ? this.parentHeight : null
     const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' })
-    root.adoptedStyleSheets = [sheetOf(STYLE)]
+    root.adoptedStyleSheets = [createStyleSheet(COVER_STYLE)]
     const ratio = this.getAttribute('ratio')
     if (ratio !== null && /^[\d.]+(\s*\/\s*[\d.]+)?$/.test(ratio)) this.style.setProperty('--ratio', ratio)
-    const parts = new URLSearchParams(this.address.split('#')[1]).get('embed')
-    this.style.setProperty('--least', `${leastHeight(parts ?? '')}px`)
-    this.stops = [this.hearFrame(), this.followPage(), this.followText()]
-    const words = WORDS[this.language]
-    this.cover = coverOf(this, {
-      site: SITE,
+    const parts = new URLSearchParams(this.frameUrl.split('#')[1]).get('embed')
+    this.style.setProperty('--least', `${minEmbedHeight(parts ?? '')}px`)
+    this.cleanups = [this.listenToFrame(), this.watchHostTheme(), this.matchTextWidth()]
+    const messages = MESSAGES[this.language]
+    this.cover = createCover(this, {
+      site: SITE_URL,
       lang: this.language,
-      title: this.getAttribute('title') ?? words.title,
-      start: words.start,
-      onOpen: () => this.press(),
-      onNear: () => this.makeFrame(),
-      onBare: () => this.openWhenNear(),
+      title: this.getAttribute('title') ?? messages.title,
+      start: messages.start,
+      onOpen: () => this.handleCoverClick(),
+      onHover: () => this.createFrame(),
+      onNoPoster: () => this.openWhenNear(),
     })
     root.replaceChildren(this.cover.figure)
-    this.dress()
+    this.syncThemeAndLang()
     const when = this.getAttribute('load')
-    if (hadRoom !== null) this.keepRoom(hadRoom)
+    if (initialHeight !== null) this.preserveHeight(initialHeight)
     if (when === 'now') this.open()
     else if (when === 'near') this.openWhenNear()
   }
 
   disconnectedCallback(): void {
-    for (const stop of this.stops) stop()
+    for (const cleanup of this.cleanups) cleanup()
     this.frame = null
-    this.isReady = this.isWanted = false
-    for (const { fail } of this.asked.values()) fail(new Error('The picture was taken out of the page.'))
-    this.asked.clear()
+    this.isReady = this.isStarted = false
+    for (const { fail } of this.pendingCalls.values())
+      fail(new Error('The element was removed from the page.'))
+    this.pendingCalls.clear()
   }
 
   attributeChangedCallback(name: string, before: string | null, after: string | null): void {
     if (this.frame === null || before === after) return
-    if (name === 'theme' || name === 'lang') this.dress()
-    else void this.point(this.frame)
+    if (name === 'theme' || name === 'lang') this.syncThemeAndLang()
+    else void this.navigateFrame(this.frame)
   }
 
-  /** One of the calls of `window.etcdscope`: it waits until the frame can take it. */
+  /** Starts the embed if necessary and calls a `window.etcdscope` method in the frame once it is ready. */
   call(call: string, args: readonly unknown[]): Promise<unknown> {
     this.open()
-    return this.ask(call, args)
+    return this.sendCall(call, args)
   }
 
-  private ask(call: string, args: readonly unknown[]): Promise<unknown> {
+  private sendCall(call: string, args: readonly unknown[]): Promise<unknown> {
     return new Promise((done, fail) => {
-      const id = ++this.calls
-      this.asked.set(id, { done, fail })
+      const id = ++this.lastCallId
+      this.pendingCalls.set(id, { done, fail })
       const send = (): void => this.frame?.contentWindow?.postMessage({ etcdscope: 1, id, call, args }, '*')
       if (this.isReady) send()
       else this.queue = [...this.queue, send]
@@ -145,128 +156,134 @@ class EtcdScope extends HTMLElement {
   }
 
   private get theme(): string {
-    return this.getAttribute('theme') ?? (looksDark(this) ? 'night' : 'paper')
+    return this.getAttribute('theme') ?? (isInDarkTheme(this) ? 'night' : 'paper')
   }
 
-  private get address(): string {
-    const wishes: FrameWishes = {
+  private get frameUrl(): string {
+    const options: FrameUrlOptions = {
       attribute: (name) => this.getAttribute(name),
       theme: this.theme,
       lang: this.language,
       allow: location.origin,
       story: this.story,
     }
-    return frameAddress(PAGE, wishes)
+    return buildFrameUrl(APP_URL, options)
   }
 
-  /** How high what holds it is. */
-  private get room(): number {
+  /** Height of the parent element in px. */
+  private get parentHeight(): number {
     return this.parentElement?.getBoundingClientRect().height ?? 0
   }
 
-  /** The page may have been painted with the picture and the words as they stand between the tags: the cover takes just their room. */
-  private keepRoom(before: number): void {
-    const { figure } = this.cover as CoverParts
+  /**
+   * Sizes the cover to the space that the element's fallback content took, to avoid a layout shift if that was already
+   * painted.
+   */
+  private preserveHeight(before: number): void {
+    const { figure } = this.cover as CoverElements
     this.style.setProperty('--margin', '0 0 1em')
     const { width, height } = figure.getBoundingClientRect()
     if (width === 0) return
-    this.style.setProperty('--kept', `${width}/${Math.max(1, height + before - this.room)}`)
+    this.style.setProperty('--kept', `${width}/${Math.max(1, height + before - this.parentHeight)}`)
     figure.toggleAttribute('data-kept', true)
   }
 
-  /** Some sites keep their paragraphs narrower than their column. */
-  private followText(): () => void {
-    const look = (): void => {
+  /**
+   * Matches the max width of the surrounding paragraphs, which some sites keep narrower than the column. Returns a
+   * cleanup function.
+   */
+  private matchTextWidth(): () => void {
+    const update = (): void => {
       const text = this.parentElement?.querySelector(':scope>p')
       this.style.setProperty(
         '--most',
         (text && getComputedStyle(text).maxWidth.replace('none', '')) || '100%',
       )
     }
-    look()
-    addEventListener('resize', look)
-    return () => removeEventListener('resize', look)
+    update()
+    addEventListener('resize', update)
+    return () => removeEventListener('resize', update)
   }
 
-  private press(): void {
+  private handleCoverClick(): void {
     if (this.hasAttribute('ratio')) this.style.removeProperty('--kept')
     this.open()
     this.frame?.toggleAttribute('data-new', true)
   }
 
   private open(): void {
-    if (this.isWanted || !this.isConnected) return
-    this.isWanted = true
+    if (this.isStarted || !this.isConnected) return
+    this.isStarted = true
     this.cover?.figure.removeAttribute('data-kept')
     this.cover?.button.setAttribute('aria-busy', 'true')
-    this.makeFrame()
+    this.createFrame()
     this.reveal()
   }
 
   private reveal(): void {
     const { frame, cover } = this
-    if (frame === null || !this.isReady || !this.isWanted || !frame.inert) return
+    if (frame === null || !this.isReady || !this.isStarted || !frame.inert) return
     frame.inert = false
     frame.toggleAttribute('data-ready', true)
-    setTimeout(() => frame.removeAttribute('data-new'), DEAF_MS)
+    setTimeout(() => frame.removeAttribute('data-new'), IGNORE_CLICKS_MS)
     if (this.shadowRoot?.activeElement === cover?.button) frame.focus()
     cover?.figure.setAttribute('data-over', '')
   }
 
-  /** Gives the frame its address, once the story of `src` has come. */
-  private async point(frame: HTMLIFrameElement): Promise<void> {
+  /** Sets the frame's URL, after fetching the story from `src` if there is one. */
+  private async navigateFrame(frame: HTMLIFrameElement): Promise<void> {
     const src = this.getAttribute('src')
     this.isReady = false
     try {
-      this.story = src === null ? null : await storyAt(src)
+      this.story = src === null ? null : await fetchEncodedStory(src)
     } catch (error) {
       console.warn(error, this)
-      this.cover?.button.replaceWith(WORDS[this.language].missing)
-      for (const { fail } of this.asked.values()) fail(error as Error)
+      this.cover?.button.replaceWith(MESSAGES[this.language].missing)
+      for (const { fail } of this.pendingCalls.values()) fail(error as Error)
       return
     }
-    frame.src = this.address
-    this.askUntilReady()
+    frame.src = this.frameUrl
+    this.pollUntilReady()
   }
 
-  private makeFrame(): void {
+  private createFrame(): void {
     if (this.frame !== null || !this.isConnected) return
     const frame = document.createElement('iframe')
     frame.inert = true
-    frame.title = this.getAttribute('title') ?? WORDS[this.language].title
-    // On another origin the frame may be itself: it keeps its cache, and still reaches nothing of this page.
+    frame.title = this.getAttribute('title') ?? MESSAGES[this.language].title
+    // A cross-origin frame can safely keep its own origin: it keeps its cache and still cannot access the host page.
     if (OWN_ORIGIN !== location.origin)
       frame.setAttribute(
         'sandbox',
         'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads',
       )
     this.frame = frame
-    void this.point(frame)
+    void this.navigateFrame(frame)
     this.shadowRoot?.append(frame)
   }
 
-  /** A page that is still loading hears nothing: it is asked again until it answers. */
-  private askUntilReady(): void {
+  /** Sends `ready` to the frame until it responds, because a page that is still loading drops messages. */
+  private pollUntilReady(): void {
     if (this.frame === null || this.isReady) return
     this.frame.contentWindow?.postMessage({ etcdscope: 1, id: 0, call: 'ready' }, '*')
-    setTimeout(() => this.askUntilReady(), 250)
+    setTimeout(() => this.pollUntilReady(), 250)
   }
 
   private openWhenNear(): void {
-    const watch = new IntersectionObserver(
+    const observer = new IntersectionObserver(
       (entries) => {
         if (entries.some(({ isIntersecting }) => isIntersecting)) this.open()
       },
       { rootMargin: '400px' },
     )
-    watch.observe(this)
-    this.stops = [...this.stops, () => watch.disconnect()]
+    observer.observe(this)
+    this.cleanups = [...this.cleanups, () => observer.disconnect()]
   }
 
-  private hearFrame(): () => void {
-    const hear = ({ source, data }: MessageEvent<unknown>): void => {
+  private listenToFrame(): () => void {
+    const onMessage = ({ source, data }: MessageEvent<unknown>): void => {
       if (this.frame === null || source !== this.frame.contentWindow) return
-      const said = data as {
+      const message = data as {
         etcdscope?: 1
         id?: number
         result?: unknown
@@ -274,102 +291,105 @@ class EtcdScope extends HTMLElement {
         event?: string
         data?: unknown
       }
-      if (said.etcdscope !== 1) return
-      if (said.event !== undefined) this.tell(said.event, said.data)
-      else if (said.id === 0) this.begin()
-      else this.answered(said.id ?? 0, said.result, said.error)
+      if (message.etcdscope !== 1) return
+      if (message.event !== undefined) this.emit(message.event, message.data)
+      else if (message.id === 0) this.handleFrameReady()
+      else this.settleCall(message.id ?? 0, message.result, message.error)
     }
-    addEventListener('message', hear)
-    return () => removeEventListener('message', hear)
+    addEventListener('message', onMessage)
+    return () => removeEventListener('message', onMessage)
   }
 
-  private tell(event: string, detail: unknown): void {
+  private emit(event: string, detail: unknown): void {
     this.dispatchEvent(new CustomEvent(`etcdscope:${event}`, { bubbles: true, detail }))
   }
 
-  private answered(id: number, result: unknown, error: string | undefined): void {
-    const waiting = this.asked.get(id)
-    this.asked.delete(id)
-    if (error === undefined) waiting?.done(result)
-    else waiting?.fail(new Error(error))
+  private settleCall(id: number, result: unknown, error: string | undefined): void {
+    const pendingCall = this.pendingCalls.get(id)
+    this.pendingCalls.delete(id)
+    if (error === undefined) pendingCall?.done(result)
+    else pendingCall?.fail(new Error(error))
   }
 
-  private begin(): void {
+  private handleFrameReady(): void {
     if (this.isReady) return
     this.isReady = true
     this.reveal()
-    this.dress()
+    this.syncThemeAndLang()
     const { queue } = this
     this.queue = []
     for (const send of queue) send()
   }
 
-  /** Theme and language of the page around. A picture between the tags that knows both themes follows, too. */
-  private dress(): void {
-    this.cover?.figure.style.setProperty('color-scheme', looksDark(this) ? 'dark' : 'light')
+  /** Applies the host page's theme and language to the frame, and its color scheme to the cover and its image. */
+  private syncThemeAndLang(): void {
+    this.cover?.figure.style.setProperty('color-scheme', isInDarkTheme(this) ? 'dark' : 'light')
     if (this.isReady)
-      void this.ask('show', [{ theme: this.theme, lang: this.language }]).catch(() => undefined)
+      void this.sendCall('show', [{ theme: this.theme, lang: this.language }]).catch(() => undefined)
   }
 
-  /** Sites switch their theme by a class or an attribute of the page's root. */
-  private followPage(): () => void {
-    let shown = this.theme
-    const look = (): void => {
-      if (this.theme === shown) return
-      shown = this.theme
-      this.dress()
+  /**
+   * Watches for theme changes, which sites make through a class or attribute on the root element. Returns a cleanup
+   * function.
+   */
+  private watchHostTheme(): () => void {
+    let appliedTheme = this.theme
+    const update = (): void => {
+      if (this.theme === appliedTheme) return
+      appliedTheme = this.theme
+      this.syncThemeAndLang()
     }
-    const watch = new MutationObserver(() => setTimeout(look, 50))
-    for (const root of [document.documentElement, document.body]) watch.observe(root, { attributes: true })
+    const observer = new MutationObserver(() => setTimeout(update, 50))
+    for (const root of [document.documentElement, document.body]) observer.observe(root, { attributes: true })
     const dark = matchMedia('(prefers-color-scheme: dark)')
-    dark.addEventListener('change', look)
+    dark.addEventListener('change', update)
     return () => {
-      watch.disconnect()
-      dark.removeEventListener('change', look)
+      observer.disconnect()
+      dark.removeEventListener('change', update)
     }
   }
 }
 
-for (const name in CALLS)
+for (const name in API_METHODS)
   Object.defineProperty(EtcdScope.prototype, name, {
     value(this: EtcdScope, ...args: readonly unknown[]) {
       return this.call(name, args)
     },
   })
 
-/** Words and buttons of the text drive a picture: `<button data-etcdscope="#one" data-act="crash leader">`. */
+/** Lets elements in the host page control an embed: `<button data-etcdscope="#one" data-act="crash leader">`. */
 document.addEventListener('click', (event) => {
   const button =
     event.target instanceof Element ? event.target.closest<HTMLElement>('[data-etcdscope]') : null
   if (button === null) return
-  const picture = document.querySelector(button.dataset.etcdscope ?? '')
-  if (!(picture instanceof EtcdScope)) {
+  const embed = document.querySelector(button.dataset.etcdscope ?? '')
+  if (!(embed instanceof EtcdScope)) {
     console.warn(`There is no <etcd-scope> at "${button.dataset.etcdscope ?? ''}"`, button)
     return
   }
   event.preventDefault()
   const { act, seek, play, scene } = button.dataset
-  const asked: readonly (readonly [string, readonly unknown[]])[] = [
+  const calledMethods: readonly (readonly [string, readonly unknown[]])[] = [
     ...(scene === undefined ? [] : [['load', [{ scene }]] as const]),
     ...(seek === undefined ? [] : [['seek', [seek]] as const]),
     ...(act === undefined ? [] : [['act', [act, { watch: true }]] as const]),
     ...(play === undefined ? [] : [[play === 'pause' ? 'pause' : 'play', []] as const]),
   ]
-  /** An author who has mistyped something finds it in the browser's console. */
+  /** Logs a failed call to the browser console, where the page's author can find a typo. */
   const warn = (problem: unknown): void => console.warn(problem, button)
-  for (const [call, args] of asked)
-    picture.call(call, args).then((answer) => {
-      const { stderr = '' } = (answer ?? {}) as { stderr?: string }
+  for (const [call, args] of calledMethods)
+    embed.call(call, args).then((result) => {
+      const { stderr = '' } = (result ?? {}) as { stderr?: string }
       if (stderr !== '') warn(stderr)
     }, warn)
 })
 
-/** Not a `<style>`, which a strict policy of the page around refuses. */
-function sheetOf(css: string): CSSStyleSheet {
+/** Creates a constructed style sheet, because a strict CSP on the host page would block a `<style>` element. */
+function createStyleSheet(css: string): CSSStyleSheet {
   const sheet = new CSSStyleSheet()
   sheet.replaceSync(css)
   return sheet
 }
 
-document.adoptedStyleSheets.push(sheetOf(PROSE))
+document.adoptedStyleSheets.push(createStyleSheet(CONTROL_BUTTON_STYLE))
 if (customElements.get('etcd-scope') === undefined) customElements.define('etcd-scope', EtcdScope)

@@ -1,6 +1,6 @@
 import type { EtcdScopeAttributes, EtcdScopeElement } from './api.js'
 
-/** `<etcd-scope>` in JSX, for React 19. */
+/** Declares `<etcd-scope>` as a JSX element for React 19. */
 declare module 'react' {
   namespace JSX {
     interface IntrinsicElements {

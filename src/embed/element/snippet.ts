@@ -1,62 +1,65 @@
-/** What authors paste. Each snippet holds a still picture: for feeds, search, print and readers without scripts, and so that no text jumps. */
+/**
+ * The static image and caption inside an embed snippet. They appear in feeds, search results, print and browsers
+ * without scripts, and prevent a layout shift.
+ */
 
-export interface StillPicture {
-  /** An address, or the picture itself as one. */
+export interface SnippetPoster {
+  /** URL of the image, possibly a data URL. */
   readonly src: string
   readonly width: number
   readonly height: number
-  /** What it shows, for whoever does not see it. */
+  /** Alternative text that describes the image. */
   readonly alt: string
-  /** What is said under it. */
+  /** Caption shown below the image. */
   readonly sentence: string
 }
 
 const WIDTH = 720
-/** Of a frame so wide, under its picture: the words and the way on. */
-const WORDS_HIGH = 102
+/** Height in px of the caption and navigation below the stage, in a frame of width `WIDTH`. */
+const CAPTION_HEIGHT = 102
 
-/** Of the picture of a frame whose width is `ratio` times its height. */
-export function pictureSize(ratio: number): { readonly width: number; readonly height: number } {
-  return { width: WIDTH, height: Math.round(WIDTH / ratio) - WORDS_HIGH }
+/** Returns the poster size in px for a frame with the given width-to-height ratio. */
+export function posterSize(ratio: number): { readonly width: number; readonly height: number } {
+  return { width: WIDTH, height: Math.round(WIDTH / ratio) - CAPTION_HEIGHT }
 }
 
-export function svgAddress(svg: string): string {
+export function svgToDataUrl(svg: string): string {
   const short = svg.replaceAll("'", '&apos;').replaceAll('"', "'").replaceAll('\n', '')
   return `data:image/svg+xml,${short.replace(/[%#<>&{}]|[^ -~]+/g, encodeURIComponent)}`
 }
 
-/** Two lines. `jsx`: a style is no text there, and braces are code. */
-export function pictureLines(
-  { src, width, height, alt, sentence }: StillPicture,
+/** Returns the `<img>` and `<p>` lines of a snippet. With `jsx`, the style attribute is written as an object. */
+export function formatPosterLines(
+  { src, width, height, alt, sentence }: SnippetPoster,
   jsx = false,
 ): readonly string[] {
   const style = jsx ? "{{ maxWidth: '100%', height: 'auto' }}" : '"max-width:100%;height:auto"'
   return [
-    `<img width="${width}" height="${height}" style=${style} alt="${quoted(alt)}" src="${quoted(src)}" />`,
-    `<p>${escaped(sentence).replace(/[{}]/g, (brace) => `&#${brace.charCodeAt(0)};`)}</p>`,
+    `<img width="${width}" height="${height}" style=${style} alt="${escapeAttribute(alt)}" src="${escapeAttribute(src)}" />`,
+    `<p>${escapeText(sentence).replace(/[{}]/g, (brace) => `&#${brace.charCodeAt(0)};`)}</p>`,
   ]
 }
 
-/** `script`: the address of `etcd-scope.js`. */
-export function elementSnippet(
+/** Returns the HTML that an author pastes to embed a cluster. `script` is the URL of `etcd-scope.js`. */
+export function formatElementSnippet(
   script: string,
   attributes: Iterable<readonly [string, string]>,
-  picture: StillPicture,
+  picture: SnippetPoster,
 ): string {
-  const said = [...attributes].map(([key, value]) => `${key}="${quoted(value)}"`)
+  const formatted = [...attributes].map(([key, value]) => `${key}="${escapeAttribute(value)}"`)
   return [
-    `<script src="${quoted(script)}" defer></script>`,
-    `<etcd-scope ${said.join(' ')}>`,
-    ...pictureLines(picture).map((line) => `  ${line}`),
+    `<script src="${escapeAttribute(script)}" defer></script>`,
+    `<etcd-scope ${formatted.join(' ')}>`,
+    ...formatPosterLines(picture).map((line) => `  ${line}`),
     '</etcd-scope>',
   ].join('\n')
 }
 
-export function quoted(value: string): string {
-  return escaped(value).replaceAll('"', '&quot;')
+export function escapeAttribute(value: string): string {
+  return escapeText(value).replaceAll('"', '&quot;')
 }
 
-/** An ampersand in front of a name and `=` means itself in HTML, and addresses stay readable. */
-function escaped(text: string): string {
+/** Escapes text for HTML. Leaves an ampersand that cannot start an entity as it is, so that URLs stay readable. */
+function escapeText(text: string): string {
   return text.replace(/&(?=#|\w+;)/g, '&amp;').replaceAll('<', '&lt;')
 }

@@ -1,10 +1,10 @@
-/** Numbers of bbolt's file format. All are little-endian. */
+/** Constants of the bbolt file format. All integers on disk are little-endian. */
 export const PAGE_HEADER_BYTES = 16
-export const ELEMENT_BYTES = 16
+export const PAGE_ELEMENT_BYTES = 16
 export const META_BYTES = 56
-export const MAGIC = 0xed0cdaed
-export const FORMAT_VERSION = 2
-/** etcd opens its db without a stored freelist: free pages are found by walking the tree. */
+export const BOLT_MAGIC = 0xed0cdaed
+export const BOLT_FORMAT_VERSION = 2
+/** Freelist page ID meaning "not stored". etcd opens its db this way, so free pages are found by walking the tree. */
 export const NO_FREELIST = 0xffff_ffff_ffff_ffffn
 
 export const BRANCH_PAGE = 1
@@ -12,15 +12,15 @@ export const LEAF_PAGE = 2
 export const META_PAGE = 4
 export const FREELIST_PAGE = 0x10
 
-/** Flag of a leaf element whose value is a bucket. */
+/** Flag on a leaf element whose value is a bucket. */
 export const BUCKET_FLAG = 1
-/** Of a bucket's value: root page and sequence; an inline page follows when the root is 0. */
+/** Size of a bucket value's header: root page ID and sequence. If the root is 0, an inline page follows. */
 export const BUCKET_HEADER_BYTES = 16
 
 const PRIME = 0x100000001b3n
 const BASIS = 0xcbf29ce484222325n
 
-/** FNV-1a over a meta's fields. */
+/** Computes the 64-bit FNV-1a hash that bbolt uses as the meta page checksum. */
 export function fnv64a(bytes: Uint8Array): bigint {
   let hash = BASIS
   for (const byte of bytes) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * PRIME)

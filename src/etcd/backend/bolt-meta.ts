@@ -1,11 +1,18 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { FORMAT_VERSION, fnv64a, MAGIC, META_BYTES, NO_FREELIST, PAGE_HEADER_BYTES } from './bolt-format.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import {
+  BOLT_FORMAT_VERSION,
+  fnv64a,
+  BOLT_MAGIC,
+  META_BYTES,
+  NO_FREELIST,
+  PAGE_HEADER_BYTES,
+} from './bolt-format.ts'
 
-/** What one of the two first pages says of the file. */
-export interface ReadMeta {
+/** A bbolt meta page (page 0 or 1) as parsed from a file. */
+export interface ParsedMeta {
   readonly pageSize: number
   readonly root: number
-  /** The freelist's page; null when none is stored. */
+  /** Page ID of the freelist, or null if none is stored. */
   readonly freelist: number | null
   readonly highWater: number
   readonly txid: number
@@ -13,32 +20,35 @@ export interface ReadMeta {
 
 const DEFAULT_PAGE_BYTES = 4096
 const PAGE_SIZES = [4096, 8192, 16384, 32768, 65536] as const
-/** So much of a file's head holds both metas, whatever its page size. */
-export const METAS_WITHIN = 2 * 65536
+/** Bytes to read from the start of a bbolt file to cover both meta pages at any page size. */
+export const MAX_META_REGION_BYTES = 2 * 65536
 
-/** The valid meta of the newest transaction, or why bbolt would not open the file. `head`: its first `METAS_WITHIN` bytes, or all. */
-export function newestMeta(head: Uint8Array): Result<ReadMeta> {
-  if (head.length < DEFAULT_PAGE_BYTES) return refuse('invalid database')
-  const first = metaAt(head, 0)
+/**
+ * Returns the valid meta page with the highest txid, or the error bbolt would give on opening the file. `head` is the
+ * file's first `MAX_META_REGION_BYTES` bytes, or the whole file.
+ */
+export function readNewestMeta(head: Uint8Array): Result<ParsedMeta> {
+  if (head.length < DEFAULT_PAGE_BYTES) return err('invalid database')
+  const first = parseMetaAt(head, 0)
   const sizes = first.ok ? [first.value.pageSize] : PAGE_SIZES
-  if (head.length < 2 * (sizes[0] ?? DEFAULT_PAGE_BYTES)) return refuse('file size too small')
-  const metas = [first, ...sizes.map((size) => metaAt(head, size))].flatMap((meta) =>
+  if (head.length < 2 * (sizes[0] ?? DEFAULT_PAGE_BYTES)) return err('file size too small')
+  const metas = [first, ...sizes.map((size) => parseMetaAt(head, size))].flatMap((meta) =>
     meta.ok ? [meta.value] : [],
   )
   const [newest] = metas.sort((a, b) => b.txid - a.txid)
-  return newest === undefined ? (first.ok ? refuse('invalid database') : first) : ok(newest)
+  return newest === undefined ? (first.ok ? err('invalid database') : first) : ok(newest)
 }
 
-function metaAt(bytes: Uint8Array, page: number): Result<ReadMeta> {
+function parseMetaAt(bytes: Uint8Array, page: number): Result<ParsedMeta> {
   const at = page + PAGE_HEADER_BYTES
-  if (at + META_BYTES + 8 > bytes.length) return refuse('invalid database')
+  if (at + META_BYTES + 8 > bytes.length) return err('invalid database')
   const view = new DataView(bytes.buffer, bytes.byteOffset + at, META_BYTES + 8)
-  if (view.getUint32(0, true) !== MAGIC) return refuse('invalid database')
-  if (view.getUint32(4, true) !== FORMAT_VERSION) return refuse('version mismatch')
+  if (view.getUint32(0, true) !== BOLT_MAGIC) return err('invalid database')
+  if (view.getUint32(4, true) !== BOLT_FORMAT_VERSION) return err('version mismatch')
   const checksum = fnv64a(bytes.subarray(at, at + META_BYTES))
-  if (view.getBigUint64(META_BYTES, true) !== checksum) return refuse('checksum error')
+  if (view.getBigUint64(META_BYTES, true) !== checksum) return err('checksum error')
   const pageSize = view.getUint32(8, true)
-  if (!(PAGE_SIZES as readonly number[]).includes(pageSize)) return refuse('invalid database')
+  if (!(PAGE_SIZES as readonly number[]).includes(pageSize)) return err('invalid database')
   const freelist = view.getBigUint64(32, true)
   return ok({
     pageSize,

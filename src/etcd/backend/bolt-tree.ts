@@ -1,64 +1,69 @@
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
-import { BUCKET_HEADER_BYTES, ELEMENT_BYTES, PAGE_HEADER_BYTES } from './bolt-format.ts'
+import { BUCKET_HEADER_BYTES, PAGE_ELEMENT_BYTES, PAGE_HEADER_BYTES } from './bolt-format.ts'
 
-/** Bytes as text of one UTF-16 unit a byte: `<` orders them as bolt does. */
+/** A byte string with one UTF-16 code unit per byte, so that `<` orders keys as bbolt does. */
 export type KeyBytes = string
 
-/** A bucket as its parent's leaf holds it: a tree of its own, or, small, its rows within the value. */
+/**
+ * A bbolt bucket: either the root page of its own tree or, if it is small, its rows stored inline in the parent's leaf.
+ */
 export interface Bucket {
   readonly root: TreePage | null
-  readonly rows: readonly Item[]
+  readonly rows: readonly PageItem[]
 }
 
-/** What stands behind a key of a leaf. A record of the key space is encoded when its page is. */
-export type Value = Uint8Array | KeyValue | Bucket
+/** The value of a leaf element. An MVCC `KeyValue` is encoded lazily, when its page is serialized. */
+export type LeafValue = Uint8Array | KeyValue | Bucket
 
-/** An element of a page with all that belongs to it: `bytes` of header, key and value. A branch's value is its child. */
-export interface Item<V = Value | TreePage> {
+/**
+ * A page element. `bytes` is the combined size of its header, key and value. In a branch page, the value is the child
+ * page.
+ */
+export interface PageItem<V = LeafValue | TreePage> {
   readonly key: KeyBytes
   readonly bytes: number
   readonly value: V
 }
 
-/** A page as a commit wrote it; never changes. Covers `span` pages of the file from `id` on. */
+/** An immutable B+tree page written by a commit. It covers `span` file pages starting at `id`. */
 export interface TreePage {
   readonly id: number
   readonly span: number
   readonly leaf: boolean
-  readonly items: readonly Item[]
+  readonly items: readonly PageItem[]
 }
 
-/** Where a tree gets its pages from, within one transaction. */
+/** Allocates and frees a tree's pages within one transaction. */
 export interface Pager {
   readonly pageBytes: number
-  write(leaf: boolean, items: readonly Item[]): TreePage
-  /** Free once nobody reads the tree before this transaction any more. */
+  write(leaf: boolean, items: readonly PageItem[]): TreePage
+  /** Frees a page. It becomes reusable once no reader uses the tree from before this transaction. */
   free(page: TreePage): void
 }
 
-/** A page that this transaction has taken into memory. */
+/** A mutable in-memory copy of a page, private to the current transaction. */
 class Node {
   unbalanced = false
-  gone = false
+  released = false
 
   constructor(
     public page: TreePage | null,
     public parent: Node | null,
     public leaf: boolean,
-    public items: Item<Value | TreePage | Node>[],
+    public items: PageItem<LeafValue | TreePage | Node>[],
   ) {}
 }
 
-const LEAST_KEYS = 2
+const MIN_KEYS_PER_PAGE = 2
 const DEFAULT_FILL = 0.5
 
 /**
- * One bucket's tree within a transaction, as bbolt keeps it: pages on the way to a change are taken into memory, emptied ones are
- * merged, full ones split, and all that was touched is written to other pages.
- * DIFF(etcd): bbolt rebalances in the order of a Go map; here it is from left to right.
+ * One bucket's B+tree within a write transaction, following bbolt: pages on the path to a change are loaded as nodes,
+ * underfull nodes are merged, full ones are split, and every modified node is written to a new page.
+ * DIFF(etcd): bbolt rebalances in Go map order; here it goes from left to right.
  */
-export class Tree {
-  /** How full a page is left that is split. */
+export class BucketTree {
+  /** Fraction of a page that is filled when a node is split (bbolt's `FillPercent`). */
   fill = DEFAULT_FILL
   private top: Node | null = null
   private readonly emptied: Node[] = []
@@ -68,18 +73,18 @@ export class Tree {
     private readonly before: Bucket,
   ) {}
 
-  get isTouched(): boolean {
+  get isDirty(): boolean {
     return this.top !== null
   }
 
-  put(key: KeyBytes, value: Value, bytes: number): void {
-    const { items } = this.leafOf(key)
+  put(key: KeyBytes, value: LeafValue, bytes: number): void {
+    const { items } = this.loadLeaf(key)
     const at = lowerBound(items, key)
     items.splice(at, items[at]?.key === key ? 1 : 0, { key, bytes, value })
   }
 
   delete(key: KeyBytes): void {
-    const leaf = this.leafOf(key)
+    const leaf = this.loadLeaf(key)
     const at = lowerBound(leaf.items, key)
     if (leaf.items[at]?.key !== key) return
     leaf.items.splice(at, 1)
@@ -88,23 +93,23 @@ export class Tree {
   }
 
   rebalance(): void {
-    for (const leaf of this.emptied) if (!leaf.gone) this.balance(leaf)
+    for (const leaf of this.emptied) if (!leaf.released) this.balance(leaf)
   }
 
-  /** Writes what was touched. With `mayInline`, a small one takes no page. */
+  /** Writes the modified nodes to new pages. With `mayInline`, a small bucket is stored inline and takes no page. */
   spill(mayInline: boolean): Bucket {
     const { top } = this
     if (top === null) return this.before
-    if (mayInline && top.leaf && sizeOf(top.items) <= this.pager.pageBytes / 4) {
+    if (mayInline && top.leaf && encodedPageSize(top.items) <= this.pager.pageBytes / 4) {
       if (top.page !== null) this.pager.free(top.page)
-      return { root: null, rows: top.items as Item[] }
+      return { root: null, rows: top.items as PageItem[] }
     }
-    let roots = this.written(top)
-    while (roots.length > 1) roots = this.written(new Node(null, null, false, roots))
+    let roots = this.spillNode(top)
+    while (roots.length > 1) roots = this.spillNode(new Node(null, null, false, roots))
     return { root: roots[0]?.value as TreePage, rows: [] }
   }
 
-  private leafOf(key: KeyBytes): Node {
+  private loadLeaf(key: KeyBytes): Node {
     const { root, rows } = this.before
     this.top ??= new Node(root, null, root?.leaf ?? true, [...(root?.items ?? rows)])
     let node = this.top
@@ -116,19 +121,23 @@ export class Tree {
   }
 
   private child(parent: Node, at: number): Node {
-    const item = parent.items[at] as Item<TreePage | Node>
+    const item = parent.items[at] as PageItem<TreePage | Node>
     if (item.value instanceof Node) return item.value
     const node = new Node(item.value, parent, item.value.leaf, [...item.value.items])
     parent.items[at] = { ...item, value: node }
     return node
   }
 
-  /** A node that became too small is merged with its neighbour, one that became empty goes; then its parent is looked at. */
+  /** Merges an underfull node with its sibling, or removes it if it is empty, and then rebalances its parent. */
   private balance(node: Node): void {
     if (!node.unbalanced) return
     node.unbalanced = false
     const { parent, items } = node
-    if (sizeOf(items) > this.pager.pageBytes / 4 && items.length > (node.leaf ? 1 : LEAST_KEYS)) return
+    if (
+      encodedPageSize(items) > this.pager.pageBytes / 4 &&
+      items.length > (node.leaf ? 1 : MIN_KEYS_PER_PAGE)
+    )
+      return
     if (parent === null) return this.collapse(node)
     const at = parent.items.findIndex(({ value }) => value === node)
     if (items.length === 0) this.drop(node, parent, at)
@@ -141,7 +150,7 @@ export class Tree {
     this.balance(parent)
   }
 
-  /** A root that is a branch with one child becomes that child. */
+  /** Replaces a root branch that has a single child with that child. */
   private collapse(root: Node): void {
     if (root.leaf || root.items.length !== 1) return
     const child = this.child(root, 0)
@@ -158,72 +167,75 @@ export class Tree {
   }
 
   private release(node: Node): void {
-    node.gone = true
+    node.released = true
     if (node.page !== null) this.pager.free(node.page)
   }
 
-  /** The pages that a node becomes, as its parent names them. */
-  private written(node: Node): Item[] {
-    const items: Item[] = []
+  /**
+   * Writes a node and its loaded descendants, splitting as needed. Returns the branch elements that point to the new
+   * pages.
+   */
+  private spillNode(node: Node): PageItem[] {
+    const items: PageItem[] = []
     for (const item of node.items) {
-      if (item.value instanceof Node) items.push(...this.written(item.value))
-      else items.push(item as Item)
+      if (item.value instanceof Node) items.push(...this.spillNode(item.value))
+      else items.push(item as PageItem)
     }
     if (node.page !== null) this.pager.free(node.page)
     return split(items, this.pager.pageBytes, this.fill).map((part) => {
       const key = part[0]?.key ?? ''
-      return { key, bytes: ELEMENT_BYTES + key.length, value: this.pager.write(node.leaf, part) }
+      return { key, bytes: PAGE_ELEMENT_BYTES + key.length, value: this.pager.write(node.leaf, part) }
     })
   }
 }
 
-/** Bytes of the page that these elements make. */
-export function sizeOf(items: readonly Item<unknown>[]): number {
+/** Returns the size in bytes of a page holding these elements, including the page header. */
+export function encodedPageSize(items: readonly PageItem<unknown>[]): number {
   let size = PAGE_HEADER_BYTES
   for (const { bytes } of items) size += bytes
   return size
 }
 
-/** Of a bucket as a leaf's element. */
-export function bucketBytes(name: KeyBytes, { root, rows }: Bucket): number {
-  return ELEMENT_BYTES + name.length + BUCKET_HEADER_BYTES + (root === null ? sizeOf(rows) : 0)
+/** Returns the size in bytes of the leaf element that holds a bucket. */
+export function bucketElementSize(name: KeyBytes, { root, rows }: Bucket): number {
+  return PAGE_ELEMENT_BYTES + name.length + BUCKET_HEADER_BYTES + (root === null ? encodedPageSize(rows) : 0)
 }
 
 function adopt(parent: Node): void {
   for (const { value } of parent.items) if (value instanceof Node) value.parent = parent
 }
 
-/** bbolt's `split`: at least two keys a page, and two for the page behind it. */
-function split(items: Item[], pageBytes: number, fill: number): Item[][] {
-  const parts: Item[][] = []
-  const most = Math.trunc(pageBytes * fill)
+/** Splits elements into pages like bbolt's `split`, keeping at least two keys per page and leaving two for the next. */
+function split(items: PageItem[], pageBytes: number, fill: number): PageItem[][] {
+  const parts: PageItem[][] = []
+  const threshold = Math.trunc(pageBytes * fill)
   let from = 0
-  /** Of the page that all from `from` on would make. */
-  let rest = sizeOf(items)
-  while (items.length - from > 2 * LEAST_KEYS && rest >= pageBytes) {
+  /** Size in bytes of a page that holds all remaining elements. */
+  let rest = encodedPageSize(items)
+  while (items.length - from > 2 * MIN_KEYS_PER_PAGE && rest >= pageBytes) {
     let size = PAGE_HEADER_BYTES
     let to = from
-    for (let i = from; i < items.length - LEAST_KEYS; i++) {
+    for (let i = from; i < items.length - MIN_KEYS_PER_PAGE; i++) {
       to = i
-      const { bytes } = items[i] as Item
-      if (i >= from + LEAST_KEYS && size + bytes > most) break
+      const { bytes } = items[i] as PageItem
+      if (i >= from + MIN_KEYS_PER_PAGE && size + bytes > threshold) break
       size += bytes
     }
     const part = items.slice(from, to)
     parts.push(part)
-    rest -= sizeOf(part) - PAGE_HEADER_BYTES
+    rest -= encodedPageSize(part) - PAGE_HEADER_BYTES
     from = to
   }
   return [...parts, items.slice(from)]
 }
 
-/** The first place whose key is not before `key`. */
-export function lowerBound(items: readonly Item<unknown>[], key: KeyBytes): number {
+/** Returns the index of the first element whose key is greater than or equal to `key`. */
+export function lowerBound(items: readonly PageItem<unknown>[], key: KeyBytes): number {
   let low = 0
   let high = items.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if ((items[middle] as Item<unknown>).key < key) low = middle + 1
+    if ((items[middle] as PageItem<unknown>).key < key) low = middle + 1
     else high = middle
   }
   return low

@@ -1,24 +1,24 @@
 import { decodeKeyValue, type KeyValue } from '../../model/pb/mvccpb.ts'
 import type { BoltRow } from './bolt-page.ts'
 
-/** A row of the `key` bucket. A tombstone's `kv` has only the key. */
+/** A decoded row of the `key` bucket. For a tombstone, `kv` has only the key. */
 export interface KeyRow {
   readonly main: number
   readonly sub: number
   readonly tombstone: boolean
   readonly kv: KeyValue
-  /** The row's key and value as they are stored. */
+  /** The row's raw key and value as stored in bbolt. */
   readonly bytes: BoltRow
 }
 
-/** How etcd dies of rows that it cannot restore its index from. */
-export const ROW_ERRORS = {
+/** The fatal errors etcd reports when it cannot rebuild its key index from the `key` bucket. */
+export const INDEX_RESTORE_ERRORS = {
   unreadable: 'failed to unmarshal mvccpb.KeyValue',
-  notRising: "panic: 'put' with an unexpected smaller revision",
+  revisionOutOfOrder: "panic: 'put' with an unexpected smaller revision",
 } as const
 
-/** null for bytes that are no row of that bucket. */
-export function keyRow(bytes: BoltRow): KeyRow | null {
+/** Decodes a row of the `key` bucket. Returns null if the bytes are malformed. */
+export function decodeKeyRow(bytes: BoltRow): KeyRow | null {
   const revision = readRevision(bytes.key)
   const kv = decodeKeyValue(bytes.value)
   if (revision === null || !kv.ok) return null
@@ -27,7 +27,7 @@ export function keyRow(bytes: BoltRow): KeyRow | null {
 
 const TOMBSTONE = 0x74
 
-/** Main and sub of the 17 bytes that etcd keeps of a revision. */
+/** Decodes etcd's 17-byte revision encoding into main and sub revision. Returns null if it is malformed. */
 export function readRevision(bytes: Uint8Array): { readonly main: number; readonly sub: number } | null {
   if (bytes.length < 17) return null
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)

@@ -1,31 +1,34 @@
-import type { BoltFile, ReadPage } from './bolt-reader.ts'
+import type { BoltFile, ParsedPage } from './bolt-reader.ts'
 
 export type PageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
 
-/** A db file page by page: what each is used for, and which belong to the tree of one bucket. A page that no tree reaches is free. */
+/**
+ * The kind of every page in a db file, and the pages that belong to one bucket's tree. A page that no tree reaches is
+ * free.
+ */
 export interface PageMap {
-  /** By page number, up to the high-water mark. */
+  /** The kind of each page, indexed by page ID up to the high-water mark. */
   readonly kinds: readonly PageKind[]
-  readonly ofBucket: ReadonlySet<number>
-  /** The bucket's branches by level, from the root down. */
-  readonly levels: readonly (readonly ReadPage[])[]
-  /** In key order. One with id 0 lies within the leaf of the root. */
-  readonly leaves: readonly ReadPage[]
+  readonly bucketPages: ReadonlySet<number>
+  /** The bucket's branch pages by level, from the root down. */
+  readonly levels: readonly (readonly ParsedPage[])[]
+  /** The bucket's leaf pages in key order. A leaf with ID 0 is stored inline in the root bucket. */
+  readonly leaves: readonly ParsedPage[]
 }
 
-export function pageMap(file: BoltFile, bucket: string): PageMap {
+export function buildPageMap(file: BoltFile, bucket: string): PageMap {
   const kinds: PageKind[] = Array.from({ length: file.pages.highWater }, (_, id) =>
     id < 2 ? 'meta' : 'free',
   )
   if (file.freelist !== null) kinds[file.freelist] = 'freelist'
-  const ofBucket = new Set<number>()
-  const levels: ReadPage[][] = []
-  const leaves: ReadPage[] = []
-  const walk = (page: ReadPage, wanted: boolean, level: number): void => {
+  const bucketPages = new Set<number>()
+  const levels: ParsedPage[][] = []
+  const leaves: ParsedPage[] = []
+  const walk = (page: ParsedPage, wanted: boolean, level: number): void => {
     for (let i = page.id === 0 ? page.span : 0; i < page.span; i++) {
       kinds[page.id + i] = i > 0 ? 'overflow' : page.leaf ? 'leaf' : 'branch'
     }
-    if (wanted && page.id !== 0) ofBucket.add(page.id)
+    if (wanted && page.id !== 0) bucketPages.add(page.id)
     if (wanted && page.leaf && page.items.length > 0) leaves.push(page)
     if (wanted && !page.leaf) levels[level] = [...(levels[level] ?? []), page]
     for (const { key, child, bucket: inner } of page.items) {
@@ -34,5 +37,5 @@ export function pageMap(file: BoltFile, bucket: string): PageMap {
     }
   }
   walk(file.root, false, 0)
-  return { kinds, ofBucket, levels, leaves }
+  return { kinds, bucketPages, levels, leaves }
 }

@@ -1,23 +1,23 @@
-import { bytesSource } from '../../base/byte-source.ts'
+import { sourceFromBytes } from '../../base/byte-source.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
-import { dyingLine } from '../../model/releases/dying-line.ts'
+import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import { Disk } from '../disk/disk.ts'
-import { recover } from '../server/start/recover.ts'
+import { recoverFromDisk } from '../server/start/recover.ts'
 import { DEFAULT_SEGMENT_BYTES } from '../wal/wal.ts'
-import { type DataFile, dataFile } from './data-file.ts'
-import { filesIn, inspect } from './inspect.ts'
+import { type DataFile, createDataFile } from './data-file.ts'
+import { expandArchive, inspectDataDirs } from './inspect.ts'
 import type { Json } from '../../base/big-json.ts'
-import { factsOf } from '../../model/releases/releases.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 
 const WAL = 'member/wal/0000000000000000-0000000000000000.wal'
 
-/** The sample's files, its WAL without the zeros of its preallocation. */
+/** Loads a sample data directory, dropping the WAL's preallocated zeros. */
 function sample(name: string): Map<string, Uint8Array> {
   const url = new URL(`../../../tests/fixtures/datadir/${name}.tar.gz`, import.meta.url)
-  const files = filesIn(name, bytesSource(readFileSync(url)))
+  const files = expandArchive(name, sourceFromBytes(readFileSync(url)))
   if (!files.ok) throw new Error(files.error)
   return new Map(
     files.value.map(({ path, source }) => [
@@ -28,18 +28,18 @@ function sample(name: string): Map<string, Uint8Array> {
 }
 
 const SOLO = sample('a-single')
-const SNAPPY = sample('c-snapshots')
+const WITH_SNAPSHOTS = sample('c-snapshots')
 const LAST_RECORD = 5472
 const A_MIDDLE_RECORD = 2900
 
 function verdict(files: Map<string, Uint8Array>): { readonly [name: string]: Json } {
-  const list = [...files].map(([path, bytes]): DataFile => dataFile(path, bytes))
-  const result = inspect(list)
+  const list = [...files].map(([path, bytes]): DataFile => createDataFile(path, bytes))
+  const result = inspectDataDirs(list)
   if (!result.ok) throw new Error(result.error)
   return result.value.verdict as { readonly [name: string]: Json }
 }
 
-function changed(
+function withChangedFile(
   files: ReadonlyMap<string, Uint8Array>,
   path: string,
   change: (bytes: Uint8Array) => Uint8Array,
@@ -49,7 +49,7 @@ function changed(
   return copy
 }
 
-function diskOf(files: ReadonlyMap<string, Uint8Array>): Disk {
+function toDisk(files: ReadonlyMap<string, Uint8Array>): Disk {
   const disk = new Disk()
   for (const [path, bytes] of files) {
     disk.create(path)
@@ -64,10 +64,10 @@ const flip = (offset: number) => (bytes: Uint8Array) => {
   return bytes
 }
 
-describe('a damaged data dir', () => {
-  it('with a record of an unknown type is refused with its number', () => {
-    const files = changed(SOLO, WAL, (bytes) => {
-      // The snapshot record, after crc and metadata: its type is the second byte of the record.
+describe('a corrupt data directory', () => {
+  it('fails to boot on an unknown WAL record type, and reports the type number', () => {
+    const files = withChangedFile(SOLO, WAL, (bytes) => {
+      // The snapshot record follows the CRC and metadata records. Its second byte is its type.
       expect(bytes[56 + 9]).toBe(5)
       bytes[56 + 9] = 9
       return bytes
@@ -75,13 +75,13 @@ describe('a damaged data dir', () => {
     expect(verdict(files).fatal).toBe('failed to read WAL, cannot be repaired: unexpected block type 9')
   })
 
-  it('with half a record at its end is repaired, and boots', () => {
-    const files = changed(SOLO, WAL, (bytes) => bytes.slice(0, LAST_RECORD + 12))
+  it('boots after repairing a torn final WAL record', () => {
+    const files = withChangedFile(SOLO, WAL, (bytes) => bytes.slice(0, LAST_RECORD + 12))
     expect(verdict(files)).toMatchObject({ boots: true, repaired: true, fatal: null })
   })
 
-  it('with a flipped byte in a record is refused as corrupt', () => {
-    expect(verdict(changed(SOLO, WAL, flip(A_MIDDLE_RECORD)))).toMatchObject({
+  it('fails to boot with a CRC mismatch when a byte in a WAL record is flipped', () => {
+    expect(verdict(withChangedFile(SOLO, WAL, flip(A_MIDDLE_RECORD)))).toMatchObject({
       boots: false,
       repaired: false,
       fatal: 'walpb: crc mismatch',
@@ -89,8 +89,8 @@ describe('a damaged data dir', () => {
     })
   })
 
-  it('with a snapshot and neither db nor a received one is refused', () => {
-    const files = new Map(SNAPPY)
+  it('fails to boot when it has a snapshot but neither a db nor a received .snap.db file', () => {
+    const files = new Map(WITH_SNAPSHOTS)
     files.delete('member/snap/db')
     expect(verdict(files)).toMatchObject({
       boots: false,
@@ -99,34 +99,38 @@ describe('a damaged data dir', () => {
     })
   })
 
-  it('whose newest snapshot is broken boots from the one before', () => {
-    const healthy = verdict(SNAPPY)
-    const files = changed(SNAPPY, 'member/snap/0000000000000002-000000000000004d.snap', flip(300))
+  it('boots from the previous snapshot when the newest one is corrupt', () => {
+    const healthy = verdict(WITH_SNAPSHOTS)
+    const files = withChangedFile(
+      WITH_SNAPSHOTS,
+      'member/snap/0000000000000002-000000000000004d.snap',
+      flip(300),
+    )
     expect(verdict(files)).toMatchObject({ boots: true, after_boot: healthy.after_boot })
   })
 
-  it('whose log begins after what is needed is refused', () => {
+  it('fails to boot when the WAL starts after the required index', () => {
     const files = new Map(SOLO)
     files.set('member/wal/0000000000000000-0000000000000009.wal', SOLO.get(WAL) ?? new Uint8Array(0))
     files.delete(WAL)
     expect(verdict(files)).toMatchObject({ boots: false, fatal: 'failed to open WAL: wal: file not found' })
   })
 
-  it('is told about or refused, whatever bytes are changed, in the words that a server dies with on such a disk', () => {
+  it('gets the same verdict as a server booting from that disk, whichever bytes are changed', () => {
     const rng = Rng.fromSeed(20)
     const seen = new Set<Json>()
     for (let i = 0; i < 250; i++) {
-      const source = i % 2 === 0 ? SOLO : SNAPPY
+      const source = i % 2 === 0 ? SOLO : WITH_SNAPSHOTS
       const paths = [...source.keys()]
       const path = paths[rng.below(paths.length)] ?? WAL
-      const files = changed(source, path, (bytes) => {
+      const files = withChangedFile(source, path, (bytes) => {
         const end = path.endsWith('.wal') ? 6000 : bytes.length
         for (let k = rng.below(3); k >= 0; k--) bytes[rng.below(end)] = rng.below(256)
         return rng.below(5) === 0 ? bytes.slice(0, rng.below(bytes.length)) : bytes
       })
       const fatal = verdict(files).fatal ?? null
-      const started = recover(diskOf(files), factsOf('3.4'), DEFAULT_SEGMENT_BYTES)
-      expect(fatal).toBe(started.ok ? null : dyingLine(started.error, '3.4'))
+      const started = recoverFromDisk(toDisk(files), getReleaseBehavior('3.4'), DEFAULT_SEGMENT_BYTES)
+      expect(fatal).toBe(started.ok ? null : formatFatalLogLine(started.error, '3.4'))
       seen.add(fatal)
     }
     expect(seen.size).toBeGreaterThan(3)
@@ -134,10 +138,10 @@ describe('a damaged data dir', () => {
 })
 
 describe('an archive', () => {
-  it('that is cut or damaged is refused with a reason, or read', () => {
+  it('that is truncated is rejected with an error message', () => {
     const url = new URL('../../../tests/fixtures/datadir/a-single.tar.gz', import.meta.url)
     const bytes = new Uint8Array(readFileSync(url)).slice(0, 30_000)
-    const files = filesIn('cut', bytesSource(bytes))
+    const files = expandArchive('cut', sourceFromBytes(bytes))
     expect(files.ok ? 'read' : files.error).toMatch(/archive/)
   })
 })

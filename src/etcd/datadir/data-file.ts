@@ -1,35 +1,39 @@
-import { type ByteSource, bytesSource } from '../../base/byte-source.ts'
+import { type ByteSource, sourceFromBytes } from '../../base/byte-source.ts'
 import { SparseBytes } from '../../base/sparse-bytes.ts'
-import { isZero } from '../../base/zeros.ts'
-import { MAGIC } from '../backend/bolt-format.ts'
+import { isAllZeros } from '../../base/zeros.ts'
+import { BOLT_MAGIC } from '../backend/bolt-format.ts'
 
-/** A file of a data dir, wherever its bytes are. */
+/** A file from a data directory: its path and a source to read its bytes from. */
 export interface DataFile {
   readonly path: string
   readonly source: ByteSource
 }
 
-export function dataFile(path: string, bytes: Uint8Array): DataFile {
-  return { path, source: bytesSource(bytes) }
+export function createDataFile(path: string, bytes: Uint8Array): DataFile {
+  return { path, source: sourceFromBytes(bytes) }
 }
 
-/** It begins as every db does, whatever it is called: snapshots of k3s and many scripts have no ending. */
-export function beginsAsDb(head: Uint8Array): boolean {
-  return head.length >= 20 && new DataView(head.buffer, head.byteOffset).getUint32(16, true) === MAGIC
+/**
+ * Checks for the bbolt magic number. The file name is no guide: snapshots from k3s and many scripts have no extension.
+ */
+export function hasBoltMagic(head: Uint8Array): boolean {
+  return head.length >= 20 && new DataView(head.buffer, head.byteOffset).getUint32(16, true) === BOLT_MAGIC
 }
 
-/** Gathers a file from pieces; zeros (a preallocated WAL is 64 MB of almost nothing) take no memory. */
-export class FileGatherer {
-  /** Bytes in memory. */
-  kept = 0
+/**
+ * Builds a file from chunks. All-zero chunks take no memory, since a preallocated WAL segment is 64 MB of mostly zeros.
+ */
+export class SparseFileBuilder {
+  /** Bytes held in memory. */
+  retainedBytes = 0
   private readonly bytes = new SparseBytes()
 
-  /** The piece is copied. */
-  add(piece: Uint8Array): void {
-    if (isZero(piece)) this.bytes.addZeros(piece.length)
+  /** Appends a copy of the chunk. */
+  add(chunk: Uint8Array): void {
+    if (isAllZeros(chunk)) this.bytes.addZeros(chunk.length)
     else {
-      this.bytes.add(piece.slice())
-      this.kept += piece.length
+      this.bytes.add(chunk.slice())
+      this.retainedBytes += chunk.length
     }
   }
 

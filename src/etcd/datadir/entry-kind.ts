@@ -1,12 +1,12 @@
-import { decodePayload } from '../../model/pb/etcdserverpb-codec.ts'
+import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import type { InternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 
-/** `empty`, `v3:put`, `v2:PUT`, `conf_change`… */
-export function kindOf(entry: Entry): string {
+/** Classifies a Raft log entry, for example as `empty`, `v3:put`, `v2:PUT` or `conf_change`. */
+export function classifyEntry(entry: Entry): string {
   if (entry.type === 'EntryConfChange') return 'conf_change'
   if (entry.type === 'EntryConfChangeV2') return 'conf_change_v2'
-  const payload = decodePayload(entry.data)
+  const payload = decodeEntryPayload(entry.data)
   if (!payload.ok) return 'unknown'
   if (payload.value.kind === 'empty') return 'empty'
   if (payload.value.kind === 'v2') return `v2:${payload.value.request.method}`
@@ -28,7 +28,7 @@ const REQUEST_NAMES = [
   ['downgradeInfoSet', 'downgrade_info_set'],
 ] as const
 
-/** Of etcd's own tests. */
+/** Protobuf field number of a request that only etcd's own tests use. */
 const DOWNGRADE_VERSION_TEST = 9900
 
 function requestKind(request: InternalRaftRequest): string {

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
-import { bytesSource } from '../../base/byte-source.ts'
-import { utf8 } from '../../base/bytes.ts'
+import { sourceFromBytes } from '../../base/byte-source.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE, id64 } from '../../base/id64.ts'
 import {
   deleteRangeRequest,
@@ -13,31 +13,31 @@ import {
   type RequestOp,
 } from '../../model/pb/etcdserverpb.ts'
 import { revisionHeader } from '../../model/pb/rpcpb.ts'
-import { applyRequest, type AppliedState } from '../server/apply-request.ts'
+import { applyRequest, type StateMachine } from '../server/apply-request.ts'
 import { ApiState } from '../server/rpc/api-state.ts'
 import { readBackend } from '../server/storage/backend-image.ts'
-import { factsOf } from '../../model/releases/releases.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { Lessor } from '../lease/lessor.ts'
 import { readDb } from './db-file.ts'
 import { FileKeySpace } from './file-key-space.ts'
-import { filesIn } from './inspect.ts'
+import { expandArchive } from './inspect.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
-/** The db of a real etcd: 19 revisions, some keys deleted, one on a lease. */
+/** A db from a real etcd: 19 revisions, some deleted keys and one key attached to a lease. */
 const DB = sampleDb()
 
-const keys = fc.constantFrom('app/name', 'app/version', 'new', 'sess/1', 'sess/2').map(utf8)
+const keys = fc.constantFrom('app/name', 'app/version', 'new', 'sess/1', 'sess/2').map(encodeUtf8)
 const leases = fc.constantFrom(ID_NONE, ID_NONE, id64(7), id64(8))
 const puts = fc
   .record({
     key: keys,
-    value: fc.constantFrom('x', 'yy').map(utf8),
+    value: fc.constantFrom('x', 'yy').map(encodeUtf8),
     lease: leases,
     ignoreValue: fc.boolean(),
   })
   .map(({ key, value, lease, ignoreValue }) => ({ ...putRequest(key, value), lease, ignoreValue }))
 const deletes = fc
-  .tuple(keys, fc.constantFrom('', '\0', 'b', 't').map(utf8))
+  .tuple(keys, fc.constantFrom('', '\0', 'b', 't').map(encodeUtf8))
   .map(([key, rangeEnd]) => ({ ...deleteRangeRequest(key), rangeEnd }))
 const ops = fc.array(
   fc.oneof(
@@ -48,7 +48,7 @@ const ops = fc.array(
 )
 const compares = fc.record({
   key: keys,
-  rangeEnd: fc.constantFrom('', '\0').map(utf8),
+  rangeEnd: fc.constantFrom('', '\0').map(encodeUtf8),
   result: fc.constantFrom('EQUAL', 'GREATER', 'NOT_EQUAL'),
   target: fc.nat(3).map((value) => ({ kind: 'VERSION' as const, value })),
 })
@@ -63,20 +63,20 @@ const requests: fc.Arbitrary<Partial<InternalRaftRequest>> = fc.oneof(
   fc.constantFrom(id64(7), id64(8)).map((id) => ({ leaseRevoke: { id } })),
 )
 
-it('answers requests as the key space of a server that runs does, and ends with the same keys, leases and hash', () => {
+it('returns the same responses as a running server, and ends with the same keys, leases and hash', () => {
   fc.assert(
     fc.property(fc.array(requests, { maxLength: 30 }), (list) => {
-      const [there, here] = [served(), inFile()]
+      const [fromServer, fromFile] = [serverState(), fileState()]
       for (const [i, fields] of list.entries()) {
         const request = internalRaftRequest(id64(i + 1), fields)
-        const answers = [there, here].map((one) => applyRequest(one, request, revisionHeader, 0))
-        expect(answers[1]).toEqual(answers[0])
+        const responses = [fromServer, fromFile].map((one) => applyRequest(one, request, revisionHeader, 0))
+        expect(responses[1]).toEqual(responses[0])
       }
-      expect(here.kv.hashKv()).toBe(there.kv.hashKv())
-      expect(here.lessor).toEqual(there.lessor)
-      const all = there.kv.range(Uint8Array.of(0), Uint8Array.of(0))
-      expect(here.kv.keys).toBe(all.count)
-      expect([...here.kv.living()].map(({ key, value }) => [key, value])).toEqual(
+      expect(fromFile.kv.hashKv()).toBe(fromServer.kv.hashKv())
+      expect(fromFile.lessor).toEqual(fromServer.lessor)
+      const all = fromServer.kv.range(Uint8Array.of(0), Uint8Array.of(0))
+      expect(fromFile.kv.keys).toBe(all.count)
+      expect([...fromFile.kv.liveKeyValues()].map(({ key, value }) => [key, value])).toEqual(
         all.kvs.map(({ key, value }) => [key, value]),
       )
     }),
@@ -84,29 +84,29 @@ it('answers requests as the key space of a server that runs does, and ends with 
   )
 })
 
-function served() {
+function serverState() {
   const read = readBackend(DB)
   if (!read.ok) throw new Error(read.error)
   const api = new ApiState(1000)
   api.restore(read.value)
   const { kv } = read.value
   const { lessor, alarms, auth } = api
-  return { kv, lessor, alarms, auth, etcd: factsOf('3.4'), isAwaited: true } satisfies AppliedState
+  return { kv, lessor, alarms, auth, etcd: getReleaseBehavior('3.4'), isAwaited: true } satisfies StateMachine
 }
 
-function inFile() {
-  const db = readDb(bytesSource(DB))
+function fileState() {
+  const db = readDb(sourceFromBytes(DB))
   if (!db.ok) throw new Error(db.error)
   const kv = new FileKeySpace(db.value)
   const lessor = new Lessor(2)
-  lessor.restore(db.value.leases, kv.leased())
+  lessor.restore(db.value.leases, kv.leasedKeys())
   const { alarms, auth } = db.value
-  return { kv, lessor, alarms, auth, etcd: factsOf('3.4'), isAwaited: true } satisfies AppliedState
+  return { kv, lessor, alarms, auth, etcd: getReleaseBehavior('3.4'), isAwaited: true } satisfies StateMachine
 }
 
 function sampleDb(): Uint8Array {
   const archive = new URL('../../../tests/fixtures/datadir/a-single.tar.gz', import.meta.url)
-  const files = filesIn('a', bytesSource(readFileSync(archive)))
+  const files = expandArchive('a', sourceFromBytes(readFileSync(archive)))
   const db = files.ok ? files.value.find(({ path }) => path.endsWith('/db'))?.source : undefined
   if (db === undefined) throw new Error('the sample has a db')
   return db.read(0, db.size)

@@ -1,27 +1,27 @@
-import { byteText } from '../../base/byte-text.ts'
-import { NO_BYTES, utf8 } from '../../base/bytes.ts'
+import { toBinaryString } from '../../base/binary-string.ts'
+import { EMPTY_BYTES, encodeUtf8 } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { encodeKeyValue, encodeTombstone, type KeyValue } from '../../model/pb/mvccpb.ts'
 import type { KeyRow } from '../backend/key-rows.ts'
-import { type RangeFound, KeySpace } from '../mvcc/key-space.ts'
-import { type Revision, revisionBytes } from '../mvcc/revision.ts'
+import { type RangeMatches, KeySpace } from '../mvcc/key-space.ts'
+import { type Revision, revisionToBytes } from '../mvcc/revision.ts'
 import type { KeyRange, KeyText } from '../mvcc/tree-index.ts'
 import type { DbFile } from './db-file.ts'
 import { KeyTable } from './key-table.ts'
 
-/** A row of the db by its number, or one that the log added. */
+/** Either the row number of a row in the db file, or a row added by WAL replay. */
 type Row = number | KeyRow
 
-/** The key space of a db file, which stays where it is, and what the log adds to it. */
+/** An MVCC key space backed by a read-only db file, with the changes from WAL replay kept in memory. */
 export class FileKeySpace extends KeySpace {
   private readonly base: KeyTable
-  /** The db's own hash, as long as nothing changed. */
+  /** The db file's KV hash, or null once the key space has been modified. */
   private baseHash: number | null
-  /** Of the db's rows, those that a compaction took. */
-  private readonly gone = new Set<number>()
+  /** Numbers of the db file's rows that compaction has removed. */
+  private readonly compactedRows = new Set<number>()
   private added: KeyRow[] = []
-  /** The living row of each key. */
+  /** The latest row of each live key. */
   private readonly head: Map<KeyText, Row>
 
   constructor(db: DbFile | null) {
@@ -30,57 +30,57 @@ export class FileKeySpace extends KeySpace {
     this.baseHash = db?.hashKv ?? null
     this.compactRev = db?.compactRevision ?? 0
     this.rev = Math.max(db?.currentRevision ?? 1, this.compactRev)
-    this.head = new Map(this.base.kept().map((row) => [byteText(this.base.key(row)), row]))
+    this.head = new Map(this.base.liveRowsWithBump().map((row) => [toBinaryString(this.base.key(row)), row]))
     this.scheduleCompaction(db?.scheduledCompactRevision ?? 0)
   }
 
-  /** How many keys there are. */
+  /** Number of live keys. */
   get keys(): number {
-    return this.head.size - (this.head.has(NO_KEY) ? 1 : 0)
+    return this.head.size - (this.head.has(EMPTY_KEY) ? 1 : 0)
   }
 
-  /** In key order, read as they are asked for. */
-  *living(): Iterable<KeyValue> {
+  /** Iterates over the live key-values in key order, reading them lazily. */
+  *liveKeyValues(): Iterable<KeyValue> {
     for (const key of [...this.head.keys()].sort()) {
       const row = this.head.get(key)
-      if (row !== undefined && key !== NO_KEY) yield this.kvOf(row)
+      if (row !== undefined && key !== EMPTY_KEY) yield this.kvOf(row)
     }
   }
 
-  /** The living keys that hang on a lease. */
-  *leased(): Iterable<readonly [key: KeyText, lease: Id64]> {
+  /** Iterates over the live keys that are attached to a lease. */
+  *leasedKeys(): Iterable<readonly [key: KeyText, lease: Id64]> {
     for (const [key, row] of this.head) {
       const lease = typeof row === 'number' ? this.base.lease(row) : row.kv.lease
       if (lease !== ID_NONE) yield [key, lease]
     }
   }
 
-  /** What `endpoint hashkv` answers. */
+  /** Computes the hash that `endpoint hashkv` returns. */
   hashKv(): number {
     if (this.baseHash !== null) return this.baseHash
     const keep = new Set(this.head.values())
-    let crc = crc32c(utf8('key'))
+    let crc = crc32c(encodeUtf8('key'))
     for (const row of this.rows(this.rev)) {
-      const main = mainOf(this.base, row)
+      const main = mainRevisionOf(this.base, row)
       if (main <= this.compactRev && keep.size > 0 && !keep.has(row)) continue
       if (main === this.compactRev && this.isTombstone(row)) continue
-      const { key, value } = typeof row === 'number' ? this.base.stored(row) : row.bytes
+      const { key, value } = typeof row === 'number' ? this.base.readRawRow(row) : row.bytes
       crc = crc32c(value, crc32c(key, crc))
     }
     return crc
   }
 
-  protected kvsAt({ start, end }: KeyRange, main: number, limit: number): RangeFound {
-    const head = main >= this.newest ? this.head : this.headAt(main)
-    const isOne = end === `${start}\0`
-    const all = isOne ? (head.has(start) ? [start] : []) : [...head.keys()]
+  protected kvsAt({ start, end }: KeyRange, main: number, limit: number): RangeMatches {
+    const head = main >= this.latestRevision ? this.head : this.headAt(main)
+    const isSingleKey = end === `${start}\0`
+    const all = isSingleKey ? (head.has(start) ? [start] : []) : [...head.keys()]
     const keys = all.filter((key) => key >= start && (end === null || key < end)).sort()
-    const asked = limit > 0 ? keys.slice(0, limit) : keys
-    return { kvs: asked.map((key) => this.kvOf(head.get(key) ?? 0)), count: keys.length }
+    const limited = limit > 0 ? keys.slice(0, limit) : keys
+    return { kvs: limited.map((key) => this.kvOf(head.get(key) ?? 0)), count: keys.length }
   }
 
   protected putAt(key: Uint8Array, value: Uint8Array, lease: Id64, at: Revision): KeyValue | null {
-    const row = this.head.get(byteText(key))
+    const row = this.head.get(toBinaryString(key))
     const before = row === undefined ? null : this.kvOf(row)
     const kv: KeyValue = {
       key,
@@ -94,7 +94,7 @@ export class FileKeySpace extends KeySpace {
       ...at,
       tombstone: false,
       kv,
-      bytes: { key: revisionBytes(at, false), value: encodeKeyValue(kv) },
+      bytes: { key: revisionToBytes(at, false), value: encodeKeyValue(kv) },
     })
     return before
   }
@@ -102,7 +102,7 @@ export class FileKeySpace extends KeySpace {
   protected deleteAt(key: Uint8Array, at: Revision): void {
     const kv: KeyValue = {
       key,
-      value: NO_BYTES,
+      value: EMPTY_BYTES,
       createRevision: 0,
       modRevision: 0,
       version: 0,
@@ -112,36 +112,37 @@ export class FileKeySpace extends KeySpace {
       ...at,
       tombstone: true,
       kv,
-      bytes: { key: revisionBytes(at, true), value: encodeTombstone(key) },
+      bytes: { key: revisionToBytes(at, true), value: encodeTombstone(key) },
     })
   }
 
-  /** As 3.4.23: of each key the newest row up to `revision` stays, unless it is a tombstone. */
+  /** Compacts like etcd 3.4.23: keeps each key's newest row at or below `revision`, unless it is a tombstone. */
   protected compactTo(revision: number): void {
     this.baseHash = null
     const kept = new Set(this.headAt(revision).values())
-    const isGone = (row: Row): boolean => mainOf(this.base, row) <= revision && !kept.has(row)
-    for (const row of this.rows(revision)) if (typeof row === 'number' && isGone(row)) this.gone.add(row)
-    this.added = this.added.filter((row) => !isGone(row))
+    const isCompacted = (row: Row): boolean => mainRevisionOf(this.base, row) <= revision && !kept.has(row)
+    for (const row of this.rows(revision))
+      if (typeof row === 'number' && isCompacted(row)) this.compactedRows.add(row)
+    this.added = this.added.filter((row) => !isCompacted(row))
   }
 
-  /** Also that of a transaction which is under way. */
-  private get newest(): number {
+  /** The highest main revision, including that of a transaction in progress. */
+  private get latestRevision(): number {
     return Math.max(this.rev, this.added.at(-1)?.main ?? 0)
   }
 
   private add(row: KeyRow): void {
     this.baseHash = null
     this.added.push(row)
-    const key = byteText(row.kv.key)
+    const key = toBinaryString(row.kv.key)
     if (row.tombstone) this.head.delete(key)
     else this.head.set(key, row)
   }
 
-  /** All rows up to revision `main`, in order. */
+  /** Iterates over all rows up to revision `main`, in revision order. */
   private *rows(main: number): Iterable<Row> {
     for (let row = 0; row < this.base.length && this.base.main(row) <= main; row++) {
-      if (!this.gone.has(row)) yield row
+      if (!this.compactedRows.has(row)) yield row
     }
     for (const row of this.added) if (row.main <= main) yield row
   }
@@ -149,7 +150,7 @@ export class FileKeySpace extends KeySpace {
   private headAt(main: number): Map<KeyText, Row> {
     const head = new Map<KeyText, Row>()
     for (const row of this.rows(main)) {
-      const key = byteText(typeof row === 'number' ? this.base.key(row) : row.kv.key)
+      const key = toBinaryString(typeof row === 'number' ? this.base.key(row) : row.kv.key)
       if (this.isTombstone(row)) head.delete(key)
       else head.set(key, row)
     }
@@ -161,13 +162,13 @@ export class FileKeySpace extends KeySpace {
   }
 
   private kvOf(row: Row): KeyValue {
-    return typeof row === 'number' ? this.base.lazily(row) : row.kv
+    return typeof row === 'number' ? this.base.lazyKeyValue(row) : row.kv
   }
 }
 
-/** Of the row that only raises the revision. */
-const NO_KEY = byteText(NO_BYTES)
+/** The empty key, used by the placeholder row that only bumps the revision. */
+const EMPTY_KEY = toBinaryString(EMPTY_BYTES)
 
-function mainOf(base: KeyTable, row: Row): number {
+function mainRevisionOf(base: KeyTable, row: Row): number {
   return typeof row === 'number' ? base.main(row) : row.main
 }

@@ -1,88 +1,98 @@
 import type { ByteSource } from '../../base/byte-source.ts'
-import { hexOf } from '../../base/id64.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { idToHex } from '../../base/id64.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
-import { unpack } from './archive.ts'
-import { type Backup, backupFacts, backupIn } from './backup.ts'
+import { extractArchive } from './archive.ts'
+import { type Backup, backupToJson, inspectBackup } from './backup.ts'
 import type { DataFile } from './data-file.ts'
-import { keyFacts } from './db-file.ts'
-import { memberFacts, type MemberRead, readMember } from './facts.ts'
+import { keyValueToJson } from './db-file.ts'
+import { memberToJson, type ParsedMember, parseMemberDir } from './parsed-member.ts'
 import type { Json } from '../../base/big-json.ts'
-import { memberDirs } from './member-dirs.ts'
-import { rubbishIn } from './rubbish.ts'
-import type { AfterBoot, VerdictProblem } from './verdict.ts'
-import { type Verdicts, verdictsOf, verdictWithoutWal } from './verdicts.ts'
+import { groupFilesByMember } from './member-dirs.ts'
+import { validateStandaloneFiles } from './standalone-files.ts'
+import type { BootedState, BootProblem } from './verdict.ts'
+import { type BootReport, buildBootReport, buildBootReportWithoutWal } from './verdicts.ts'
 
-/** `dirs` and `verdict` of `tests/fixtures/datadir/README.md`. */
+/** The JSON report of `etcdscope inspect`. `tests/fixtures/datadir/README.md` specifies `dirs` and `verdict`. */
 export interface Inspection {
   readonly dirs: Readonly<Record<string, Json>>
-  /** null when there is no data dir to boot from. */
+  /** The boot verdict, or null if there is no data directory to boot from. */
   readonly verdict: Json
-  /** Of a saved snapshot; null for everything else. */
+  /** The integrity report if the input is a `snapshot save` backup, otherwise null. */
   readonly backup: Json
-  /** A file that came alone is not what its name says: one sentence. */
+  /** A one-sentence error if a standalone file is not what its name suggests or a backup is invalid, otherwise null. */
   readonly problem: string | null
 }
 
-/** Data dirs, read as far as they can be. */
-export interface Opened {
-  readonly members: readonly MemberRead[]
-  readonly verdict: Verdicts | null
-  /** A file that came alone is not what its name says: one sentence. */
+/** The result of opening data directories: each member parsed as far as possible, plus the boot verdict. */
+export interface OpenedDataDirs {
+  readonly members: readonly ParsedMember[]
+  readonly verdict: BootReport | null
+  /** A one-sentence error if a standalone file is not what its name suggests, otherwise null. */
   readonly problem: string | null
-  /** null where it is no lone db. */
+  /** The backup check, or null unless the input is a single standalone db. */
   readonly backup: Backup | null
 }
 
-/** The files of an archive, or the file itself. */
-export function filesIn(path: string, source: ByteSource): Result<readonly DataFile[]> {
-  return unpack(path, source) ?? ok([{ path, source }])
+/** Returns the files inside an archive, or the file itself if it is not an archive. */
+export function expandArchive(path: string, source: ByteSource): Result<readonly DataFile[]> {
+  return extractArchive(path, source) ?? ok([{ path, source }])
 }
 
-/** All members that the files hold; `fallback` names one whose directory has no name in the paths. */
-export function openDirs(
+/**
+ * Parses all the member directories found in `files`. `fallback` names a member whose paths include no directory name.
+ */
+export function openDataDirs(
   files: readonly DataFile[],
   fallback = 'member',
   release: ReleaseName | null = null,
-): Result<Opened> {
-  const dirs = memberDirs(files, fallback)
-  if (dirs.length === 0) return refuse('there is no WAL, no .snap file and no db in it')
-  const members = dirs.map(readMember)
+): Result<OpenedDataDirs> {
+  const dirs = groupFilesByMember(files, fallback)
+  if (dirs.length === 0) return err('there is no WAL, no .snap file and no db in it')
+  const members = dirs.map(parseMemberDir)
   const [only] = members.length === 1 && members[0]?.dir.isDataDir === true ? members : []
   const verdict = members.some(({ wal }) => wal.segments.length > 0)
-    ? verdictsOf(members, release)
+    ? buildBootReport(members, release)
     : only === undefined
       ? null
-      : verdictWithoutWal(only, release)
-  const backup = members.length === 1 && members[0] !== undefined ? backupIn(members[0]) : null
-  return ok({ members, verdict, problem: backup?.state === 'cut' ? null : rubbishIn(members), backup })
+      : buildBootReportWithoutWal(only, release)
+  const backup = members.length === 1 && members[0] !== undefined ? inspectBackup(members[0]) : null
+  return ok({
+    members,
+    verdict,
+    problem: backup?.state === 'cut' ? null : validateStandaloneFiles(members),
+    backup,
+  })
 }
 
-export function inspect(
+export function inspectDataDirs(
   files: readonly DataFile[],
   fallback = 'member',
   release: ReleaseName | null = null,
 ): Result<Inspection> {
-  const opened = openDirs(files, fallback, release)
-  return opened.ok ? ok(inspectionOf(opened.value)) : opened
+  const opened = openDataDirs(files, fallback, release)
+  return opened.ok ? ok(buildInspection(opened.value)) : opened
 }
 
-function problemOf({ state, file, refused, bytes, told }: Backup): string | null {
-  return state === 'cut' ? `${file} was cut short: it has ${bytes} bytes, and its db alone ${told}` : refused
+function describeBackupProblem({ state, file, restoreError, bytes, declaredBytes }: Backup): string | null {
+  return state === 'cut'
+    ? `${file} was cut short: it has ${bytes} bytes, and its db alone ${declaredBytes}`
+    : restoreError
 }
 
-export function inspectionOf({ members, verdict, problem, backup }: Opened): Inspection {
+export function buildInspection({ members, verdict, problem, backup }: OpenedDataDirs): Inspection {
   return {
-    // A db without a hash is no backup that went wrong.
-    problem: problem ?? (backup === null || backup.state === 'no-hash' ? null : problemOf(backup)),
-    backup: backup === null ? null : backupFacts(backup),
-    dirs: Object.fromEntries(members.map((member) => [member.dir.name, memberFacts(member)])),
-    verdict: verdict === null ? null : verdictFacts(verdict),
+    // A db without a hash was copied from a data directory. It is not a damaged backup.
+    problem:
+      problem ?? (backup === null || backup.state === 'no-hash' ? null : describeBackupProblem(backup)),
+    backup: backup === null ? null : backupToJson(backup),
+    dirs: Object.fromEntries(members.map((member) => [member.dir.name, memberToJson(member)])),
+    verdict: verdict === null ? null : verdictToJson(verdict),
   }
 }
 
-/** As `tests/fixtures/datadir/README.md` has it. */
-function verdictFacts(verdict: Verdicts): Json {
+/** Converts a boot verdict to the JSON specified in `tests/fixtures/datadir/README.md`. */
+function verdictToJson(verdict: BootReport): Json {
   const { release, boots, repaired, fatal, problems, after, byRelease, serves, warnings } = verdict
   const repairs = repaired
     ? ['repairing: unexpected EOF', 'repaired: unexpected EOF', 'repaired WAL: unexpected EOF']
@@ -101,31 +111,31 @@ function verdictFacts(verdict: Verdicts): Json {
           boots: start.boots,
           answers: start.answers,
           fatal: start.fatal,
-          stops_at: start.stopsAt,
-          dies_up_to: start.diesUpTo,
+          stops_at: start.entryIndex,
+          dies_up_to: start.lastFailingPatch,
         },
       ]),
     ),
     log_lines: fatal === null ? repairs : [...repairs, fatal],
-    after_boot: after === null ? null : afterFacts(after),
-    problems: problems.map(problemText),
+    after_boot: after === null ? null : bootedStateToJson(after),
+    problems: problems.map(formatProblem),
   }
 }
 
-function afterFacts({ kv, lessor, members }: AfterBoot): Json {
+function bootedStateToJson({ kv, lessor, members }: BootedState): Json {
   return {
     revision: kv.rev,
     compact_revision: kv.compactRev,
     hashkv: kv.hashKv(),
-    keys: kv.keys > LISTED_KEYS_MOST ? null : [...kv.living()].map(keyFacts),
-    members: members.map(hexOf),
-    leases: lessor.all.map(({ id }) => hexOf(id)),
+    keys: kv.keys > MAX_LISTED_KEYS ? null : [...kv.liveKeyValues()].map(keyValueToJson),
+    members: members.map(idToHex),
+    leases: lessor.all.map(({ id }) => idToHex(id)),
   }
 }
 
-const LISTED_KEYS_MOST = 200_000
+const MAX_LISTED_KEYS = 200_000
 
-function problemText(problem: VerdictProblem): string {
+function formatProblem(problem: BootProblem): string {
   switch (problem.kind) {
     case 'fatal':
       return problem.line

@@ -1,59 +1,61 @@
 import { defined } from '../../base/assert.ts'
-import { byteText } from '../../base/byte-text.ts'
-import { Column } from '../../base/column.ts'
+import { toBinaryString } from '../../base/binary-string.ts'
+import { NumericColumn } from '../../base/numeric-column.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { crc32c } from '../../base/crc32c.ts'
-import { utf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { BoltRow } from '../backend/bolt-page.ts'
-import type { BoltSlices, RowPlace } from '../backend/bolt-slices.ts'
+import type { StreamingBoltFile, RowLocation } from '../backend/streaming-bolt-file.ts'
 import type { Revision } from '../mvcc/revision.ts'
-import { keyRow, type KeyRow, ROW_ERRORS } from '../backend/key-rows.ts'
+import { decodeKeyRow, type KeyRow, INDEX_RESTORE_ERRORS } from '../backend/key-rows.ts'
 
 /**
- * The rows of a db's `key` bucket without their values: some 60 bytes a row, so that a db of gigabytes is listed in a tab. A
- * row's bytes are read from its page when they are asked for. Rows are numbered from 0, in the order of their revisions.
+ * A compact index of a db's `key` bucket. It omits values and takes about 60 bytes per row, so a multi-gigabyte db can
+ * be listed in a browser tab. Row contents are read from the file on demand. Rows are numbered from 0 in revision
+ * order.
  */
 export class KeyTable {
-  /** Each key once. */
+  /** The distinct keys, indexed by key ID. */
   readonly keys: Uint8Array[] = []
-  /** Bytes of all rows: keys and values as they are stored. */
+  /** Total size in bytes of all stored keys and values. */
   rowBytes = 0
-  /** How etcd dies of these rows when it starts; null when it does not. */
+  /** The fatal error that these rows cause when etcd starts, or null if there is none. */
   problem: string | null = null
-  /** Last row of each key, by the key's number. */
-  private readonly newest = new Column('u32')
+  /** The latest row of each key, indexed by key ID. */
+  private readonly latestRows = new NumericColumn('u32')
   private readonly ids = new Map<string, number>()
   private readonly leases: Id64[] = [ID_NONE]
   private readonly leaseIds = new Map<Id64, number>([[ID_NONE, 0]])
-  private readonly mains = new Column('f64')
-  private readonly subs = new Column('f64')
-  private readonly keyIds = new Column('u32')
-  private readonly leaseOf = new Column('u32')
-  private readonly tombstones = new Column('u8')
-  private readonly sizes = new Column('u32')
-  private readonly pages = new Column('f64')
-  private readonly elements = new Column('u32')
-  /** Rows of an inline bucket: a kilobyte at most. */
+  private readonly mains = new NumericColumn('f64')
+  private readonly subs = new NumericColumn('f64')
+  private readonly keyIds = new NumericColumn('u32')
+  private readonly leaseOf = new NumericColumn('u32')
+  private readonly tombstones = new NumericColumn('u8')
+  private readonly sizes = new NumericColumn('u32')
+  private readonly pages = new NumericColumn('f64')
+  private readonly elements = new NumericColumn('u32')
+  /** Copies of the rows if the bucket is inline, which is at most 1 KB. */
   private readonly inline: BoltRow[] = []
-  private file: BoltSlices | null = null
+  private file: StreamingBoltFile | null = null
 
   get length(): number {
     return this.mains.length
   }
 
-  /** Bytes that are no row of that bucket are passed over. */
-  add(bytes: BoltRow, { page, element }: RowPlace): void {
-    const row = keyRow(bytes)
+  /** Indexes one bbolt row. A malformed row is skipped and recorded in `problem`. */
+  add(bytes: BoltRow, { page, element }: RowLocation): void {
+    const row = decodeKeyRow(bytes)
     if (row === null) {
-      this.problem ??= ROW_ERRORS.unreadable
+      this.problem ??= INDEX_RESTORE_ERRORS.unreadable
       return
     }
     const keyId = this.intern(row.kv.key)
-    if (keyId === this.newest.length) this.newest.push(this.length)
+    if (keyId === this.latestRows.length) this.latestRows.push(this.length)
     else {
-      if (!this.isBefore(this.newest.at(keyId), row)) this.problem ??= ROW_ERRORS.notRising
-      this.newest.set(keyId, this.length)
+      if (!this.isBefore(this.latestRows.at(keyId), row))
+        this.problem ??= INDEX_RESTORE_ERRORS.revisionOutOfOrder
+      this.latestRows.set(keyId, this.length)
     }
     this.mains.push(row.main)
     this.subs.push(row.sub)
@@ -67,8 +69,8 @@ export class KeyTable {
     if (page === 0) this.inline.push({ key: bytes.key.slice(), value: bytes.value.slice() })
   }
 
-  /** Rows can be read from here on. */
-  opened(file: BoltSlices): void {
+  /** Attaches the file that row contents are read from. */
+  attachFile(file: StreamingBoltFile): void {
     this.file = file
   }
 
@@ -80,7 +82,7 @@ export class KeyTable {
     return this.tombstones.at(row) === 1
   }
 
-  /** Number of its key in `keys`. */
+  /** Returns the index of a row's key in `keys`. */
   keyId(row: number): number {
     return this.keyIds.at(row)
   }
@@ -97,12 +99,12 @@ export class KeyTable {
     return this.sizes.at(row)
   }
 
-  /** undefined for a key that no row has. */
-  idOf(key: Uint8Array): number | undefined {
-    return this.ids.get(byteText(key))
+  /** Returns a key's index in `keys`, or undefined if no row has that key. */
+  findKeyId(key: Uint8Array): number | undefined {
+    return this.ids.get(toBinaryString(key))
   }
 
-  stored(row: number): BoltRow {
+  readRawRow(row: number): BoltRow {
     const page = this.pages.at(row)
     const element = this.elements.at(row)
     if (page === 0 || this.file === null) return this.inline[element] ?? NO_ROW
@@ -110,40 +112,43 @@ export class KeyTable {
   }
 
   row(row: number): KeyRow | null {
-    return keyRow(this.stored(row))
+    return decodeKeyRow(this.readRawRow(row))
   }
 
   kv(row: number): KeyValue | null {
     return this.row(row)?.kv ?? null
   }
 
-  /** A row that was put, as its reader asks for it: what is not asked for stays in the file. */
-  lazily(row: number): KeyValue {
-    return new StoredKeyValue(this, row)
+  /** Returns a put row as a `KeyValue` that reads from the file only when a field needs it. */
+  lazyKeyValue(row: number): KeyValue {
+    return new LazyKeyValue(this, row)
   }
 
-  /** Of each key that lives at the end its newest row, in key order. */
-  living(): number[] {
-    return this.kept().filter((row) => this.key(row).length > 0)
+  /** Returns the latest row of every live key, in key order. */
+  liveRows(): number[] {
+    return this.liveRowsWithBump().filter((row) => this.key(row).length > 0)
   }
 
-  /** Also the row without a key with which `snapshot restore --bump-revision` raises the revision: no client sees it, hashes do. */
-  kept(): number[] {
+  /**
+   * Like `liveRows`, but includes the keyless row that `snapshot restore --bump-revision` writes. Clients never see
+   * that row, but hashes include it.
+   */
+  liveRowsWithBump(): number[] {
     return this.keys
-      .map((_, keyId) => this.newest.at(keyId))
+      .map((_, keyId) => this.latestRows.at(keyId))
       .filter((row) => !this.isTombstone(row))
-      .map((row) => [byteText(this.key(row)), row] as const)
+      .map((row) => [toBinaryString(this.key(row)), row] as const)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([, row]) => row)
   }
 
-  /** What `endpoint hashkv` answers at the last revision. */
+  /** Computes the hash that `endpoint hashkv` returns at the latest revision. */
   hash(compactRevision: number): number {
-    const keep = new Set(this.kept())
-    let crc = crc32c(utf8('key'))
+    const keep = new Set(this.liveRowsWithBump())
+    let crc = crc32c(encodeUtf8('key'))
     for (let row = 0; row < this.length; row++) {
       if (this.main(row) <= compactRevision && keep.size > 0 && !keep.has(row)) continue
-      const { key, value } = this.stored(row)
+      const { key, value } = this.readRawRow(row)
       crc = crc32c(value, crc32c(key, crc))
     }
     return crc
@@ -155,7 +160,7 @@ export class KeyTable {
   }
 
   private intern(key: Uint8Array): number {
-    const text = byteText(key)
+    const text = toBinaryString(key)
     const known = this.ids.get(text)
     if (known !== undefined) return known
     this.ids.set(text, this.keys.length)
@@ -174,7 +179,7 @@ export class KeyTable {
 
 const NO_ROW: BoltRow = { key: new Uint8Array(0), value: new Uint8Array(0) }
 
-class StoredKeyValue implements KeyValue {
+class LazyKeyValue implements KeyValue {
   private read: KeyValue | null = null
 
   constructor(
@@ -195,18 +200,18 @@ class StoredKeyValue implements KeyValue {
   }
 
   get value(): Uint8Array {
-    return this.whole.value
+    return this.decoded.value
   }
 
   get createRevision(): number {
-    return this.whole.createRevision
+    return this.decoded.createRevision
   }
 
   get version(): number {
-    return this.whole.version
+    return this.decoded.version
   }
 
-  private get whole(): KeyValue {
+  private get decoded(): KeyValue {
     this.read ??= defined(this.table.kv(this.row), 'a row of the table is read again')
     return this.read
   }

@@ -1,19 +1,19 @@
 import { defined } from '../../base/assert.ts'
 import type { FileSet } from '../../base/file-set.ts'
-import { beginsAsDb, type DataFile } from './data-file.ts'
+import { hasBoltMagic, type DataFile } from './data-file.ts'
 
-/** One member's files: names in `wal/` and in `snap/`. */
+/** One member's files, by file name within its `wal/` and `snap/` directories. */
 export interface MemberDir {
-  /** Of its directory; with as much of the path before it as tells it from others of that name. */
+  /** The directory's name, prefixed with as much of its path as is needed to make it unique. */
   readonly name: string
-  /** A whole data dir, as far as it is there; false for single files. */
+  /** True if the files come from a data directory, even an incomplete one; false for standalone files. */
   readonly isDataDir: boolean
   readonly wal: ReadonlyMap<string, DataFile>
   readonly snap: ReadonlyMap<string, DataFile>
 }
 
-/** The files under the names that etcd knows them by. */
-export function filesOf({ wal, snap }: MemberDir): FileSet {
+/** Exposes a member's files under the paths etcd expects, `member/wal/…` and `member/snap/…`. */
+export function toFileSet({ wal, snap }: MemberDir): FileSet {
   const files = new Map(
     [...wal].map(([name, file]): readonly [string, DataFile] => [`member/wal/${name}`, file]),
   )
@@ -26,31 +26,32 @@ export function filesOf({ wal, snap }: MemberDir): FileSet {
 }
 
 /**
- * Sorts files to the members they belong to: `<any>/<name>/member/{wal,snap}/<file>`, the same without `member` or
- * without `<name>`, or a lone `.wal`, `.snap` or `db`. A saved one has any name; where it is not the only file, it is a member of that name. `fallback` names a member whose directory has no name here.
+ * Groups files by member. Accepts `<any>/<name>/member/{wal,snap}/<file>`, the same without `member` or without
+ * `<name>`, or a standalone `.wal`, `.snap` or `db`. A backup may have any name, and counts as a member of that name.
+ * `fallback` names a member whose paths include no directory name.
  */
-export function memberDirs(files: readonly DataFile[], fallback: string): MemberDir[] {
+export function groupFilesByMember(files: readonly DataFile[], fallback: string): MemberDir[] {
   const found = new Map<
     string,
     { isDataDir: boolean; wal: Map<string, DataFile>; snap: Map<string, DataFile> }
   >()
   for (const file of files) {
-    const place = placeOf(file)
-    if (place === null) continue
-    const owner = place.owner.length === 0 ? fallback : place.owner.join('/')
+    const location = locateFile(file)
+    if (location === null) continue
+    const owner = location.owner.length === 0 ? fallback : location.owner.join('/')
     const member = found.get(owner) ?? { isDataDir: false, wal: new Map(), snap: new Map() }
     found.set(owner, member)
-    member.isDataDir ||= place.isDataDir
-    member[place.folder].set(place.name, file)
+    member.isDataDir ||= location.isDataDir
+    member[location.folder].set(location.name, file)
   }
   const owners = [...found.keys()]
   return [...found]
-    .map(([owner, parts]) => ({ name: shortName(owner, owners), ...parts }))
+    .map(([owner, parts]) => ({ name: shortestUniqueSuffix(owner, owners), ...parts }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** The last parts of a path that no other path ends with. */
-function shortName(path: string, all: readonly string[]): string {
+/** Returns the shortest suffix of a path that no other path ends with. */
+function shortestUniqueSuffix(path: string, all: readonly string[]): string {
   const parts = path.split('/')
   for (let from = parts.length - 1; from > 0; from--) {
     const name = parts.slice(from).join('/')
@@ -59,14 +60,14 @@ function shortName(path: string, all: readonly string[]): string {
   return path
 }
 
-interface Place {
+interface FileLocation {
   readonly owner: readonly string[]
   readonly isDataDir: boolean
   readonly folder: 'wal' | 'snap'
   readonly name: string
 }
 
-function placeOf({ path, source }: DataFile): Place | null {
+function locateFile({ path, source }: DataFile): FileLocation | null {
   const parts = path.split('/').filter((part) => part !== '' && part !== '.')
   const name = parts.pop()
   if (name === undefined) return null
@@ -80,6 +81,6 @@ function placeOf({ path, source }: DataFile): Place | null {
   if (name.endsWith('.wal')) return { owner, isDataDir, folder: 'wal', name }
   if (name.endsWith('.snap')) return { owner, isDataDir, folder: 'snap', name }
   if (name === 'db') return { owner, isDataDir, folder: 'snap', name }
-  const isSaved = name.endsWith('.db') || beginsAsDb(source.read(0, Math.min(source.size, 20)))
-  return isSaved ? { owner: [...owner, name], isDataDir, folder: 'snap', name: 'db' } : null
+  const isBackup = name.endsWith('.db') || hasBoltMagic(source.read(0, Math.min(source.size, 20)))
+  return isBackup ? { owner: [...owner, name], isDataDir, folder: 'snap', name: 'db' } : null
 }

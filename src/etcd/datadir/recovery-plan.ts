@@ -1,185 +1,230 @@
-import { hexOf, ID_NONE } from '../../base/id64.ts'
-import { shellWord } from '../../base/shell-word.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
+import { shellQuote } from '../../base/shell-quote.ts'
 import { decodeMember, type Member } from '../../model/pb/membership.ts'
-import { initialClusterText } from '../../model/recording/initial-cluster.ts'
+import { formatInitialCluster } from '../../model/recording/initial-cluster.ts'
 import type { RecoveryPlan, RecoveryStep } from '../../model/data-dirs/recovery-plan.ts'
-import { ofRelease, type Minor } from '../../model/releases/releases.ts'
-import { rowsOf } from './db-file.ts'
-import type { MemberRead } from './facts.ts'
-import type { Opened } from './inspect.ts'
-import { knownMembers, labNames, ownerOf } from './lab-run.ts'
-import { releaseOf, verdictOf } from './verdict.ts'
+import { valueForRelease, type MinorVersion } from '../../model/releases/releases.ts'
+import { getBucketRows } from './db-file.ts'
+import type { ParsedMember } from './parsed-member.ts'
+import type { OpenedDataDirs } from './inspect.ts'
+import { findKnownMembers, assignMemberNames, findDirOwner } from './import-cluster.ts'
+import { detectRelease, predictBoot } from './verdict.ts'
 
-/** A member of the cluster that the files are of. */
-interface Place {
+/** A member of the cluster being recovered, with its data directory if there is one. */
+interface RecoveryMember {
   readonly member: Member
-  /** As the lab calls it, and etcd too wherever that is a name for both. */
+  /** The member's name in the simulator, which is also its etcd name if that is valid in both. */
   readonly name: string
-  /** Its files are here; null: they are not. */
-  readonly dir: MemberRead | null
-  /** A process starts on them. */
-  readonly starts: boolean
+  /** The member's parsed data directory, or null if it was not provided. */
+  readonly dir: ParsedMember | null
+  /** True if etcd boots from this data directory. */
+  readonly canBoot: boolean
 }
 
-/** What to do with what was opened; null where there is nothing to recover from. */
-export function recoveryPlan(opened: Opened): RecoveryPlan | null {
-  const source = sourceOfRestore(opened)
-  return source === null ? planOfDirs(opened.members) : planOfRestore(opened, source)
+/** Builds a disaster recovery plan for the opened files. Returns null if there is nothing to recover from. */
+export function buildRecoveryPlan(opened: OpenedDataDirs): RecoveryPlan | null {
+  const source = findRestoreSource(opened)
+  return source === null ? planRestart(opened.members) : planRestore(opened, source)
 }
 
-/** A db that every member can begin anew with. */
+/** A db file from which every member can be restored with `snapshot restore`. */
 export interface RestoreSource {
-  readonly read: MemberRead
-  /** As a command names it. */
+  readonly read: ParsedMember
+  /** The file's path as it appears in the restore command. */
   readonly file: string
-  /** It has no hash that fits. */
-  readonly skipsHash: boolean
+  /** True if the file has no valid hash, so the restore needs `--skip-hash-check`. */
+  readonly skipHashCheck: boolean
 }
 
-/** The backup that was opened, or the newest db where no process starts on any of the data dirs; null where members can go on. */
-export function sourceOfRestore({ backup, members }: Opened): RestoreSource | null {
+/**
+ * Picks the db to restore from: the opened backup, or the newest db if no voter's data directory boots. Returns null if
+ * members can simply restart or no db is usable.
+ */
+export function findRestoreSource({ backup, members }: OpenedDataDirs): RestoreSource | null {
   const [first] = members
   if (backup !== null) {
-    const isTaken = first !== undefined && backup.state !== 'changed'
-    return isTaken ? { read: first, file: backup.file, skipsHash: backup.state !== 'whole' } : null
+    const isRestorable = first !== undefined && backup.state !== 'changed'
+    return isRestorable ? { read: first, file: backup.file, skipHashCheck: backup.state !== 'whole' } : null
   }
-  if (placesOf(members).some(({ starts, member }) => starts && !member.isLearner)) return null
-  const revisionOf = ({ db }: MemberRead): number => (db?.ok === true ? db.value.currentRevision : 0)
+  if (listRecoveryMembers(members).some(({ canBoot, member }) => canBoot && !member.isLearner)) return null
+  const revisionOf = ({ db }: ParsedMember): number => (db?.ok === true ? db.value.currentRevision : 0)
   const [read] = members
     .filter(({ db, dir }) => dir.isDataDir && db?.ok === true && db.value.rows.problem === null)
     .toSorted((a, b) => revisionOf(b) - revisionOf(a))
-  return read === undefined ? null : { read, file: `${read.dir.name}/member/snap/db`, skipsHash: true }
+  return read === undefined ? null : { read, file: `${read.dir.name}/member/snap/db`, skipHashCheck: true }
 }
 
-/** Who starts as the plan begins; `alone`: who of them by itself, null when enough are there to agree. */
-export function firstToStart(members: readonly MemberRead[]): {
-  readonly dirs: readonly MemberRead[]
+/**
+ * Returns the data directories that the recovery plan starts first. `alone` is the index of the one that needs
+ * --force-new-cluster, or null if they form a quorum.
+ */
+export function findMembersToStart(members: readonly ParsedMember[]): {
+  readonly dirs: readonly ParsedMember[]
   readonly alone: number | null
 } {
-  const places = placesOf(members)
-  const dirs = places.flatMap(({ dir, starts }) => (dir !== null && starts ? [dir] : []))
-  const lone = loneOf(places)
-  return { dirs, alone: lone?.dir == null ? null : dirs.indexOf(lone.dir) }
+  const targets = listRecoveryMembers(members)
+  const dirs = targets.flatMap(({ dir, canBoot }) => (dir !== null && canBoot ? [dir] : []))
+  const survivor = pickSurvivor(targets)
+  return { dirs, alone: survivor?.dir == null ? null : dirs.indexOf(survivor.dir) }
 }
 
-function planOfDirs(members: readonly MemberRead[]): RecoveryPlan | null {
-  const places = placesOf(members)
-  const lone = loneOf(places)
-  const stay = lone === null ? places.filter(({ starts }) => starts) : [lone]
+function planRestart(members: readonly ParsedMember[]): RecoveryPlan | null {
+  const targets = listRecoveryMembers(members)
+  const survivor = pickSurvivor(targets)
+  const stay = survivor === null ? targets.filter(({ canBoot }) => canBoot) : [survivor]
   const [first] = stay
   if (first === undefined) return null
   const steps: RecoveryStep[] =
-    lone === null
-      ? stay.map((place) => ({ does: 'start', ...at(place), command: startCommand(place), lab: [] }))
-      : beginAlone(lone)
-  const endpoints = `--endpoints=${shellWord(first.member.clientURLs.join(',') || 'http://127.0.0.1:2379')}`
-  const present = lone === null ? [...places] : [lone]
-  for (const place of places.filter((one) => !stay.includes(one) && !one.member.isLearner)) {
-    const { name: member, dir } = place
-    const ask = (does: RecoveryStep['does'], line: string, before: readonly string[] = []): number =>
+    survivor === null
+      ? stay.map((target) => ({
+          action: 'start',
+          ...onOwnMachine(target),
+          command: startCommand(target),
+          lab: [],
+        }))
+      : forceNewClusterSteps(survivor)
+  const endpoints = `--endpoints=${shellQuote(first.member.clientURLs.join(',') || 'http://127.0.0.1:2379')}`
+  const present = survivor === null ? [...targets] : [survivor]
+  for (const target of targets.filter((one) => !stay.includes(one) && !one.member.isLearner)) {
+    const { name: member, dir } = target
+    const addEtcdctlStep = (
+      action: RecoveryStep['action'],
+      line: string,
+      before: readonly string[] = [],
+    ): number =>
       steps.push({
-        does,
+        action,
         member,
         on: first.name,
         command: `etcdctl ${endpoints} ${line}`,
         lab: [...before, `etcdctl ${line}`],
       })
-    if (lone === null) ask('remove', `member remove ${hexOf(place.member.id)}`)
-    // A new member counts as connected after five seconds.
-    ask('add', `member add ${shellWord(member)} --peer-urls=${shellWord(place.member.peerURLs.join(','))}`, [
-      'wait 6s',
-    ])
+    if (survivor === null) addEtcdctlStep('remove', `member remove ${idToHex(target.member.id)}`)
+    // A new member counts as connected only after five seconds.
+    addEtcdctlStep(
+      'add',
+      `member add ${shellQuote(member)} --peer-urls=${shellQuote(target.member.peerURLs.join(','))}`,
+      ['wait 6s'],
+    )
     if (dir !== null) {
-      const command = `mv ${dirOf(place)} ${dirOf(place)}.before`
-      steps.push({ does: 'aside', ...at(place), command, lab: [`wipe ${member}`] })
+      const command = `mv ${dataDirArg(target)} ${dataDirArg(target)}.before`
+      steps.push({ action: 'aside', ...onOwnMachine(target), command, lab: [`wipe ${member}`] })
     }
-    if (!present.includes(place)) present.push(place)
-    const told = initialClusterText(present.map((one) => ({ name: one.name, peerURLs: one.member.peerURLs })))
-    const flags = `--initial-cluster ${shellWord(told)} --initial-cluster-state existing`
-    const command = `${startCommand(place)} ${flags}`
-    steps.push({ does: 'join', ...at(place), command, lab: [`start ${member}`] })
+    if (!present.includes(target)) present.push(target)
+    const initialCluster = formatInitialCluster(
+      present.map((one) => ({ name: one.name, peerURLs: one.member.peerURLs })),
+    )
+    const flags = `--initial-cluster ${shellQuote(initialCluster)} --initial-cluster-state existing`
+    const command = `${startCommand(target)} ${flags}`
+    steps.push({ action: 'join', ...onOwnMachine(target), command, lab: [`start ${member}`] })
   }
-  return { way: lone === null ? 'start' : 'alone', steps, upTo: null }
+  return { strategy: survivor === null ? 'start' : 'alone', steps, backupRevision: null }
 }
 
-/** Done to a member on its own machine. */
-function at({ name }: Pick<Place, 'name'>): Pick<RecoveryStep, 'member' | 'on'> {
+/** Returns the fields for a step that runs on the member's own machine. */
+function onOwnMachine({ name }: Pick<RecoveryMember, 'name'>): Pick<RecoveryStep, 'member' | 'on'> {
   return { member: name, on: name }
 }
 
-/** A flag that is for one start only: with it each start would drop the others again. */
-function beginAlone(place: Place): RecoveryStep[] {
-  const start = startCommand(place)
-  const again = [`stop ${place.name}`, `start ${place.name}`, 'wait until leader']
+/**
+ * Returns the steps to start a member with --force-new-cluster and then restart it without. Left on, the flag would
+ * drop the other members at every start.
+ */
+function forceNewClusterSteps(target: RecoveryMember): RecoveryStep[] {
+  const start = startCommand(target)
+  const again = [`stop ${target.name}`, `start ${target.name}`, 'wait until leader']
   return [
-    keepStep(place.name, dirOf(place)),
-    { does: 'alone', ...at(place), command: `${start} --force-new-cluster`, lab: [] },
-    { does: 'again', ...at(place), command: start, lab: again },
+    backUpDirStep(target.name, dataDirArg(target)),
+    { action: 'alone', ...onOwnMachine(target), command: `${start} --force-new-cluster`, lab: [] },
+    { action: 'again', ...onOwnMachine(target), command: start, lab: again },
   ]
 }
 
-/** Before anything else: whoever tries something on a damaged disk may need it as it was. */
-function keepStep(name: string, dir: string): RecoveryStep {
-  return { does: 'keep', ...at({ name }), command: `cp -a ${dir} ${dir}.before`, lab: [] }
+/**
+ * Returns the step that backs up a data directory. It comes first, because a repair attempt may make the damage worse.
+ */
+function backUpDirStep(name: string, dir: string): RecoveryStep {
+  return { action: 'keep', ...onOwnMachine({ name }), command: `cp -a ${dir} ${dir}.before`, lab: [] }
 }
 
-/** Every data dir that was opened; one that says of no member is the only one's. */
-function keepAll(members: readonly MemberRead[], founders: readonly Member[]): readonly RecoveryStep[] {
-  const [first, second] = founders
+/**
+ * Returns a backup step for every opened data directory. In a single-member cluster, every directory belongs to that
+ * member.
+ */
+function backUpAllDirs(
+  members: readonly ParsedMember[],
+  initialMembers: readonly Member[],
+): readonly RecoveryStep[] {
+  const [first, second] = initialMembers
   return members
     .filter(({ dir }) => dir.isDataDir)
     .map((read) => {
-      const owner = first !== undefined && second === undefined ? first : ownerOf(read, founders)
-      return keepStep(owner.name, shellWord(read.dir.name))
+      const owner = first !== undefined && second === undefined ? first : findDirOwner(read, initialMembers)
+      return backUpDirStep(owner.name, shellQuote(read.dir.name))
     })
 }
 
-function planOfRestore({ members }: Opened, { read, file, skipsHash }: RestoreSource): RecoveryPlan {
-  const release = releaseOf(members)
-  const founders = backupMembers(read)
-  const told = shellWord(initialClusterText(founders))
-  const flags = [...(skipsHash ? ['--skip-hash-check'] : []), ...ofRelease<readonly string[]>(JUMP, release)]
-  // Each machine's own commands follow each other: who is started waits for the others.
-  const steps = founders.flatMap((member): readonly RecoveryStep[] => {
+function planRestore(
+  { members }: OpenedDataDirs,
+  { read, file, skipHashCheck }: RestoreSource,
+): RecoveryPlan {
+  const release = detectRelease(members)
+  const initialMembers = readBackupMembers(read)
+  const initialCluster = shellQuote(formatInitialCluster(initialMembers))
+  const flags = [
+    ...(skipHashCheck ? ['--skip-hash-check'] : []),
+    ...valueForRelease<readonly string[]>(BUMP_FLAGS, release),
+  ]
+  // Group the commands by machine. A member that starts early waits for the others.
+  const steps = initialMembers.flatMap((member): readonly RecoveryStep[] => {
     const { name, peerURLs } = member
-    const place = { member, name, dir: null, starts: true }
-    const usual = dirOf(place)
-    // What is there already stays as it is.
-    const fresh = members.some(({ dir }) => shellWord(dir.name) === usual)
-      ? shellWord(`${name}.new.etcd`)
+    const target = { member, name, dir: null, canBoot: true }
+    const usual = dataDirArg(target)
+    // Never restore over an existing directory.
+    const fresh = members.some(({ dir }) => shellQuote(dir.name) === usual)
+      ? shellQuote(`${name}.new.etcd`)
       : usual
     const restore = [
-      `${ofRelease({ '3.4': 'etcdctl', '3.5': 'etcdutl' }, release)} snapshot restore ${shellWord(file)}`,
-      `--name ${shellWord(name)} --data-dir ${fresh} --initial-cluster ${told}`,
-      `--initial-advertise-peer-urls ${shellWord(peerURLs.join(','))}`,
+      `${valueForRelease({ '3.4': 'etcdctl', '3.5': 'etcdutl' }, release)} snapshot restore ${shellQuote(file)}`,
+      `--name ${shellQuote(name)} --data-dir ${fresh} --initial-cluster ${initialCluster}`,
+      `--initial-advertise-peer-urls ${shellQuote(peerURLs.join(','))}`,
       ...flags,
     ]
     return [
-      { does: 'restore', ...at(place), command: restore.join(' '), lab: [] },
-      { does: 'start', ...at(place), command: startCommand(place, fresh), lab: [] },
+      { action: 'restore', ...onOwnMachine(target), command: restore.join(' '), lab: [] },
+      { action: 'start', ...onOwnMachine(target), command: startCommand(target, fresh), lab: [] },
     ]
   })
-  const upTo = read.db?.ok === true ? read.db.value.currentRevision : null
-  return { way: 'restore', steps: [...keepAll(members, founders), ...steps], upTo }
+  const backupRevision = read.db?.ok === true ? read.db.value.currentRevision : null
+  return { strategy: 'restore', steps: [...backUpAllDirs(members, initialMembers), ...steps], backupRevision }
 }
 
-/** Clients that remember a lost revision must be told so, instead of meeting it again with other changes. */
-export const BUMP = 1_000_000_000
-const JUMP = { '3.4': [], '3.5': [`--bump-revision ${BUMP}`, '--mark-compacted'] } as const
+/**
+ * Amount for `--bump-revision`. A client that remembers a lost revision must get an error, and not see that revision
+ * reused for other changes.
+ */
+export const RESTORE_REVISION_BUMP = 1_000_000_000
+const BUMP_FLAGS = {
+  '3.4': [],
+  '3.5': [`--bump-revision ${RESTORE_REVISION_BUMP}`, '--mark-compacted'],
+} as const
 
-/** Those that the backup's cluster had, under names that the lab takes too; one by itself when it does not say. */
-export function backupMembers({ db }: MemberRead): readonly Member[] {
-  const rows = db?.ok === true ? rowsOf(db.value, 'members') : []
+/**
+ * Returns the voters recorded in a backup, with names that the simulator accepts. Defaults to a single member if there
+ * are none.
+ */
+export function readBackupMembers({ db }: ParsedMember): readonly Member[] {
+  const rows = db?.ok === true ? getBucketRows(db.value, 'members') : []
   const members = rows.flatMap(({ value }) => {
     const member = decodeMember(value)
     return member.ok && !member.value.isLearner && member.value.peerURLs.length > 0 ? [member.value] : []
   })
-  const names = labNames(members)
+  const names = assignMemberNames(members)
   const named = members.map((member, i) => ({ ...member, name: names[i] ?? '' }))
-  return named.length > 0 ? named.toSorted((a, b) => (a.name < b.name ? -1 : 1)) : [SINGLE]
+  return named.length > 0 ? named.toSorted((a, b) => (a.name < b.name ? -1 : 1)) : [DEFAULT_MEMBER]
 }
 
-const SINGLE: Member = {
+const DEFAULT_MEMBER: Member = {
   id: ID_NONE,
   name: 'default',
   peerURLs: ['http://localhost:2380'],
@@ -187,43 +232,49 @@ const SINGLE: Member = {
   isLearner: false,
 }
 
-function placesOf(members: readonly MemberRead[]): readonly Place[] {
+function listRecoveryMembers(members: readonly ParsedMember[]): readonly RecoveryMember[] {
   const dirs = members.filter(({ wal }) => wal.segments.length > 0)
-  const known = knownMembers(dirs).members
-  const names = labNames(known)
-  const release = releaseOf(members)
+  const known = findKnownMembers(dirs).members
+  const names = assignMemberNames(known)
+  const release = detectRelease(members)
   return known.map((member, i) => {
-    const dir = dirs.find((one) => ownerOf(one, known).id === member.id) ?? null
-    return { member, name: names[i] ?? '', dir, starts: dir !== null && doesStart(dir, release) }
+    const dir = dirs.find((one) => findDirOwner(one, known).id === member.id) ?? null
+    return { member, name: names[i] ?? '', dir, canBoot: dir !== null && bootsCleanly(dir, release) }
   })
 }
 
-function doesStart(dir: MemberRead, release: Minor): boolean {
-  return verdictOf([dir], release, false).problems.length === 0
+function bootsCleanly(dir: ParsedMember, release: MinorVersion): boolean {
+  return predictBoot([dir], release, false).problems.length === 0
 }
 
-/** The one with the newest log, when fewer than a majority of the voters start. */
-function loneOf(places: readonly Place[]): Place | null {
-  const voters = places.filter(({ member }) => !member.isLearner)
-  const here = voters.filter(({ starts }) => starts)
-  if (here.length > voters.length / 2) return null
-  const end = ({ dir }: Place): readonly number[] => [dir?.wal.lastTerm ?? 0, dir?.wal.lastIndex ?? 0]
-  const [newest = null] = here.toSorted((a, b) => {
+/**
+ * Picks the voter with the most up-to-date log for --force-new-cluster. Returns null if a majority of the voters can
+ * boot, or none can.
+ */
+function pickSurvivor(targets: readonly RecoveryMember[]): RecoveryMember | null {
+  const voters = targets.filter(({ member }) => !member.isLearner)
+  const bootable = voters.filter(({ canBoot }) => canBoot)
+  if (bootable.length > voters.length / 2) return null
+  const end = ({ dir }: RecoveryMember): readonly number[] => [
+    dir?.wal.lastTerm ?? 0,
+    dir?.wal.lastIndex ?? 0,
+  ]
+  const [newest = null] = bootable.toSorted((a, b) => {
     const [[termA = 0, indexA = 0], [termB = 0, indexB = 0]] = [end(a), end(b)]
     return termB - termA || indexB - indexA
   })
   return newest
 }
 
-function startCommand(place: Place, dir = dirOf(place)): string {
-  const { peerURLs, clientURLs } = place.member
-  const [peer, client] = [peerURLs, clientURLs].map((urls) => shellWord(urls.join(',')))
+function startCommand(target: RecoveryMember, dir = dataDirArg(target)): string {
+  const { peerURLs, clientURLs } = target.member
+  const [peer, client] = [peerURLs, clientURLs].map((urls) => shellQuote(urls.join(',')))
   const clients =
     clientURLs.length === 0 ? '' : ` --listen-client-urls ${client} --advertise-client-urls ${client}`
-  return `etcd --name ${shellWord(place.name)} --data-dir ${dir} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer}${clients}`
+  return `etcd --name ${shellQuote(target.name)} --data-dir ${dir} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer}${clients}`
 }
 
-/** Its directory as it was opened; etcd's default for one that is still to come. */
-function dirOf({ name, dir }: Pick<Place, 'name' | 'dir'>): string {
-  return shellWord(dir?.dir.name ?? `${name}.etcd`)
+/** Returns the shell-quoted name of the member's data directory, or etcd's default `<name>.etcd` if it has none yet. */
+function dataDirArg({ name, dir }: Pick<RecoveryMember, 'name' | 'dir'>): string {
+  return shellQuote(dir?.dir.name ?? `${name}.etcd`)
 }

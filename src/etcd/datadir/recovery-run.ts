@@ -1,44 +1,55 @@
 import { defined } from '../../base/assert.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { clusterId } from '../../model/pb/membership.ts'
 import { type ClusterConfig, defaultConfig } from '../../model/recording/config.ts'
 import type { DataDirMember } from '../../model/data-dirs/data-dirs.ts'
-import { DATA_DIRS_BYTES_MOST } from '../../model/data-dirs/parse-data-dirs.ts'
+import { MAX_DATA_DIRS_BYTES } from '../../model/data-dirs/parse-data-dirs.ts'
 import { printDataDirs } from '../../model/data-dirs/print-data-dirs.ts'
-import { factsOf, minorOf } from '../../model/releases/releases.ts'
-import { refusesConfig } from '../../model/recording/settings.ts'
-import { foundersByFlags } from '../server/initial-members.ts'
-import { restoredDir } from '../server/offline/restore.ts'
-import type { Opened } from './inspect.ts'
-import { initialMember, labConfig } from './lab-run.ts'
-import { backupMembers, BUMP, firstToStart, type RestoreSource, sourceOfRestore } from './recovery-plan.ts'
-import { releaseOf } from './verdict.ts'
+import { getReleaseBehavior, minorNumberOf } from '../../model/releases/releases.ts'
+import { validateConfig } from '../../model/recording/settings.ts'
+import { membersFromInitialCluster } from '../server/initial-members.ts'
+import { restoreDataDir } from '../server/offline/restore.ts'
+import type { OpenedDataDirs } from './inspect.ts'
+import { toConfiguredMember, configFromDataDirs } from './import-cluster.ts'
+import {
+  readBackupMembers,
+  RESTORE_REVISION_BUMP,
+  findMembersToStart,
+  type RestoreSource,
+  findRestoreSource,
+} from './recovery-plan.ts'
+import { detectRelease } from './verdict.ts'
 
-/** The run on which a recovery plan is played: the machines as its first steps leave them. `planScript` has the others. */
-export function recoveryConfig(opened: Opened): Result<ClusterConfig> {
-  const source = sourceOfRestore(opened)
-  if (source !== null) return restoredConfig(opened, source)
-  const { dirs, alone } = firstToStart(opened.members)
-  return labConfig(dirs, alone)
+/**
+ * Builds the cluster config for simulating a recovery plan: the machines as they are after its first steps. The plan's
+ * lab script performs the rest.
+ */
+export function buildRecoveryConfig(opened: OpenedDataDirs): Result<ClusterConfig> {
+  const source = findRestoreSource(opened)
+  if (source !== null) return buildRestoredConfig(opened, source)
+  const { dirs, alone } = findMembersToStart(opened.members)
+  return configFromDataDirs(dirs, alone)
 }
 
-/** Every member has the backup. */
-function restoredConfig({ members }: Opened, { read }: RestoreSource): Result<ClusterConfig> {
+/** Builds a cluster config in which every member is restored from the backup. */
+function buildRestoredConfig({ members }: OpenedDataDirs, { read }: RestoreSource): Result<ClusterConfig> {
   const bytes = defined(read.dir.snap.get('db'), 'a backup is a db').source
-  const config = defaultConfig(1, releaseOf(members))
-  const initialCluster = backupMembers(read).map((member, i) => initialMember(member, member.name, i))
-  if (bytes.size * initialCluster.length > DATA_DIRS_BYTES_MOST)
-    return refuse('this backup is too large to be played')
-  const founders = foundersByFlags(initialCluster, config.token)
+  const config = defaultConfig(1, detectRelease(members))
+  const initialCluster = readBackupMembers(read).map((member, i) =>
+    toConfiguredMember(member, member.name, i),
+  )
+  if (bytes.size * initialCluster.length > MAX_DATA_DIRS_BYTES)
+    return err('this backup is too large to be played')
+  const founders = membersFromInitialCluster(initialCluster, config.token)
   const backup = bytes.read(0, bytes.size)
-  const laid: DataDirMember[] = []
+  const dirMembers: DataDirMember[] = []
   for (const { name } of initialCluster) {
-    const files = restoredDir(backup, {
+    const files = restoreDataDir(backup, {
       name,
       members: initialCluster,
       token: config.token,
-      bump: minorOf(config.release) > minorOf('3.4') ? BUMP : 0,
-      etcd: factsOf(config.release),
+      bump: minorNumberOf(config.release) > minorNumberOf('3.4') ? RESTORE_REVISION_BUMP : 0,
+      etcd: getReleaseBehavior(config.release),
       segmentBytes: 1,
     })
     if (!files.ok) return files
@@ -46,12 +57,17 @@ function restoredConfig({ members }: Opened, { read }: RestoreSource): Result<Cl
       founders.find((one) => one.name === name),
       'each is one of them',
     )
-    laid.push({ name, id, standing: 'voter', unstarted: false, files: files.value })
+    dirMembers.push({ name, id, membership: 'voter', unstarted: false, files: files.value })
   }
   const id = clusterId(founders.map((one) => one.id))
-  const text = printDataDirs({ clusterId: id, configuredTo: founders.length, alone: '', members: laid })
+  const text = printDataDirs({
+    clusterId: id,
+    confChangeIndex: founders.length,
+    forceNewClusterMember: '',
+    members: dirMembers,
+  })
   if (!text.ok) return text
-  const made: ClusterConfig = { ...config, initialCluster, dataDirs: text.value }
-  const refusal = refusesConfig(made)
-  return refusal === null ? ok(made) : refuse(refusal)
+  const restored: ClusterConfig = { ...config, initialCluster, dataDirs: text.value }
+  const error = validateConfig(restored)
+  return error === null ? ok(restored) : err(error)
 }

@@ -1,54 +1,54 @@
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { Snapshot } from '../../model/pb/raftpb.ts'
-import { decodeSnapFile, isSnapName, snapBytes, statedCrc } from '../snap/snap-file.ts'
+import { decodeSnapFile, isSnapFileName, readSnapBytes, readStoredCrc } from '../snap/snap-file.ts'
 import type { DataFile } from './data-file.ts'
 import type { Json } from '../../base/big-json.ts'
 
-export interface SnapFileRead {
+export interface ParsedSnapFile {
   readonly name: string
   readonly size: number
   readonly crc: number
-  /** null: etcd renames it to `.broken` and passes over it. */
+  /** The decoded snapshot, or null if the file is corrupt. etcd renames such a file to `.broken` and skips it. */
   readonly snapshot: Snapshot | null
-  /** Why, in etcd's words. */
+  /** etcd's error message for a corrupt file, otherwise null. */
   readonly error: string | null
 }
 
-/** Oldest name first. */
-export function readSnapFiles(files: ReadonlyMap<string, DataFile>): SnapFileRead[] {
+/** Parses all `.snap` files, sorted by name, oldest first. */
+export function readSnapFiles(files: ReadonlyMap<string, DataFile>): ParsedSnapFile[] {
   return [...files.values()]
     .map((file) => ({ file, name: file.path.slice(file.path.lastIndexOf('/') + 1) }))
-    .filter(({ name }) => isSnapName(name))
+    .filter(({ name }) => isSnapFileName(name))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ file, name }) => {
-      const bytes = snapBytes(file.source)
+      const bytes = readSnapBytes(file.source)
       const read = decodeSnapFile(bytes)
       const snapshot = read.ok ? read.value : null
       return {
         name,
         size: file.source.size,
-        crc: statedCrc(bytes),
+        crc: readStoredCrc(bytes),
         snapshot,
         error: read.ok ? null : read.error,
       }
     })
 }
 
-/** `snaps`: what `readSnapFiles` made of `files`. */
-export function snapFacts(files: ReadonlyMap<string, DataFile>, snaps: readonly SnapFileRead[]): Json {
-  const others = [...files.keys()].filter((name) => name !== 'db' && !isSnapName(name)).sort()
-  return { files: snaps.map(factsOf), other_files: others }
+/** Converts a member's `snap/` directory to JSON. `snaps` is the result of `readSnapFiles(files)`. */
+export function snapDirToJson(files: ReadonlyMap<string, DataFile>, snaps: readonly ParsedSnapFile[]): Json {
+  const others = [...files.keys()].filter((name) => name !== 'db' && !isSnapFileName(name)).sort()
+  return { files: snaps.map(snapFileToJson), other_files: others }
 }
 
-function factsOf({ name, size, crc, snapshot }: SnapFileRead): Json {
+function snapFileToJson({ name, size, crc, snapshot }: ParsedSnapFile): Json {
   const confState = snapshot?.metadata.confState
   const conf_state: Record<string, Json> = {}
   if (confState !== undefined) {
     const { voters, learners, votersOutgoing, learnersNext, autoLeave } = confState
-    if (voters.length > 0) conf_state.voters = voters.map(hexOf)
-    if (learners.length > 0) conf_state.learners = learners.map(hexOf)
-    if (votersOutgoing.length > 0) conf_state.voters_outgoing = votersOutgoing.map(hexOf)
-    if (learnersNext.length > 0) conf_state.learners_next = learnersNext.map(hexOf)
+    if (voters.length > 0) conf_state.voters = voters.map(idToHex)
+    if (learners.length > 0) conf_state.learners = learners.map(idToHex)
+    if (votersOutgoing.length > 0) conf_state.voters_outgoing = votersOutgoing.map(idToHex)
+    if (learnersNext.length > 0) conf_state.learners_next = learnersNext.map(idToHex)
     conf_state.auto_leave = autoLeave
   }
   return {

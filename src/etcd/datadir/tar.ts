@@ -1,31 +1,38 @@
 import type { ByteSource } from '../../base/byte-source.ts'
-import { concatBytes, textOf } from '../../base/bytes.ts'
-import { type DataFile, FileGatherer } from './data-file.ts'
-import { BLOCK, readHeader, readMoreExtents, readPax, SPARSE_MAP, type TarType } from './tar-header.ts'
-import { type Extent, pairs, spreadByOwnMap, spreadOut } from './tar-sparse.ts'
+import { concatBytes, decodeUtf8 } from '../../base/bytes.ts'
+import { type DataFile, SparseFileBuilder } from './data-file.ts'
+import {
+  TAR_BLOCK_BYTES,
+  parseTarHeader,
+  parseSparseExtension,
+  parsePaxRecords,
+  PAX_SPARSE_MAP_KEY,
+  type TarType,
+} from './tar-header.ts'
+import { type SparseExtent, parseExtents, expandWithEmbeddedMap, expandSparseFile } from './tar-sparse.ts'
 
-const FILES_MOST = 10_000
-/** Long names and pax records are text; more than this is none. */
-const TEXT_MOST = 1024 * 1024
+const MAX_FILES = 10_000
+/** Size limit for a long name or pax header. Anything larger means the input is not a tar archive. */
+const MAX_HEADER_TEXT_BYTES = 1024 * 1024
 
-interface Current {
+interface CurrentEntry {
   readonly path: string
   readonly type: TarType
-  readonly into: FileGatherer
+  readonly builder: SparseFileBuilder
   readonly size: number
-  /** GNU's own form of a file with holes. */
-  readonly holes: { readonly extents: readonly Extent[]; readonly size: number } | null
+  /** The sparse map from a GNU-format header, or null if there is none. */
+  readonly holes: { readonly extents: readonly SparseExtent[]; readonly size: number } | null
 }
 
-/** Reads a tar archive that comes in pieces, holes of `tar -S` and long names included. Links and devices are passed over. */
+/** A streaming tar reader that supports sparse files (`tar -S`) and long names. It skips links and devices. */
 export class TarReader {
   readonly files: DataFile[] = []
-  /** Why reading stopped; null while all is well. */
+  /** The error that stopped reading, or null. */
   problem: string | null = null
-  private block = new Uint8Array(BLOCK)
+  private block = new Uint8Array(TAR_BLOCK_BYTES)
   private blockBytes = 0
-  private current: Current | null = null
-  /** The next block goes on with the list of extents. */
+  private current: CurrentEntry | null = null
+  /** True if the next block continues the list of sparse extents. */
   private hasMoreExtents = false
   private content = 0
   private padding = 0
@@ -33,14 +40,14 @@ export class TarReader {
   private longName: string | null = null
   private pax: ReadonlyMap<string, string> = new Map()
 
-  /** False when nothing more is wanted. */
-  feed(piece: Uint8Array): boolean {
+  /** Consumes a chunk of the archive. Returns false at the end of the archive or after an error. */
+  feed(chunk: Uint8Array): boolean {
     let at = 0
-    while (at < piece.length && !this.ended && this.problem === null) {
-      if (this.hasMoreExtents || this.current === null) at += this.takeBlock(piece.subarray(at))
-      else if (this.content > 0) at += this.takeContent(piece.subarray(at))
+    while (at < chunk.length && !this.ended && this.problem === null) {
+      if (this.hasMoreExtents || this.current === null) at += this.consumeBlock(chunk.subarray(at))
+      else if (this.content > 0) at += this.consumeContent(chunk.subarray(at))
       else {
-        const skipped = Math.min(this.padding, piece.length - at)
+        const skipped = Math.min(this.padding, chunk.length - at)
         this.padding -= skipped
         at += skipped
         if (this.padding === 0) this.current = null
@@ -55,19 +62,19 @@ export class TarReader {
     }
   }
 
-  private takeContent(piece: Uint8Array): number {
-    const part = piece.subarray(0, Math.min(this.content, piece.length))
-    if (this.current?.type !== 'other') this.current?.into.add(part)
+  private consumeContent(chunk: Uint8Array): number {
+    const part = chunk.subarray(0, Math.min(this.content, chunk.length))
+    if (this.current?.type !== 'other') this.current?.builder.add(part)
     this.content -= part.length
     if (this.content === 0) this.endFile()
     return part.length
   }
 
-  private takeBlock(piece: Uint8Array): number {
-    const part = piece.subarray(0, Math.min(BLOCK - this.blockBytes, piece.length))
+  private consumeBlock(chunk: Uint8Array): number {
+    const part = chunk.subarray(0, Math.min(TAR_BLOCK_BYTES - this.blockBytes, chunk.length))
     this.block.set(part, this.blockBytes)
     this.blockBytes += part.length
-    if (this.blockBytes < BLOCK) return part.length
+    if (this.blockBytes < TAR_BLOCK_BYTES) return part.length
     this.blockBytes = 0
     if (this.hasMoreExtents) this.addExtents()
     else this.beginFile()
@@ -80,26 +87,27 @@ export class TarReader {
       this.ended = true
       return
     }
-    const header = readHeader(this.block)
+    const header = parseTarHeader(this.block)
     if (header === null) {
       this.problem = 'not a tar archive'
       return
     }
     const { type, holes } = header
     const isText = type === 'long-name' || type === 'pax'
-    const told = isText ? undefined : this.pax.get('size')
-    const size = told === undefined ? header.size : Number(told)
-    if (!Number.isSafeInteger(size) || (isText && size > TEXT_MOST)) this.problem = 'not a tar archive'
-    if (type === 'file' && this.files.length >= FILES_MOST) this.problem = 'the archive holds too many files'
+    const paxSize = isText ? undefined : this.pax.get('size')
+    const size = paxSize === undefined ? header.size : Number(paxSize)
+    if (!Number.isSafeInteger(size) || (isText && size > MAX_HEADER_TEXT_BYTES))
+      this.problem = 'not a tar archive'
+    if (type === 'file' && this.files.length >= MAX_FILES) this.problem = 'the archive holds too many files'
     const path = this.pax.get('GNU.sparse.name') ?? this.pax.get('path') ?? this.longName ?? header.path
-    this.current = { path, type, into: new FileGatherer(), size, holes }
+    this.current = { path, type, builder: new SparseFileBuilder(), size, holes }
     this.hasMoreExtents = holes?.more === true
     this.content = size
-    this.padding = (BLOCK - (size % BLOCK)) % BLOCK
+    this.padding = (TAR_BLOCK_BYTES - (size % TAR_BLOCK_BYTES)) % TAR_BLOCK_BYTES
   }
 
   private addExtents(): void {
-    const { extents, more } = readMoreExtents(this.block)
+    const { extents, more } = parseSparseExtension(this.block)
     this.hasMoreExtents = more
     const { current } = this
     if (current?.holes == null) return
@@ -110,28 +118,29 @@ export class TarReader {
   private endFile(): void {
     const { current } = this
     if (current === null) return
-    const packed = current.into.finish(current.path)
+    const packed = current.builder.finish(current.path)
     const { source } = packed
     if (current.type === 'long-name')
-      this.longName = textOf(source.read(0, source.size)).replace(/\0.*$/s, '')
-    else if (current.type === 'pax') this.pax = readPax(concatBytes([source.read(0, source.size)]))
+      this.longName = decodeUtf8(source.read(0, source.size)).replace(/\0.*$/s, '')
+    else if (current.type === 'pax') this.pax = parsePaxRecords(concatBytes([source.read(0, source.size)]))
     else {
-      const whole = current.type === 'file' ? this.whole(source, current) : source
-      if (whole === null) this.problem = `${current.path} has holes that cannot be read: pack it without -S`
-      else if (current.type === 'file') this.files.push({ path: current.path, source: whole })
+      const expanded = current.type === 'file' ? this.expanded(source, current) : source
+      if (expanded === null)
+        this.problem = `${current.path} has holes that cannot be read: pack it without -S`
+      else if (current.type === 'file') this.files.push({ path: current.path, source: expanded })
       this.longName = null
       this.pax = new Map()
     }
     if (this.padding === 0) this.current = null
   }
 
-  /** With its holes; null when they make no sense. */
-  private whole(packed: ByteSource, { holes }: Current): ByteSource | null {
-    if (holes !== null) return spreadOut(packed, holes)
+  /** Expands the file if it is sparse. Returns null if its sparse map is invalid. */
+  private expanded(packed: ByteSource, { holes }: CurrentEntry): ByteSource | null {
+    if (holes !== null) return expandSparseFile(packed, holes)
     const size = Number(this.pax.get('GNU.sparse.realsize') ?? this.pax.get('GNU.sparse.size') ?? Number.NaN)
     if (!Number.isSafeInteger(size)) return packed
-    if (this.pax.get('GNU.sparse.major') === '1') return spreadByOwnMap(packed, size)
-    const extents = pairs((this.pax.get(SPARSE_MAP) ?? '').split(','))
-    return extents === null ? null : spreadOut(packed, { extents, size })
+    if (this.pax.get('GNU.sparse.major') === '1') return expandWithEmbeddedMap(packed, size)
+    const extents = parseExtents((this.pax.get(PAX_SPARSE_MAP_KEY) ?? '').split(','))
+    return extents === null ? null : expandSparseFile(packed, { extents, size })
   }
 }

@@ -1,177 +1,192 @@
 import type { Id64 } from '../../base/id64.ts'
-import { refuse, type Result } from '../../base/result.ts'
-import { decodePayload } from '../../model/pb/etcdserverpb-codec.ts'
+import { err, type Result } from '../../base/result.ts'
+import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import { revisionHeader } from '../../model/pb/rpcpb.ts'
-import { dyingLine } from '../../model/releases/dying-line.ts'
+import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import {
-  factsOf,
-  type Minor,
-  minorOf,
-  MINORS,
-  type ReleaseFacts,
+  getReleaseBehavior,
+  type MinorVersion,
+  minorNumberOf,
+  MINOR_VERSIONS,
+  type ReleaseBehavior,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
-import { applyRequest, type AppliedState } from '../server/apply-request.ts'
-import { NO_AUTH } from '../server/auth/auth-store.ts'
-import type { Alarms } from '../server/rpc/alarms.ts'
-import { membersAfter } from '../server/membership/after-entry.ts'
-import { findState, type FoundState, raftPanic } from '../server/start/find-state.ts'
-import { REMOVED } from '../server/server-log.ts'
+import { applyRequest, type StateMachine } from '../server/apply-request.ts'
+import { EMPTY_AUTH_STORE } from '../server/auth/auth-store.ts'
+import type { ActiveAlarms } from '../server/rpc/alarms.ts'
+import { applyEntryToMembership } from '../server/membership/replay-membership.ts'
+import { readBootState, type BootState, findRaftStartPanic } from '../server/start/read-boot-state.ts'
+import { MEMBER_REMOVED_ERROR } from '../server/server-log.ts'
 import { DB_PATH } from '../server/storage/backend.ts'
-import { openError } from '../server/storage/backend-image.ts'
+import { formatDbOpenError } from '../server/storage/backend-image.ts'
 import { Lessor } from '../lease/lessor.ts'
 import type { WalLog } from '../wal/wal-log.ts'
 import { type DbFile, readDb } from './db-file.ts'
-import { type FatalReplay, diesReplaying, isOfReleases } from './dies-replaying.ts'
-import type { MemberRead } from './facts.ts'
-import { knowsItsRemoval } from './known-members.ts'
+import { type FatalReplay, findFatalReplay, isReleaseDependent } from './fatal-replay.ts'
+import type { ParsedMember } from './parsed-member.ts'
+import { hasCommittedSelfRemoval } from './known-members.ts'
 import { FileKeySpace } from './file-key-space.ts'
 
-/** What one member's process comes to. */
-interface Boot {
-  readonly member: MemberRead
-  readonly state: Result<FoundState<DbFile>, FatalReplay>
-  /** The WAL's tail was cut off. */
+/** The result of booting one member from its data directory. */
+interface BootResult {
+  readonly member: ParsedMember
+  readonly state: Result<BootState<DbFile>, FatalReplay>
+  /** True if a torn WAL tail was truncated. */
   readonly repaired: boolean
 }
 
-interface Running {
-  readonly member: MemberRead
+interface RunningMember {
+  readonly member: ParsedMember
   readonly wal: WalLog
-  readonly state: FoundState<DbFile>
+  readonly state: BootState<DbFile>
 }
 
-/** Whether a release starts on these directories, and how it dies. */
-export interface Start {
+/** The predicted outcome of starting one etcd release on a set of data directories. */
+export interface BootOutcome {
   readonly boots: boolean
-  /** `<msg>: <error>` of the line that etcd ends with. */
+  /** etcd's last log line as `<msg>: <error>`, or null if there is no fatal error. */
   readonly fatal: string | null
-  /** The entry of the log that it dies of; null when it is something else. */
-  readonly stopsAt: number | null
-  readonly answers: Answers
+  /** Index of the log entry that causes the fatal error, or null if the cause is not an entry. */
+  readonly entryIndex: number | null
+  readonly answers: ServedRequests
 }
 
-/** What clients hear once it has started: `reads`: writes time out, or are refused. */
-export type Answers = 'all' | 'reads' | 'nothing'
+/** The client requests that a started cluster serves. With `reads`, writes time out or are rejected. */
+export type ServedRequests = 'all' | 'reads' | 'nothing'
 
-/** What a release of etcd does with copies of these directories, all started together. */
-export interface Verdict extends Start {
-  readonly release: Minor
-  /** The WAL's tail was cut off. */
+/** The detailed prediction for one etcd release started on copies of all the data directories at once. */
+export interface BootVerdict extends BootOutcome {
+  readonly release: MinorVersion
+  /** True if a torn WAL tail was truncated. */
   readonly repaired: boolean
-  /** Whose processes go on. */
-  readonly runs: readonly MemberRead[]
-  readonly problems: readonly VerdictProblem[]
-  /** null when nothing is served. */
-  readonly after: AfterBoot | null
+  /** The members whose processes keep running. */
+  readonly runningMembers: readonly ParsedMember[]
+  readonly problems: readonly BootProblem[]
+  /** The cluster's state after election and WAL replay, or null if it serves nothing. */
+  readonly after: BootedState | null
 }
 
-export interface AfterBoot {
+export interface BootedState {
   readonly kv: FileKeySpace
   readonly lessor: Lessor
-  readonly alarms: Alarms
+  readonly alarms: ActiveAlarms
   readonly members: readonly Id64[]
   readonly voters: readonly Id64[]
 }
 
-export type VerdictProblem =
+export type BootProblem =
   | { readonly kind: 'fatal'; readonly line: string }
   | { readonly kind: 'no-leader' }
   | { readonly kind: 'no-wal' }
-  /** The db is ahead of the log: entries up to `index` change nothing. */
+  /** The db is ahead of the log, so entries up to `index` are skipped as already applied. */
   | { readonly kind: 'db-kept'; readonly index: number }
 
-/** By the newest version that anything in the files names: the db's layout, the cluster's version in the db or in the log. */
-export function releaseOf(members: readonly MemberRead[]): Minor {
+/**
+ * Infers the etcd minor release from the highest version in the files: the storage version, or the cluster version in
+ * the db or WAL.
+ */
+export function detectRelease(members: readonly ParsedMember[]): MinorVersion {
   const versions = members.flatMap(({ db, wal }) => {
     const file = db?.ok === true ? db.value : null
-    return [file?.storageVersion ?? null, file?.known.clusterVersion ?? null, ...versionsIn(wal)]
+    return [file?.storageVersion ?? null, file?.known.clusterVersion ?? null, ...findClusterVersions(wal)]
   })
-  const newest = Math.max(...versions.map((version) => (version === null ? 0 : minorOf(version))))
-  return MINORS.findLast((release) => minorOf(release) <= newest) ?? '3.4'
+  const newest = Math.max(...versions.map((version) => (version === null ? 0 : minorNumberOf(version))))
+  return MINOR_VERSIONS.findLast((release) => minorNumberOf(release) <= newest) ?? '3.4'
 }
 
-/** `full` false: only whether it starts, and what clients hear. */
-export function verdictOf(members: readonly MemberRead[], name: ReleaseName, full = true): Verdict {
-  const etcd = factsOf(name)
+/**
+ * Predicts what happens when release `name` starts on the directories. With `full` false, it skips computing the state
+ * after boot.
+ */
+export function predictBoot(members: readonly ParsedMember[], name: ReleaseName, full = true): BootVerdict {
+  const etcd = getReleaseBehavior(name)
   const { minor: release } = etcd
   const processes = members.map((member) => boot(member, etcd))
-  const living = processes.flatMap(({ member, state }) =>
+  const booted = processes.flatMap(({ member, state }) =>
     state.ok ? [{ member, wal: member.wal, state: state.value }] : [],
   )
-  // The others go on without who was removed, and without who dies.
-  const running = living.filter(({ member }) => !knowsItsRemoval(member))
-  const [death] = processes.flatMap(({ state }) => (state.ok ? [] : [state.error]))
+  // The cluster continues without members that were removed or hit a fatal error.
+  const running = booted.filter(({ member }) => !hasCommittedSelfRemoval(member))
+  const [failure] = processes.flatMap(({ state }) => (state.ok ? [] : [state.error]))
   const fatal =
-    death?.fatal ?? (running.length === 0 && living.length > 0 ? `server error: ${REMOVED}` : null)
-  const leader = longest(running)
-  const after = leader === null || !full ? null : afterElection(leader, etcd)
-  const leads = full ? after !== null : leader !== null
+    failure?.fatal ??
+    (running.length === 0 && booted.length > 0 ? `server error: ${MEMBER_REMOVED_ERROR}` : null)
+  const leader = pickLeader(running)
+  const after = leader === null || !full ? null : replayLeaderLog(leader, etcd)
+  const hasLeader = full ? after !== null : leader !== null
   const applied = Math.max(0, ...running.map(({ state }) => state.db?.consistentIndex ?? 0))
-  // The first one of the new term, the member's name and addresses, and the cluster's version where that rises.
-  const own = minorOf(release) > minorOf(releaseOf(members)) ? 3 : 2
-  const kept = leader === null ? 0 : keptUntil(applied, lastIndex(leader), own)
-  const problems: VerdictProblem[] = []
+  // Entries written at startup: the new leader's empty entry, the member's attributes, and the cluster version if it
+  // increases.
+  const startupEntries = minorNumberOf(release) > minorNumberOf(detectRelease(members)) ? 3 : 2
+  const skippedIndex = leader === null ? 0 : lastSkippedIndex(applied, lastIndex(leader), startupEntries)
+  const problems: BootProblem[] = []
   if (fatal !== null) problems.push({ kind: 'fatal', line: fatal })
-  else if (!leads) problems.push({ kind: 'no-leader' })
-  if (kept > 0) problems.push({ kind: 'db-kept', index: kept })
+  else if (!hasLeader) problems.push({ kind: 'no-leader' })
+  if (skippedIndex > 0) problems.push({ kind: 'db-kept', index: skippedIndex })
   return {
     release,
     repaired: processes.some((one) => one.repaired),
     fatal,
-    stopsAt: death?.stopsAt ?? null,
-    boots: fatal === null && leads,
-    answers: leads ? answersOf(etcd, kept) : 'nothing',
-    runs: running.map(({ member }) => member),
+    entryIndex: failure?.entryIndex ?? null,
+    boots: fatal === null && hasLeader,
+    answers: hasLeader ? predictServedRequests(etcd, skippedIndex) : 'nothing',
+    runningMembers: running.map(({ member }) => member),
     problems,
     after,
   }
 }
 
 /**
- * Until which entry the log brings nothing new to a db that has come to `applied`; 0 when no client notices. A start writes `own` entries
- * before any client's.
+ * Returns the index up to which new entries are skipped because the db has already applied `applied`, or 0 if no client
+ * write is affected. Startup writes `startupEntries` entries before any client's.
  */
-export function keptUntil(applied: number, lastIndex: number, own: number): number {
-  return applied > lastIndex + own ? applied : 0
+export function lastSkippedIndex(applied: number, lastIndex: number, startupEntries: number): number {
+  return applied > lastIndex + startupEntries ? applied : 0
 }
 
 /**
- * `kept`: writes up to this entry are taken for done, and nobody is told so. A member lets no client in before it has been told
- * that its own name is written: where that is a write to the backend, it answers nobody until then.
+ * Returns which requests a member serves if writes up to entry `skippedIndex` are silently skipped. A member accepts no
+ * clients until its attributes are published, so a release that publishes them to the backend serves nothing.
  */
-export function answersOf({ members }: ReleaseFacts, kept: number): Answers {
-  if (kept === 0) return 'all'
+export function predictServedRequests({ members }: ReleaseBehavior, skippedIndex: number): ServedRequests {
+  if (skippedIndex === 0) return 'all'
   return members === 'backend' ? 'nothing' : 'reads'
 }
 
-/** The engine's own recovery, on files that are only read. */
-function boot(member: MemberRead, etcd: ReleaseFacts): Boot {
+/** Runs the simulated server's recovery code on a member's files without modifying them. */
+function boot(member: ParsedMember, etcd: ReleaseBehavior): BootResult {
   const { files, wal } = member
-  const { state } = findState(etcd, files, wal, (path) => {
+  const { state } = readBootState(etcd, files, wal, (path) => {
     const db = path === DB_PATH && member.db !== null ? member.db : readDb(files.source(path))
-    if (!db.ok) return refuse(openError(db.error))
+    if (!db.ok) return err(formatDbOpenError(db.error))
     const { problem } = db.value.rows
-    return problem === null ? db : refuse(problem)
+    return problem === null ? db : err(problem)
   })
   const repaired = state.ok && wal.torn !== null
-  const beginsNowhere = !etcd.readsSnapFiles && wal.snapshots.length === 0
+  const lacksSnapshotRecord = !etcd.readsSnapFiles && wal.snapshots.length === 0
   if (!state.ok)
-    return { member, repaired, state: refuse({ fatal: dyingLine(state.error, etcd.release), stopsAt: null }) }
-  const panic = beginsNowhere ? NIL_POINTER : raftPanic(state.value, wal)
-  const death = panic === null ? diesReplaying(wal, state.value, etcd) : { fatal: panic, stopsAt: null }
-  return { member, repaired, state: death === null ? state : refuse(death) }
+    return {
+      member,
+      repaired,
+      state: err({ fatal: formatFatalLogLine(state.error, etcd.release), entryIndex: null }),
+    }
+  const panic = lacksSnapshotRecord ? NIL_POINTER : findRaftStartPanic(state.value, wal)
+  const failure =
+    panic === null ? findFatalReplay(wal, state.value, etcd) : { fatal: panic, entryIndex: null }
+  return { member, repaired, state: failure === null ? state : err(failure) }
 }
 
-/** A start that goes by the WAL's records of snapshots needs one: every WAL begins with it. */
+/**
+ * The panic of a release that recovers from the WAL's snapshot records and finds none. Every valid WAL starts with one.
+ */
 const NIL_POINTER = 'panic: runtime error: invalid memory address or nil pointer dereference'
 
-function versionsIn(wal: WalLog): readonly string[] {
+function findClusterVersions(wal: WalLog): readonly string[] {
   const versions: string[] = []
   for (let i = 0; i < wal.entries; i++) {
     const row = wal.entryRow(i)
-    if (!isOfReleases(wal.kind(row))) continue
-    const payload = decodePayload(wal.entry(row)?.data ?? null)
+    if (!isReleaseDependent(wal.kind(row))) continue
+    const payload = decodeEntryPayload(wal.entry(row)?.data ?? null)
     if (!payload.ok || payload.value.kind === 'empty') continue
     const { value } = payload
     if (value.kind === 'v2' && value.request.path === '/0/version') versions.push(value.request.val)
@@ -180,15 +195,15 @@ function versionsIn(wal: WalLog): readonly string[] {
   return versions.filter((version) => /^\d+\.\d+/.test(version))
 }
 
-/** The longest log of the newest term wins; null when nobody can lead. */
-function longest(running: readonly Running[]): Running | null {
+/** Picks the member with the most up-to-date log (last term, then last index), or null if none can become leader. */
+function pickLeader(running: readonly RunningMember[]): RunningMember | null {
   const [best] = [...running].sort((a, b) => lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a))
   return best === undefined || (best.wal.hardState === null && best.state.snapshot === null) ? null : best
 }
 
-/** Its leader commits all of it. */
-function afterElection({ wal, state }: Running, etcd: ReleaseFacts): AfterBoot | null {
-  const after = storesOf(state.db, etcd)
+/** Computes the cluster's state once the leader has committed and applied its whole log. */
+function replayLeaderLog({ wal, state }: RunningMember, etcd: ReleaseBehavior): BootedState | null {
+  const after = loadStoresFromDb(state.db, etcd)
   const applied = state.db?.consistentIndex ?? 0
   const { rows } = state.contents
   let members = state.known.membership
@@ -200,10 +215,10 @@ function afterElection({ wal, state }: Running, etcd: ReleaseFacts): AfterBoot |
     if (entry === null) continue
     if (!isWrite) {
       if (etcd.members === 'backend' && wal.index(row) <= applied) continue
-      members = membersAfter(members, entry)
+      members = applyEntryToMembership(members, entry)
       continue
     }
-    const payload = decodePayload(entry.data)
+    const payload = decodeEntryPayload(entry.data)
     if (payload.ok && payload.value.kind === 'v3')
       applyRequest(after, payload.value.request, revisionHeader, 0)
   }
@@ -213,23 +228,23 @@ function afterElection({ wal, state }: Running, etcd: ReleaseFacts): AfterBoot |
     : { ...after, members: ids(members.members), voters: ids(members.voters) }
 }
 
-/** Keys, leases, alarms and users as a db has them, for the log to be applied to. */
-export function storesOf(
+/** Loads a db's keys, leases, alarms and auth data into stores that log entries can be applied to. */
+export function loadStoresFromDb(
   db: DbFile | null,
-  etcd: ReleaseFacts,
-): AppliedState & { readonly kv: FileKeySpace } {
+  etcd: ReleaseBehavior,
+): StateMachine & { readonly kv: FileKeySpace } {
   const kv = new FileKeySpace(db)
   const lessor = new Lessor(1)
-  lessor.restore(db?.leases ?? [], kv.leased())
-  return { kv, lessor, alarms: db?.alarms ?? [], auth: db?.auth ?? NO_AUTH, etcd, isAwaited: false }
+  lessor.restore(db?.leases ?? [], kv.leasedKeys())
+  return { kv, lessor, alarms: db?.alarms ?? [], auth: db?.auth ?? EMPTY_AUTH_STORE, etcd, isAwaited: false }
 }
 
-function lastIndex({ wal, state }: Running): number {
+function lastIndex({ wal, state }: RunningMember): number {
   const { rows } = state.contents
   return rows.length === 0 ? (state.snapshot?.metadata.index ?? 0) : wal.index(rows.at(rows.length - 1))
 }
 
-function lastTerm({ wal, state }: Running): number {
+function lastTerm({ wal, state }: RunningMember): number {
   const { rows } = state.contents
   return rows.length === 0 ? (state.snapshot?.metadata.term ?? 0) : wal.term(rows.at(rows.length - 1))
 }

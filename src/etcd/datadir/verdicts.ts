@@ -1,110 +1,143 @@
-import type { DirWarning } from '../../model/data-dirs/dir-warning.ts'
-import { lastWith } from '../../model/releases/bugs.ts'
+import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
+import { lastReleaseWithBug } from '../../model/releases/bugs.ts'
 import {
-  factsOf,
-  type Minor,
-  minorNameOf,
-  minorOf,
-  MINORS,
+  getReleaseBehavior,
+  type MinorVersion,
+  minorVersionOf,
+  minorNumberOf,
+  MINOR_VERSIONS,
   type Release,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
-import { openError } from '../server/storage/backend-image.ts'
-import type { MemberRead } from './facts.ts'
+import { formatDbOpenError } from '../server/storage/backend-image.ts'
+import type { ParsedMember } from './parsed-member.ts'
 import {
-  type Answers,
-  answersOf,
-  keptUntil,
-  releaseOf,
-  type Start,
-  storesOf,
-  type Verdict,
-  verdictOf,
-  type VerdictProblem,
+  type ServedRequests,
+  predictServedRequests,
+  lastSkippedIndex,
+  detectRelease,
+  type BootOutcome,
+  loadStoresFromDb,
+  type BootVerdict,
+  predictBoot,
+  type BootProblem,
 } from './verdict.ts'
-import { canAgree, warningsOf } from './warnings.ts'
+import { hasVoterQuorum, collectDirWarnings } from './warnings.ts'
 
-export interface MinorStart extends Start {
-  /** The last patch that dies, where later ones start; null when all do alike. */
-  readonly diesUpTo: Release | null
+export interface MinorBootOutcome extends BootOutcome {
+  /** The last patch release that fails when later ones boot, or null if all patches behave alike. */
+  readonly lastFailingPatch: Release | null
 }
 
-/** The verdict of the release that the data belongs to, and whether each of the others starts. */
-export interface Verdicts extends Verdict {
-  /** Nobody knows which patch will be installed: where older ones die of what the newest reads, a minor is judged by them. */
-  readonly byRelease: Readonly<Record<Minor, MinorStart>>
-  /** A leader can be elected from what is here: a quorum of the voters. */
+/** The boot verdict for the data's own etcd release, plus the outcome for every other minor release. */
+export interface BootReport extends BootVerdict {
+  /**
+   * The outcome per minor release. The installed patch is unknown, so if older patches fail where the newest boots,
+   * their outcome is reported.
+   */
+  readonly byRelease: Readonly<Record<MinorVersion, MinorBootOutcome>>
+  /** True if the directories include a quorum of the voters, so a leader can be elected. */
   readonly serves: boolean
-  readonly warnings: readonly DirWarning[]
+  readonly warnings: readonly DataDirWarning[]
 }
 
-/** Of at least one directory with a log. `asked`: null for the release that the data belongs to. */
-export function verdictsOf(all: readonly MemberRead[], asked: ReleaseName | null = null): Verdicts {
+/**
+ * Predicts the boot outcome on every minor release. At least one directory must have a WAL. `requested` selects the
+ * main release; null detects it from the data.
+ */
+export function buildBootReport(
+  all: readonly ParsedMember[],
+  requested: ReleaseName | null = null,
+): BootReport {
   const members = all.filter(({ wal }) => wal.segments.length > 0)
-  const own = verdictOf(members, asked ?? releaseOf(members))
-  const { release } = own
-  const others = MINORS.map((one): readonly [Minor, Verdict] => [
+  const primary = predictBoot(members, requested ?? detectRelease(members))
+  const { release } = primary
+  const others = MINOR_VERSIONS.map((one): readonly [MinorVersion, BootVerdict] => [
     one,
-    one === release ? own : verdictOf(members, one, false),
+    one === release ? primary : predictBoot(members, one, false),
   ])
   const [another] = others.find(([, { boots }]) => boots) ?? []
-  const after = own.after ?? (another === undefined ? null : verdictOf(members, another).after)
+  const after = primary.after ?? (another === undefined ? null : predictBoot(members, another).after)
   const isFull = after?.alarms.some(({ alarm }) => alarm === 'NOSPACE') === true
-  const told = ({ runs, answers }: Verdict): Answers => {
-    if (after === null || !canAgree(runs, after)) return 'nothing'
+  const servedBy = ({ runningMembers, answers }: BootVerdict): ServedRequests => {
+    if (after === null || !hasVoterQuorum(runningMembers, after)) return 'nothing'
     return isFull && answers === 'all' ? 'reads' : answers
   }
   const byRelease = Object.fromEntries(
     others.map(([one, newest]) => {
       const older =
-        (one === release && asked !== null) || !newest.boots ? null : lastWith('dies-of-v2-entries', one)
-      const verdict = older === null ? newest : verdictOf(members, older, false)
-      const { boots, fatal, stopsAt } = verdict
-      return [one, { boots, fatal, stopsAt, answers: told(verdict), diesUpTo: boots ? null : older }]
+        (one === release && requested !== null) || !newest.boots
+          ? null
+          : lastReleaseWithBug('dies-of-v2-entries', one)
+      const verdict = older === null ? newest : predictBoot(members, older, false)
+      const { boots, fatal, entryIndex } = verdict
+      return [
+        one,
+        { boots, fatal, entryIndex, answers: servedBy(verdict), lastFailingPatch: boots ? null : older },
+      ]
     }),
-  ) as Verdicts['byRelease']
-  const serves = own.after !== null && canAgree(own.runs, own.after)
-  return { ...own, answers: told(own), byRelease, serves, warnings: warningsOf(all, own, byRelease) }
-}
-
-/**
- * A data dir that has lost its log: etcd takes it for a new member, founds another cluster, and opens the old db. Entries up to the
- * db's consistent index then change nothing.
- */
-export function verdictWithoutWal(member: MemberRead, asked: ReleaseName | null = null): Verdicts {
-  const { db } = member
-  const release = minorNameOf(asked ?? releaseOf([member]))
-  const file = db?.ok === true ? db.value : null
-  const unread = db !== null && !db.ok ? openError(db.error) : null
-  const kept = keptUntil(file?.consistentIndex ?? 0, 0, ENTRIES_OF_A_FOUNDER)
-  const starts = MINORS.map((one): readonly [Minor, MinorStart] => {
-    const etcd = factsOf(one)
-    const layout = file?.storageVersion ?? null
-    const isNewer = etcd.marksStorage && layout !== null && minorOf(layout) > minorOf(etcd.version)
-    const fatal = unread ?? (isNewer ? `discovery failed: version "${layout}" is not supported` : null)
-    const boots = fatal === null
-    return [
-      one,
-      { boots, fatal, stopsAt: null, answers: boots ? answersOf(etcd, kept) : 'nothing', diesUpTo: null },
-    ]
-  })
-  const byRelease = Object.fromEntries(starts) as Verdicts['byRelease']
-  const { diesUpTo: _, ...own } = byRelease[release]
-  const { boots, fatal } = own
-  const problems: VerdictProblem[] = fatal === null ? [{ kind: 'no-wal' }] : [{ kind: 'fatal', line: fatal }]
-  if (kept > 0) problems.push({ kind: 'db-kept', index: kept })
+  ) as BootReport['byRelease']
+  const serves = primary.after !== null && hasVoterQuorum(primary.runningMembers, primary.after)
   return {
-    release,
-    ...own,
-    repaired: false,
-    runs: boots ? [member] : [],
-    problems,
-    after: boots ? { ...storesOf(file, factsOf(release)), members: [], voters: [] } : null,
+    ...primary,
+    answers: servedBy(primary),
     byRelease,
-    serves: boots,
-    warnings: kept > 0 ? [{ kind: 'db-kept', index: kept }] : [],
+    serves,
+    warnings: collectDirWarnings(all, primary, byRelease),
   }
 }
 
-/** That it is a member, the first one of the term, its name and addresses, the cluster's version. */
-const ENTRIES_OF_A_FOUNDER = 4
+/**
+ * Predicts the boot of a data directory that has lost its WAL. etcd treats it as a new member, bootstraps a new cluster
+ * and opens the old db, so entries up to the db's consistent index are skipped.
+ */
+export function buildBootReportWithoutWal(
+  member: ParsedMember,
+  requested: ReleaseName | null = null,
+): BootReport {
+  const { db } = member
+  const release = minorVersionOf(requested ?? detectRelease([member]))
+  const file = db?.ok === true ? db.value : null
+  const openFailure = db !== null && !db.ok ? formatDbOpenError(db.error) : null
+  const skippedIndex = lastSkippedIndex(file?.consistentIndex ?? 0, 0, BOOTSTRAP_ENTRY_COUNT)
+  const starts = MINOR_VERSIONS.map((one): readonly [MinorVersion, MinorBootOutcome] => {
+    const etcd = getReleaseBehavior(one)
+    const layout = file?.storageVersion ?? null
+    const isNewer =
+      etcd.recordsStorageVersion && layout !== null && minorNumberOf(layout) > minorNumberOf(etcd.version)
+    const fatal = openFailure ?? (isNewer ? `discovery failed: version "${layout}" is not supported` : null)
+    const boots = fatal === null
+    return [
+      one,
+      {
+        boots,
+        fatal,
+        entryIndex: null,
+        answers: boots ? predictServedRequests(etcd, skippedIndex) : 'nothing',
+        lastFailingPatch: null,
+      },
+    ]
+  })
+  const byRelease = Object.fromEntries(starts) as BootReport['byRelease']
+  const { lastFailingPatch: _, ...primary } = byRelease[release]
+  const { boots, fatal } = primary
+  const problems: BootProblem[] = fatal === null ? [{ kind: 'no-wal' }] : [{ kind: 'fatal', line: fatal }]
+  if (skippedIndex > 0) problems.push({ kind: 'db-kept', index: skippedIndex })
+  return {
+    release,
+    ...primary,
+    repaired: false,
+    runningMembers: boots ? [member] : [],
+    problems,
+    after: boots ? { ...loadStoresFromDb(file, getReleaseBehavior(release)), members: [], voters: [] } : null,
+    byRelease,
+    serves: boots,
+    warnings: skippedIndex > 0 ? [{ kind: 'db-kept', index: skippedIndex }] : [],
+  }
+}
+
+/**
+ * Entries that a new single-member cluster writes first: the ConfChange, the leader's empty entry, the member's
+ * attributes and the cluster version.
+ */
+const BOOTSTRAP_ENTRY_COUNT = 4

@@ -1,61 +1,70 @@
-import { hexOf, type Id64 } from '../../base/id64.ts'
+import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { Member } from '../../model/pb/membership.ts'
-import type { DirWarning } from '../../model/data-dirs/dir-warning.ts'
-import type { Minor } from '../../model/releases/releases.ts'
-import { isOfRelease } from '../server/start/find-state.ts'
-import { UNREADABLE_V2 } from '../server/membership/foreign-entry.ts'
-import type { MemberRead } from './facts.ts'
-import { knowsItsRemoval, membershipUntil } from './known-members.ts'
-import type { AfterBoot, Start, Verdict } from './verdict.ts'
+import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
+import type { MinorVersion } from '../../model/releases/releases.ts'
+import { isVersionMismatchError } from '../server/start/read-boot-state.ts'
+import { V2_ENTRY_PANIC } from '../server/membership/incompatible-entry.ts'
+import type { ParsedMember } from './parsed-member.ts'
+import { hasCommittedSelfRemoval, membershipAtIndex } from './known-members.ts'
+import type { BootedState, BootOutcome, BootVerdict } from './verdict.ts'
 
-/** What is amiss between these directories, or within one of them, though a server may start; first what has to be known first. */
-export function warningsOf(
-  all: readonly MemberRead[],
-  { problems, after, runs, fatal }: Verdict,
-  byRelease: Readonly<Record<Minor, Start>>,
-): readonly DirWarning[] {
+/**
+ * Finds inconsistencies between or within data directories, including ones that do not prevent a boot. The most
+ * important warning comes first.
+ */
+export function collectDirWarnings(
+  all: readonly ParsedMember[],
+  { problems, after, runningMembers, fatal }: BootVerdict,
+  byRelease: Readonly<Record<MinorVersion, BootOutcome>>,
+): readonly DataDirWarning[] {
   const members = all.filter(({ wal }) => wal.segments.length > 0)
-  const kept = problems.find((problem) => problem.kind === 'db-kept')
-  const clusters = groups(members, ({ wal }) => wal.metadata?.clusterId)
-  const owners = groups(
+  const dbAhead = problems.find((problem) => problem.kind === 'db-kept')
+  const clusters = groupDirNames(members, ({ wal }) => wal.metadata?.clusterId)
+  const owners = groupDirNames(
     members,
     ({ wal }) => wal.metadata && `${wal.metadata.clusterId} ${wal.metadata.nodeId}`,
   )
-  const here = after === null ? 0 : votersHere(runs, after)
-  const dead = members.filter((member) => !runs.includes(member) && !knowsItsRemoval(member))
-  const dies = dead.length > 0 && fatal !== null && !isOfRelease(fatal)
-  const cut = all.filter(hasLostEntries).map(({ dir }) => dir.name)
-  const found: (DirWarning | null)[] = [
-    ...members.map(membersDiffer),
-    dies ? { kind: 'dies', dirs: dead.map(({ dir }) => dir.name) } : null,
-    kept === undefined ? null : { kind: 'db-kept', index: kept.index },
-    kept !== undefined || all.length === 1 || cut.length === 0 ? null : { kind: 'log-cut', dirs: cut },
+  const here = after === null ? 0 : countPresentVoters(runningMembers, after)
+  const failed = members.filter(
+    (member) => !runningMembers.includes(member) && !hasCommittedSelfRemoval(member),
+  )
+  const hasFatalError = failed.length > 0 && fatal !== null && !isVersionMismatchError(fatal)
+  const truncated = all.filter(hasLostEntries).map(({ dir }) => dir.name)
+  const found: (DataDirWarning | null)[] = [
+    ...members.map(checkMembershipMismatch),
+    hasFatalError ? { kind: 'dies', dirs: failed.map(({ dir }) => dir.name) } : null,
+    dbAhead === undefined ? null : { kind: 'db-kept', index: dbAhead.index },
+    dbAhead !== undefined || all.length === 1 || truncated.length === 0
+      ? null
+      : { kind: 'log-cut', dirs: truncated },
     clusters.size > 1
       ? {
           kind: 'other-cluster',
-          clusters: [...clusters].map(([id, dirs]) => ({ cluster: hexOf(id), dirs })),
+          clusters: [...clusters].map(([id, dirs]) => ({ cluster: idToHex(id), dirs })),
         }
       : null,
-    ...[...owners.values()].map((dirs): DirWarning | null =>
+    ...[...owners.values()].map((dirs): DataDirWarning | null =>
       dirs.length > 1 ? { kind: 'same-member', dirs } : null,
     ),
-    after === null || canAgree(runs, after) ? null : { kind: 'no-quorum', here, voters: after.voters.length },
-    ...members.map((member) => (clusters.size > 1 ? null : wasRemoved(member, after))),
-    hashesDiffer(members),
-    isFull(members, after) ? { kind: 'no-space' } : null,
-    dies || kept !== undefined ? null : trap(byRelease),
+    after === null || hasVoterQuorum(runningMembers, after)
+      ? null
+      : { kind: 'no-quorum', here, voters: after.voters.length },
+    ...members.map((member) => (clusters.size > 1 ? null : checkRemoved(member, after))),
+    checkHashMismatch(members),
+    hasNoSpaceAlarm(members, after) ? { kind: 'no-space' } : null,
+    hasFatalError || dbAhead !== undefined ? null : checkUpgradeTo37(byRelease),
   ]
   return found.filter((warning) => warning !== null)
 }
 
-/** As the log leaves it; as the dbs have it, where nobody gets so far. */
-function isFull(members: readonly MemberRead[], after: AfterBoot | null): boolean {
+/** Checks for a NOSPACE alarm after WAL replay, or in the db files if no member gets that far. */
+function hasNoSpaceAlarm(members: readonly ParsedMember[], after: BootedState | null): boolean {
   const alarms = after?.alarms ?? members.flatMap(({ db }) => (db?.ok === true ? db.value.alarms : []))
   return alarms.some(({ alarm }) => alarm === 'NOSPACE')
 }
 
-/** Only what is in the log is ever applied: the db has seen more of it. */
-function hasLostEntries({ dir, wal, db }: MemberRead): boolean {
+/** Checks whether the db has applied entries beyond the end of the WAL, which means that the WAL has lost them. */
+function hasLostEntries({ dir, wal, db }: ParsedMember): boolean {
   return (
     dir.isDataDir &&
     db?.ok === true &&
@@ -63,46 +72,47 @@ function hasLostEntries({ dir, wal, db }: MemberRead): boolean {
   )
 }
 
-/** They are a majority of the voters. */
-export function canAgree(members: readonly MemberRead[], after: AfterBoot): boolean {
-  return 2 * votersHere(members, after) > after.voters.length
+/** Checks whether these members make up a majority of the voters. */
+export function hasVoterQuorum(members: readonly ParsedMember[], after: BootedState): boolean {
+  return 2 * countPresentVoters(members, after) > after.voters.length
 }
 
-/** How many of the voters have a directory here. */
-function votersHere(members: readonly MemberRead[], { voters }: AfterBoot): number {
+/** Counts the voters whose data directories are among `members`. */
+function countPresentVoters(members: readonly ParsedMember[], { voters }: BootedState): number {
   const here = new Set(members.map(({ wal }) => wal.metadata?.nodeId))
   return voters.filter((id) => here.has(id)).length
 }
 
-/** 3.6 reads what the first patches of 3.7 die of. */
-function trap(byRelease: Readonly<Record<Minor, Start>>): DirWarning | null {
-  const { fatal, stopsAt } = byRelease['3.7']
-  return byRelease['3.6'].boots && stopsAt !== null && fatal === UNREADABLE_V2
-    ? { kind: 'snapshot-before-3.7', entry: stopsAt }
+/** Warns if the WAL has a v2 entry that 3.6 reads but that is fatal on early 3.7 patch releases. */
+function checkUpgradeTo37(byRelease: Readonly<Record<MinorVersion, BootOutcome>>): DataDirWarning | null {
+  const { fatal, entryIndex } = byRelease['3.7']
+  return byRelease['3.6'].boots && entryIndex !== null && fatal === V2_ENTRY_PANIC
+    ? { kind: 'snapshot-before-3.7', entry: entryIndex }
     : null
 }
 
-function wasRemoved(member: MemberRead, after: AfterBoot | null): DirWarning | null {
-  const own = member.wal.metadata?.nodeId
-  const isMissing = own !== undefined && after !== null && !after.members.includes(own)
-  return isMissing || knowsItsRemoval(member) ? { kind: 'removed', dir: member.dir.name } : null
+function checkRemoved(member: ParsedMember, after: BootedState | null): DataDirWarning | null {
+  const selfId = member.wal.metadata?.nodeId
+  const isMissing = selfId !== undefined && after !== null && !after.members.includes(selfId)
+  return isMissing || hasCommittedSelfRemoval(member) ? { kind: 'removed', dir: member.dir.name } : null
 }
 
 /**
- * What the db and the log say of the members, at the entry that the db has come to. When the db names others: files of two clusters, or of
- * two times.
+ * Compares the membership in the db with the membership in the WAL at the db's consistent index. A mismatch means the
+ * files come from different clusters or different points in time.
  */
-function membersDiffer(member: MemberRead): DirWarning | null {
+function checkMembershipMismatch(member: ParsedMember): DataDirWarning | null {
   const { db, dir } = member
   if (db?.ok !== true) return null
   const { known, consistentIndex } = db.value
-  const log = membershipUntil(member, consistentIndex ?? 0)
+  const log = membershipAtIndex(member, consistentIndex ?? 0)
   const inDb = known.membership.members
   const removed = inDb.filter(({ id }) => log.isRemoved(id))
   const voters = log.members.filter(({ isLearner }) => !isLearner)
   if (inDb.length === 0 || voters.length === 0) return null
-  const names = (list: readonly Member[]): readonly string[] => list.map(({ id, name }) => name || hexOf(id))
-  if (idsOf(inDb) !== idsOf([...log.members, ...removed])) {
+  const names = (list: readonly Member[]): readonly string[] =>
+    list.map(({ id, name }) => name || idToHex(id))
+  if (sortedIdsKey(inDb) !== sortedIdsKey([...log.members, ...removed])) {
     const db = inDb.filter(({ isLearner }) => !isLearner)
     return { kind: 'voters-differ', dir: dir.name, db: names(db), log: names(voters) }
   }
@@ -111,12 +121,12 @@ function membersDiffer(member: MemberRead): DirWarning | null {
   return { kind: 'old-members', dir: dir.name, learners: names(learners), removed: names(removed) }
 }
 
-/** Only at equal compaction are the hashes of equal key spaces equal. */
-function hashesDiffer(members: readonly MemberRead[]): DirWarning | null {
-  const places = groups(members, ({ db }) =>
+/** Compares KV hashes among dbs with the same current and compaction revisions. Hashes are not comparable otherwise. */
+function checkHashMismatch(members: readonly ParsedMember[]): DataDirWarning | null {
+  const byRevision = groupDirNames(members, ({ db }) =>
     db?.ok === true ? `${db.value.currentRevision} ${db.value.compactRevision}` : undefined,
   )
-  for (const dirs of places.values()) {
+  for (const dirs of byRevision.values()) {
     const hashes = new Set(
       members.flatMap(({ dir, db }) => (dirs.includes(dir.name) && db?.ok === true ? [db.value.hashKv] : [])),
     )
@@ -125,17 +135,17 @@ function hashesDiffer(members: readonly MemberRead[]): DirWarning | null {
   return null
 }
 
-function idsOf(list: readonly { readonly id: Id64 }[]): string {
+function sortedIdsKey(list: readonly { readonly id: Id64 }[]): string {
   return list
     .map(({ id }) => id)
     .toSorted()
     .join()
 }
 
-/** Names of directories by what `keyOf` says of them. */
-function groups<K>(
-  members: readonly MemberRead[],
-  keyOf: (member: MemberRead) => K | undefined,
+/** Groups directory names by `keyOf`, skipping members for which it returns undefined. */
+function groupDirNames<K>(
+  members: readonly ParsedMember[],
+  keyOf: (member: ParsedMember) => K | undefined,
 ): ReadonlyMap<K, readonly string[]> {
   const found = new Map<K, string[]>()
   for (const member of members) {

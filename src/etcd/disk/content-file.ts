@@ -1,22 +1,22 @@
-import { NO_BYTES } from '../../base/bytes.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { DiskFile } from './disk-file.ts'
 
 /**
- * A database file as one commit left it: its bytes are made when somebody reads them, always the same ones, since it is written
- * far oftener than read.
+ * The contents of a database file as of one commit. The bytes are generated lazily and deterministically, because the
+ * file is written far more often than it is read.
  */
 export interface FileContent {
   bytes(): Uint8Array
   readonly length: number
-  /** Bytes that the commit wrote: new pages, then the one that names them. */
+  /** Bytes that the commit wrote: the new pages, followed by the meta page. */
   readonly bytesWritten: number
-  /** The file `before` once the first `bytes` of them were written. */
-  torn(before: Uint8Array, bytes: number): Uint8Array
+  /** Returns the file `before` with only the first `bytes` bytes of the commit's writes applied. */
+  tornImage(before: Uint8Array, bytes: number): Uint8Array
 }
 
 /**
- * A file that only commits write, as a database's is: new pages where no living tree is, then the page that names them. Never
- * changes. Until the fsync a crash leaves what was durable before, or some of those pages in it.
+ * An immutable, copy-on-write database file that changes only by whole commits. A crash before the fsync leaves the
+ * last durable version, possibly with some of the new pages written.
  */
 export class ContentFile {
   constructor(
@@ -36,7 +36,7 @@ export class ContentFile {
     return this.durable === null ? 0 : this.durable.length
   }
 
-  /** What a torn write leaves some of. */
+  /** Bytes of the last commit that are not yet fsynced. A torn write leaves a prefix of them. */
   get unsyncedBytes(): number {
     return this.durable === this.content ? 0 : this.content.bytesWritten
   }
@@ -49,7 +49,7 @@ export class ContentFile {
     return new ContentFile(content, this.durable)
   }
 
-  madeDurable(): ContentFile {
+  synced(): ContentFile {
     return this.durable === this.content ? this : new ContentFile(this.content, this.content)
   }
 
@@ -57,21 +57,24 @@ export class ContentFile {
     const { durable } = this
     if (durable === this.content) return this
     if (durable !== null && surviving === 0) return new ContentFile(durable, durable)
-    return asBytes(this.content.torn(durable?.bytes() ?? NO_BYTES, surviving))
+    return diskFileFromBytes(this.content.tornImage(durable?.bytes() ?? EMPTY_BYTES, surviving))
   }
 
-  /** On the platter, too, where that has the place: a crash brings nothing back to life. */
+  /**
+   * Flips a bit in the current content and, if it has that offset, in the durable content too, so a crash does not undo
+   * the corruption.
+   */
   withFlippedBit(offset: number, bit: number): ContentFile {
     const { content, durable } = this
     const flipped = new FlippedContent(content, offset, bit)
     if (durable === content) return new ContentFile(flipped, flipped)
-    const isThere = durable !== null && offset < durable.length
-    return new ContentFile(flipped, isThere ? new FlippedContent(durable, offset, bit) : durable)
+    const isInDurable = durable !== null && offset < durable.length
+    return new ContentFile(flipped, isInDurable ? new FlippedContent(durable, offset, bit) : durable)
   }
 
-  /** The same file as plain bytes, that can be written anywhere. */
-  plain(): DiskFile {
-    return asBytes(this.content.bytes(), this.durable === this.content ? Infinity : 0)
+  /** Converts to a plain byte file, which supports appends and truncation. */
+  toDiskFile(): DiskFile {
+    return diskFileFromBytes(this.content.bytes(), this.durable === this.content ? Infinity : 0)
   }
 }
 
@@ -96,11 +99,11 @@ class FlippedContent implements FileContent {
     return bytes
   }
 
-  torn(before: Uint8Array, bytes: number): Uint8Array {
-    return this.content.torn(before, bytes)
+  tornImage(before: Uint8Array, bytes: number): Uint8Array {
+    return this.content.tornImage(before, bytes)
   }
 }
 
-function asBytes(bytes: Uint8Array, durable = Infinity): DiskFile {
-  return DiskFile.EMPTY.append(bytes).madeDurable(Math.min(durable, bytes.length))
+function diskFileFromBytes(bytes: Uint8Array, durable = Infinity): DiskFile {
+  return DiskFile.EMPTY.append(bytes).synced(Math.min(durable, bytes.length))
 }

@@ -2,15 +2,18 @@ import { assert } from '../../base/assert.ts'
 
 const BLOCK_BYTES = 8192
 
-/** `used` bytes of it belong to somebody; who ends exactly there may write behind them. */
+/**
+ * A buffer shared between file versions. `used` bytes are taken; only a version that ends exactly there may append in
+ * place.
+ */
 interface Block {
   readonly bytes: Uint8Array
   used: number
 }
 
 /**
- * The bytes of one file; never changes, every write gives another file that shares the blocks. A written byte is
- * never written again, so a shorter file that shares a block does not see the bytes behind its end.
+ * An immutable file on a simulated disk. Every write returns a new version that shares blocks with the old one. Bytes
+ * are never overwritten, so appending to a shared block does not affect a shorter version.
  *
  * Invariant: durableLength ≤ length ≤ blocks × BLOCK_BYTES, and every block but the last is full.
  */
@@ -19,19 +22,19 @@ export class DiskFile {
 
   private constructor(
     private readonly blocks: readonly Block[],
-    /** Bytes that were written: what follows up to `size` was only allocated and reads as zeros. */
+    /** Number of bytes written. The rest, up to `size`, is preallocated and reads as zeros. */
     readonly length: number,
     readonly durableLength: number,
     private readonly allocated: number,
   ) {}
 
-  /** What a directory listing shows. */
+  /** File size as a directory listing shows it, including preallocated space. */
   get size(): number {
     return Math.max(this.length, this.allocated)
   }
 
-  /** Room for so many bytes is set aside; 0 gives back what was not written. */
-  withRoom(bytes: number): DiskFile {
+  /** Returns the file preallocated to `bytes`. Passing 0 releases the unwritten space. */
+  withPreallocation(bytes: number): DiskFile {
     return new DiskFile(this.blocks, this.length, this.durableLength, bytes)
   }
 
@@ -42,7 +45,7 @@ export class DiskFile {
     let rest = bytes
     while (rest.length > 0) {
       const used = end % BLOCK_BYTES
-      const block = this.writable(blocks, used)
+      const block = this.writableBlock(blocks, used)
       const part = rest.subarray(0, BLOCK_BYTES - used)
       block.bytes.set(part, used)
       block.used = used + part.length
@@ -53,38 +56,41 @@ export class DiskFile {
   }
 
   truncate(length: number): DiskFile {
-    assert(length >= 0 && length <= this.length, 'a file is truncated to a part of itself')
+    assert(length >= 0 && length <= this.length, 'the truncated length is within the file')
     if (length === this.length) return this
     const blocks = this.blocks.slice(0, Math.ceil(length / BLOCK_BYTES))
     return new DiskFile(blocks, length, Math.min(this.durableLength, length), this.allocated)
   }
 
-  /** What a loss of power leaves, and `surviving` bytes more that reached the platter by chance. */
+  /**
+   * Returns the file after a power loss: its durable bytes, plus `surviving` unsynced bytes that happened to reach the
+   * disk.
+   */
   afterCrash(surviving: number): DiskFile {
     const length = Math.min(this.length, this.durableLength + surviving)
-    return this.truncate(length).madeDurable(length)
+    return this.truncate(length).synced(length)
   }
 
-  madeDurable(length: number): DiskFile {
-    assert(length <= this.length, 'what becomes durable was written')
+  synced(length: number): DiskFile {
+    assert(length <= this.length, 'only written bytes can be synced')
     return length <= this.durableLength
       ? this
       : new DiskFile(this.blocks, this.length, length, this.allocated)
   }
 
   withFlippedBit(offset: number, bit: number): DiskFile {
-    assert(offset >= 0 && offset < this.length && bit >= 0 && bit < 8, 'the bit lies in the file')
+    assert(offset >= 0 && offset < this.length && bit >= 0 && bit < 8, 'the bit is within the file')
     const blocks = this.blocks.slice()
     const at = Math.floor(offset / BLOCK_BYTES)
     const { bytes, used } = blocks[at] as Block
-    const rotten = bytes.slice()
-    rotten[offset % BLOCK_BYTES] = (rotten[offset % BLOCK_BYTES] as number) ^ (1 << bit)
-    blocks[at] = { bytes: rotten, used }
+    const corrupted = bytes.slice()
+    corrupted[offset % BLOCK_BYTES] = (corrupted[offset % BLOCK_BYTES] as number) ^ (1 << bit)
+    blocks[at] = { bytes: corrupted, used }
     return new DiskFile(blocks, this.length, this.durableLength, this.allocated)
   }
 
-  /** How many bytes from the start on are the other file's too, as far as this is known without reading them. */
-  sharedWith(other: DiskFile): number {
+  /** Returns the length of the prefix known to be identical to `other`, judging by shared blocks alone. */
+  sharedPrefixLength(other: DiskFile): number {
     const differs = this.blocks.findIndex((block, i) => block !== other.blocks[i])
     const blocks = differs < 0 ? this.blocks.length : differs
     return Math.min(blocks * BLOCK_BYTES, this.length, other.length)
@@ -99,8 +105,8 @@ export class DiskFile {
     return out
   }
 
-  /** The block that takes the byte after `used` bytes of the last one: the last itself, a copy of it, or a new one. */
-  private writable(blocks: Block[], used: number): Block {
+  /** Returns the block to append to, given `used` bytes in the last one: that block, a copy of it, or a new block. */
+  private writableBlock(blocks: Block[], used: number): Block {
     if (used === 0) {
       const fresh = { bytes: new Uint8Array(BLOCK_BYTES), used: 0 }
       blocks.push(fresh)

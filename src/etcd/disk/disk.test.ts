@@ -1,39 +1,39 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { concatBytes, textOf, utf8 } from '../../base/bytes.ts'
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { Disk, type FileContent } from './disk.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 function withFile(text = 'first'): Disk {
   const disk = new Disk()
   disk.create('a')
-  disk.append('a', utf8(text))
+  disk.append('a', encodeUtf8(text))
   return disk
 }
 
-const read = (disk: Disk, path: string): string => textOf(disk.read(path))
+const read = (disk: Disk, path: string): string => decodeUtf8(disk.read(path))
 
 describe('a crash', () => {
-  test('takes what was written and not synced', () => {
+  test('loses bytes that were written but not synced', () => {
     const disk = withFile()
     disk.fsync('a')
-    disk.append('a', utf8(' second'))
+    disk.append('a', encodeUtf8(' second'))
     expect(read(disk, 'a')).toBe('first second')
     expect(disk.list()).toEqual([{ path: 'a', bytes: 12, size: 12, durableBytes: 5 }])
     expect(disk.crash()).toEqual({ lostBytes: 7, shrankBy: 7 })
     expect(read(disk, 'a')).toBe('first')
   })
 
-  test('takes a file whose name was never synced', () => {
+  test('loses a file whose directory entry was never synced', () => {
     const disk = withFile()
     expect(disk.list()[0]?.durableBytes).toBe(0)
     expect(disk.crash()).toEqual({ lostBytes: 5, shrankBy: 5 })
     expect(disk.list()).toEqual([])
   })
 
-  test('leaves the part that an fsync covered when later bytes came behind it', () => {
+  test('keeps only the prefix that a partial fsync covered', () => {
     const disk = withFile()
-    disk.append('a', utf8(' second'))
+    disk.append('a', encodeUtf8(' second'))
     disk.fsync('a', 5)
     disk.crash()
     expect(read(disk, 'a')).toBe('first')
@@ -42,17 +42,17 @@ describe('a crash', () => {
   test('may leave a torn write', () => {
     const disk = withFile()
     disk.fsync('a')
-    disk.append('a', utf8(' second'))
+    disk.append('a', encodeUtf8(' second'))
     expect(disk.crash([{ path: 'a', bytes: 3 }])).toEqual({ lostBytes: 4, shrankBy: 4 })
     expect(read(disk, 'a')).toBe('first se')
   })
 
-  test('counts what was lost file by file: one that is back makes up for nothing', () => {
+  test('counts lost bytes per file, so a file that reappears does not offset them', () => {
     const disk = withFile()
     disk.fsync('a')
     disk.create('b')
     disk.fsync('b')
-    disk.append('b', utf8('lost'))
+    disk.append('b', encodeUtf8('lost'))
     disk.remove('a')
     expect(disk.crash()).toEqual({ lostBytes: 4, shrankBy: 0 })
     expect(read(disk, 'a')).toBe('first')
@@ -61,7 +61,7 @@ describe('a crash', () => {
   test('undoes a rename and a removal that were not synced', () => {
     const disk = withFile()
     disk.create('b')
-    disk.append('b', utf8('other'))
+    disk.append('b', encodeUtf8('other'))
     disk.fsyncDir()
     disk.fsync('a')
     disk.fsync('b')
@@ -74,7 +74,7 @@ describe('a crash', () => {
     expect(disk.has('a')).toBe(true)
   })
 
-  test('keeps a rename that was synced, by file or by directory', () => {
+  test('keeps a rename after an fsync of the file or the directory', () => {
     for (const sync of [(disk: Disk) => disk.fsync('b'), (disk: Disk) => disk.fsyncDir()]) {
       const disk = withFile()
       disk.fsync('a')
@@ -86,23 +86,23 @@ describe('a crash', () => {
   })
 })
 
-test('a rotten bit is seen by this disk and by no clone', () => {
+test('a flipped bit affects only this disk and not its clones', () => {
   const disk = withFile('abc')
   const clone = disk.clone()
   disk.flipBit('a', 1, 0)
   expect([read(disk, 'a'), read(clone, 'a')]).toEqual(['acc', 'abc'])
 })
 
-describe('a file that is replaced as a whole', () => {
-  /** Its commit wrote all of it, from the front. */
+describe('a file that is replaced by whole commits', () => {
+  /** Builds content whose commit writes the whole file from the start. */
   const content = (text: string): FileContent => {
-    const bytes = utf8(text)
-    const torn = (before: Uint8Array, count: number): Uint8Array =>
+    const bytes = encodeUtf8(text)
+    const tornImage = (before: Uint8Array, count: number): Uint8Array =>
       concatBytes([bytes.subarray(0, count), before.subarray(count)])
-    return { bytes: () => bytes, length: bytes.length, bytesWritten: bytes.length, torn }
+    return { bytes: () => bytes, length: bytes.length, bytesWritten: bytes.length, tornImage }
   }
 
-  test('is read at once, and a crash before its fsync leaves the former one', () => {
+  test('is readable immediately, but reverts if a crash comes before its fsync', () => {
     const disk = new Disk()
     disk.replace('db', content('one'))
     disk.fsync('db')
@@ -116,7 +116,7 @@ describe('a file that is replaced as a whole', () => {
     expect(read(synced, 'db')).toBe('two')
   })
 
-  test('may be torn: some of what the commit wrote is in the former file', () => {
+  test("can be torn, leaving part of the commit's writes in the previous version", () => {
     const disk = new Disk()
     disk.replace('db', content('one'))
     disk.fsync('db')
@@ -126,7 +126,7 @@ describe('a file that is replaced as a whole', () => {
     expect(read(disk, 'db')).toBe('pae')
   })
 
-  test('can rot like any other', () => {
+  test('can suffer bit rot like any other file', () => {
     const disk = new Disk()
     disk.replace('db', content('abc'))
     disk.fsync('db')
@@ -137,11 +137,11 @@ describe('a file that is replaced as a whole', () => {
   })
 })
 
-test('room that is set aside is listed, and not read', () => {
+test('preallocated space counts toward the listed size but is not read', () => {
   const disk = withFile('abc')
   disk.allocate('a', 4096)
   expect(disk.list()[0]).toMatchObject({ bytes: 3, size: 4096 })
-  disk.append('a', utf8('d'))
+  disk.append('a', encodeUtf8('d'))
   expect([read(disk, 'a'), disk.list()[0]?.size]).toEqual(['abcd', 4096])
   disk.allocate('a', 0)
   expect(disk.list()[0]?.size).toBe(4)
@@ -152,7 +152,7 @@ type Step =
   | { readonly kind: 'truncate'; readonly permille: number }
   | { readonly kind: 'fsync' | 'crash' | 'clone' }
 
-interface Twin {
+interface Model {
   bytes: number[]
   durable: number
 }
@@ -163,41 +163,41 @@ const steps: fc.Arbitrary<Step>[] = [
   fc.record({ kind: fc.constantFrom('fsync', 'crash', 'clone') }),
 ]
 
-test('any number of clones agree with plain copies of their bytes', () => {
+test('any number of clones match a plain byte-array model', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(9), fc.oneof(...steps)), { maxLength: 25 }), (plan) => {
       const disk = withFile('')
       disk.fsync('a')
-      const pairs: { disk: Disk; twin: Twin }[] = [{ disk, twin: { bytes: [], durable: 0 } }]
+      const pairs: { disk: Disk; model: Model }[] = [{ disk, model: { bytes: [], durable: 0 } }]
       for (const [i, [pick, step]] of plan.entries()) {
-        const { disk, twin } = pairs[pick % pairs.length]!
-        play(disk, twin, step, i)
-        if (step.kind === 'clone') pairs.push({ disk: disk.clone(), twin: structuredClone(twin) })
+        const { disk, model } = pairs[pick % pairs.length]!
+        applyStep(disk, model, step, i)
+        if (step.kind === 'clone') pairs.push({ disk: disk.clone(), model: structuredClone(model) })
       }
-      for (const { disk, twin } of pairs) {
-        expect(Buffer.from(disk.read('a')).equals(Buffer.from(twin.bytes))).toBe(true)
-        expect(disk.list()).toMatchObject([{ bytes: twin.bytes.length, durableBytes: twin.durable }])
+      for (const { disk, model } of pairs) {
+        expect(Buffer.from(disk.read('a')).equals(Buffer.from(model.bytes))).toBe(true)
+        expect(disk.list()).toMatchObject([{ bytes: model.bytes.length, durableBytes: model.durable }])
       }
     }),
     { numRuns: 60 * FUZZ_SCALE },
   )
 })
 
-function play(disk: Disk, twin: Twin, step: Step, seed: number): void {
+function applyStep(disk: Disk, model: Model, step: Step, seed: number): void {
   if (step.kind === 'append') {
     const bytes = Array.from({ length: step.bytes }, (_, k) => (seed * 31 + k) & 255)
     disk.append('a', Uint8Array.from(bytes))
-    twin.bytes = twin.bytes.concat(bytes)
+    model.bytes = model.bytes.concat(bytes)
   } else if (step.kind === 'truncate') {
-    const length = Math.floor((twin.bytes.length * step.permille) / 1000)
+    const length = Math.floor((model.bytes.length * step.permille) / 1000)
     disk.truncate('a', length)
-    twin.bytes.length = length
-    twin.durable = Math.min(twin.durable, length)
+    model.bytes.length = length
+    model.durable = Math.min(model.durable, length)
   } else if (step.kind === 'fsync') {
     disk.fsync('a')
-    twin.durable = twin.bytes.length
+    model.durable = model.bytes.length
   } else if (step.kind === 'crash') {
     disk.crash()
-    twin.bytes.length = twin.durable
+    model.bytes.length = model.durable
   }
 }

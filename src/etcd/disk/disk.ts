@@ -1,5 +1,5 @@
 import { assert, defined } from '../../base/assert.ts'
-import { type ByteSource, bytesSource } from '../../base/byte-source.ts'
+import { type ByteSource, sourceFromBytes } from '../../base/byte-source.ts'
 import type { FileSet } from '../../base/file-set.ts'
 import { ContentFile, type FileContent } from './content-file.ts'
 import { DiskFile } from './disk-file.ts'
@@ -8,46 +8,46 @@ export type { FileContent } from './content-file.ts'
 
 export interface FileInfo {
   readonly path: string
-  /** What was written. */
+  /** Number of bytes written. */
   readonly bytes: number
-  /** What a directory listing shows: with the room that was set aside. */
+  /** File size as a directory listing shows it, including preallocated space. */
   readonly size: number
-  /** What a crash of the machine would leave. */
+  /** Number of bytes that would survive a power loss. */
   readonly durableBytes: number
 }
 
-/** Bytes of one file that reached the disk although nobody had waited for them. */
+/** The number of unsynced bytes of a file that happened to reach the disk before a crash. */
 export interface SurvivingBytes {
   readonly path: string
   readonly bytes: number
 }
 
-/** What a crash took, in bytes. */
+/** The amount of data lost in a crash, in bytes. */
 export interface CrashLoss {
-  /** Written, and not kept. */
+  /** Bytes that were written but lost, summed per file. */
   readonly lostBytes: number
-  /** Less in all files together: one that had been removed, and is back again, makes up for others. */
+  /** Net decrease in the total size of all files. A deleted file that reappears offsets other losses. */
   readonly shrankBy: number
 }
 
 /**
- * The disk of one member: files of bytes, a page cache above them, and a directory. A write is seen by readers at
- * once and is durable only after `fsync`. Takes no time: the caller decides when an fsync has happened.
+ * A member's simulated disk: files, a page cache and one directory. Writes are visible immediately but durable only
+ * after `fsync`. Operations take no simulated time; the caller decides when an fsync completes.
  *
- * Invariant: file numbers only ever grow; a name maps to one file; a file without any name is dropped.
+ * Invariants: file numbers only increase, a name maps to one file, and a file without a name is dropped.
  */
 export class Disk implements FileSet {
   private names = new Map<string, number>()
-  /** The directory as it is on the platter. */
+  /** The directory entries that would survive a power loss. */
   private durableNames = new Map<string, number>()
   private files = new Map<number, DiskFile | ContentFile>()
   private nextFile = 1
-  /** No file can grow: what would make one grow must look before. */
+  /** True if the disk is full. Callers must check this before they grow a file. */
   full = false
-  /** An fsync says that it is done, and has done nothing. */
-  lies = false
+  /** True if fsync reports success without persisting anything. */
+  ignoresFsync = false
 
-  /** Costs the directory, not the bytes: files are shared until one side writes. */
+  /** Returns a cheap copy-on-write clone. Only the directory is copied; files are shared until one side writes. */
   clone(): Disk {
     const copy = new Disk()
     copy.names = new Map(this.names)
@@ -55,7 +55,7 @@ export class Disk implements FileSet {
     copy.files = new Map(this.files)
     copy.nextFile = this.nextFile
     copy.full = this.full
-    copy.lies = this.lies
+    copy.ignoresFsync = this.ignoresFsync
     return copy
   }
 
@@ -63,174 +63,179 @@ export class Disk implements FileSet {
     return this.names.has(path)
   }
 
-  /** An empty file; one of that name must not exist. Neither name nor bytes are durable yet. */
+  /** Creates an empty file, which must not exist yet. Neither its name nor its contents are durable until synced. */
   create(path: string): void {
-    assert(!this.names.has(path), 'a created file has a new name')
+    assert(!this.names.has(path), 'the file does not exist yet')
     this.names.set(path, this.nextFile)
     this.files.set(this.nextFile++, DiskFile.EMPTY)
   }
 
   append(path: string, bytes: Uint8Array): void {
-    this.update(path, (file) => plain(file).append(bytes))
+    this.update(path, (file) => asDiskFile(file).append(bytes))
   }
 
-  /** Sets room aside for `bytes` in all; 0 gives back what was not written. */
+  /** Preallocates the file to `bytes` in total. Passing 0 releases the unwritten space. */
   allocate(path: string, bytes: number): void {
-    this.update(path, (file) => plain(file).withRoom(bytes))
+    this.update(path, (file) => asDiskFile(file).withPreallocation(bytes))
   }
 
-  /** The whole content at once; a new file, when there is none of that name. A crash before the fsync leaves the former one. */
+  /**
+   * Replaces a file's whole content, creating the file if needed. A crash before the fsync restores the previous
+   * content.
+   */
   replace(path: string, content: FileContent): void {
     if (!this.names.has(path)) this.create(path)
     this.update(path, (file) =>
-      file instanceof ContentFile ? file.replacedBy(content) : new ContentFile(content, durableOf(file)),
+      file instanceof ContentFile ? file.replacedBy(content) : new ContentFile(content, durableContent(file)),
     )
   }
 
-  /** What `replace` put there last; null for a file of plain bytes. */
+  /** Returns the content last passed to `replace`, or null for a plain byte file. */
   contentOf(path: string): FileContent | null {
     const file = this.file(path)
     return file instanceof ContentFile ? file.content : null
   }
 
-  /** The bytes as they are now, in a form that never changes; null for what was replaced as a whole. */
+  /** Returns an immutable snapshot of a plain byte file, or null for a file written with `replace`. */
   plainFile(path: string): DiskFile | null {
     const file = this.file(path)
     return file instanceof DiskFile ? file : null
   }
 
-  /** Bytes of a commit's write that no fsync has covered yet; 0 for a file of plain bytes. */
+  /** Returns how many bytes of the last `replace` are not yet fsynced, or 0 for a plain byte file. */
   unsyncedBytes(path: string): number {
     const file = this.file(path)
     return file instanceof ContentFile ? file.unsyncedBytes : 0
   }
 
-  /** Cuts the file to its first `length` bytes. */
+  /** Truncates the file to `length` bytes. */
   truncate(path: string, length: number): void {
-    this.update(path, (file) => plain(file).truncate(length))
+    this.update(path, (file) => asDiskFile(file).truncate(length))
   }
 
-  /** All bytes, as a copy. */
+  /** Returns a copy of the file's bytes. */
   read(path: string): Uint8Array {
     return this.file(path).read()
   }
 
   source(path: string): ByteSource {
-    return bytesSource(this.read(path))
+    return sourceFromBytes(this.read(path))
   }
 
-  bytesOf(path: string): number {
+  fileLength(path: string): number {
     return this.file(path).length
   }
 
-  /** Replaces a file of the new name. Durable after an fsync of the new name, or of the directory. */
+  /** Renames a file, overwriting any file named `to`. Durable after an fsync of the new name or of the directory. */
   rename(from: string, to: string): void {
-    const number = this.numberOf(from)
+    const number = this.fileNumber(from)
     this.names.delete(from)
     this.names.set(to, number)
-    this.dropNameless()
+    this.dropUnlinkedFiles()
   }
 
-  /** Durable after an fsync of the directory. */
+  /** Removes a file. Durable after an fsync of the directory. */
   remove(path: string): void {
-    this.numberOf(path)
+    this.fileNumber(path)
     this.names.delete(path)
-    this.dropNameless()
+    this.dropUnlinkedFiles()
   }
 
-  /** Names of all files, in order. */
+  /** Returns all file paths, sorted. */
   paths(): string[] {
     return [...this.names.keys()].sort()
   }
 
-  /** In order of their paths, those that are `wanted`. Reads every such file that was replaced as a whole. */
+  /** Lists the files that pass the `wanted` filter, sorted by path. */
   list(wanted: (path: string) => boolean = () => true): FileInfo[] {
     return [...this.names]
       .filter(([path]) => wanted(path))
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([path, number]) => {
-        const { length, size, durableLength } = this.fileOf(number)
+        const { length, size, durableLength } = this.fileByNumber(number)
         const named = this.durableNames.get(path) === number
         return { path, bytes: length, size, durableBytes: named ? durableLength : 0 }
       })
   }
 
   /**
-   * The first `upTo` bytes (all, when left out) and the name are durable from now on.
-   * DIFF(etcd): as on ext4, the fsync of a new or renamed file takes its directory entry along.
+   * Makes the file's name and its first `truncateRecording` bytes (all by default) durable.
+   * DIFF(etcd): as on ext4, an fsync of a new or renamed file also persists its directory entry.
    */
   fsync(path: string, upTo = Infinity): void {
-    if (this.lies) return
-    const number = this.numberOf(path)
+    if (this.ignoresFsync) return
+    const number = this.fileNumber(path)
     this.update(path, (file) =>
-      file instanceof ContentFile ? file.madeDurable() : file.madeDurable(Math.min(upTo, file.length)),
+      file instanceof ContentFile ? file.synced() : file.synced(Math.min(upTo, file.length)),
     )
     for (const [name, other] of this.durableNames) if (other === number) this.durableNames.delete(name)
     this.durableNames.set(path, number)
-    this.dropNameless()
+    this.dropUnlinkedFiles()
   }
 
-  /** The directory is durable as it is: new names, renames and removals. */
+  /** Makes the directory durable: new names, renames and removals. */
   fsyncDir(): void {
-    if (this.lies) return
+    if (this.ignoresFsync) return
     this.durableNames = new Map(this.names)
-    this.dropNameless()
+    this.dropUnlinkedFiles()
   }
 
   /**
-   * The machine lost its power: only what was synced is left. `surviving` names bytes beyond that which had
-   * reached the platter by chance, as in a torn write.
+   * Simulates a power loss, which keeps only synced data. `surviving` lists unsynced bytes that reached the disk
+   * anyway, as in a torn write.
    */
   crash(surviving: readonly SurvivingBytes[] = []): CrashLoss {
-    const before = new Map([...this.names.values()].map((number) => [number, writtenOf(this.fileOf(number))]))
-    const kept = new Map(surviving.map(({ path, bytes }) => [this.numberOf(path), bytes]))
+    const before = new Map(
+      [...this.names.values()].map((number) => [number, countedBytes(this.fileByNumber(number))]),
+    )
+    const kept = new Map(surviving.map(({ path, bytes }) => [this.fileNumber(path), bytes]))
     this.names = new Map(this.durableNames)
-    this.dropNameless()
+    this.dropUnlinkedFiles()
     for (const [number, file] of this.files) this.files.set(number, file.afterCrash(kept.get(number) ?? 0))
-    // File by file: one that was removed and is back again makes up for nothing.
+    // Count per file, so that a deleted file that reappears does not offset the loss.
     const lost = [...before].map(([number, bytes]) => {
       const left = this.files.get(number)
-      return left === undefined ? bytes : Math.max(0, bytes - writtenOf(left))
+      return left === undefined ? bytes : Math.max(0, bytes - countedBytes(left))
     })
     const sum = (bytes: readonly number[]): number => bytes.reduce((all, one) => all + one, 0)
-    const after = sum([...this.files.values()].map(writtenOf))
+    const after = sum([...this.files.values()].map(countedBytes))
     return { lostBytes: sum(lost), shrankBy: Math.max(0, sum([...before.values()]) - after) }
   }
 
-  /** Bit rot: one durable bit is no longer what was written. */
+  /** Simulates bit rot by flipping one stored bit. */
   flipBit(path: string, offset: number, bit: number): void {
     this.update(path, (file) => file.withFlippedBit(offset, bit))
   }
 
-  private numberOf(path: string): number {
+  private fileNumber(path: string): number {
     return defined(this.names.get(path), 'a file of this name exists')
   }
 
-  private fileOf(number: number): DiskFile | ContentFile {
-    return defined(this.files.get(number), 'a file that has a name is on the disk')
+  private fileByNumber(number: number): DiskFile | ContentFile {
+    return defined(this.files.get(number), 'every directory entry points to a file')
   }
 
   private file(path: string): DiskFile | ContentFile {
-    return this.fileOf(this.numberOf(path))
+    return this.fileByNumber(this.fileNumber(path))
   }
 
   private update(path: string, change: (file: DiskFile | ContentFile) => DiskFile | ContentFile): void {
-    const number = this.numberOf(path)
-    this.files.set(number, change(this.fileOf(number)))
+    const number = this.fileNumber(path)
+    this.files.set(number, change(this.fileByNumber(number)))
   }
 
-  private dropNameless(): void {
+  private dropUnlinkedFiles(): void {
     const named = new Set([...this.names.values(), ...this.durableNames.values()])
     for (const number of this.files.keys()) if (!named.has(number)) this.files.delete(number)
   }
 }
 
-function plain(file: DiskFile | ContentFile): DiskFile {
-  return file instanceof ContentFile ? file.plain() : file
+function asDiskFile(file: DiskFile | ContentFile): DiskFile {
+  return file instanceof ContentFile ? file.toDiskFile() : file
 }
 
-/** What of a plain file is on the platter. */
-function durableOf(file: DiskFile): FileContent | null {
+/** Returns the durable part of a plain file, or null if none of it is synced. */
+function durableContent(file: DiskFile): FileContent | null {
   if (file.durableLength === 0) return null
   const bytes = file.read().subarray(0, file.durableLength)
   return new PlainContent(bytes)
@@ -247,7 +252,7 @@ class PlainContent implements FileContent {
     return this.content.length
   }
 
-  torn(_before: Uint8Array, bytes: number): Uint8Array {
+  tornImage(_before: Uint8Array, bytes: number): Uint8Array {
     return this.content.subarray(0, bytes)
   }
 
@@ -256,7 +261,10 @@ class PlainContent implements FileContent {
   }
 }
 
-/** Bytes of plain files only: nobody counts what a database lost, it is written again. */
-function writtenOf(file: DiskFile | ContentFile): number {
+/**
+ * Returns the length of a plain file, or 0 for a database file, whose losses are not counted because they are
+ * rewritten.
+ */
+function countedBytes(file: DiskFile | ContentFile): number {
   return file instanceof ContentFile ? 0 : file.length
 }

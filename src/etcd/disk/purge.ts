@@ -1,20 +1,20 @@
 import type { Disk } from './disk.ts'
 
 /**
- * Removes the oldest files of a kind while there are more than `most` (etcd's `fileutil.PurgeFile`); stops at one that is in
- * use. Durable at once. Gives the names that went.
+ * Removes the oldest matching files until at most `maxFiles` remain, like etcd's `fileutil.PurgeFile`. Stops at the
+ * first locked file. The removal is durable immediately. Returns the removed paths.
  */
-export function purge(
+export function purgeOldFiles(
   disk: Disk,
-  isOfKind: (path: string) => boolean,
-  most: number,
+  matches: (path: string) => boolean,
+  maxFiles: number,
   isLocked: (path: string) => boolean,
 ): readonly string[] {
-  const files = disk.paths().filter(isOfKind)
-  const surplus = files.slice(0, Math.max(0, files.length - most))
+  const files = disk.paths().filter(matches)
+  const surplus = files.slice(0, Math.max(0, files.length - maxFiles))
   const locked = surplus.findIndex(isLocked)
-  const gone = locked < 0 ? surplus : surplus.slice(0, locked)
-  for (const path of gone) disk.remove(path)
-  if (gone.length > 0) disk.fsyncDir()
-  return gone
+  const removed = locked < 0 ? surplus : surplus.slice(0, locked)
+  for (const path of removed) disk.remove(path)
+  if (removed.length > 0) disk.fsyncDir()
+  return removed
 }

@@ -1,16 +1,16 @@
-import { utf8, textOf } from '../../base/bytes.ts'
-import { factsOf, type ReleaseName } from '../../model/releases/releases.ts'
-import { Panic } from './program.ts'
+import { encodeUtf8, decodeUtf8 } from '../../base/bytes.ts'
+import { getReleaseBehavior, type ReleaseName } from '../../model/releases/releases.ts'
+import { PanicError } from './program.ts'
 
-/** Words of a line that etcdctl reads from stdin. */
+/** Splits a line that etcdctl reads from stdin into arguments, like etcdctl's `Argify`. */
 export function argify(text: string, release: ReleaseName): readonly string[] {
   const words = text.match(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?/g) ?? []
   return words.map((word) => {
-    if (!word.startsWith("'")) return word.startsWith('"') ? (unquoted(word) ?? word) : word
-    const end = (factsOf(release).has('cuts-single-quotes') ? words.length : word.length) - 1
+    if (!word.startsWith("'")) return word.startsWith('"') ? (unquoteGoString(word) ?? word) : word
+    const end = (getReleaseBehavior(release).has('cuts-single-quotes') ? words.length : word.length) - 1
     if (end >= 1 && end <= word.length) return word.slice(1, end)
     const bounds = end < 1 ? `[1:${end}]` : `[:${end}] with length ${word.length}`
-    throw new Panic(`runtime error: slice bounds out of range ${bounds}`)
+    throw new PanicError(`runtime error: slice bounds out of range ${bounds}`)
   })
 }
 
@@ -26,15 +26,17 @@ const ESCAPES: Readonly<Record<string, number>> = {
   '\\': 92,
 }
 
-/** A Go string in double quotes; null when it is none. Bytes that are no UTF-8 are lost. */
-export function unquoted(quoted: string): string | null {
+/**
+ * Decodes a double-quoted Go string literal, or returns null if it is invalid. Bytes that are not valid UTF-8 are lost.
+ */
+export function unquoteGoString(quoted: string): string | null {
   const bytes: number[] = []
   const inner = quoted.slice(1, -1)
   for (let i = 0; i < inner.length; i++) {
     const c = inner.charAt(i)
     if (c !== '\\') {
       const code = inner.codePointAt(i) ?? 0
-      bytes.push(...utf8(String.fromCodePoint(code)))
+      bytes.push(...encodeUtf8(String.fromCodePoint(code)))
       if (code > 0xffff) i++
       continue
     }
@@ -51,9 +53,9 @@ export function unquoted(quoted: string): string | null {
     } else if (point !== null) {
       const code = parseInt(point[1] ?? point[2] ?? '', 16)
       if (code > 0x10ffff) return null
-      bytes.push(...utf8(String.fromCodePoint(code)))
+      bytes.push(...encodeUtf8(String.fromCodePoint(code)))
       i += point[0].length
     } else return null
   }
-  return textOf(Uint8Array.from(bytes))
+  return decodeUtf8(Uint8Array.from(bytes))
 }

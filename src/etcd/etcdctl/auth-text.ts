@@ -1,52 +1,52 @@
-import { equalBytes, textOf } from '../../base/bytes.ts'
+import { equalBytes, decodeUtf8 } from '../../base/bytes.ts'
 import type { Permission } from '../../model/pb/authpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { endOfPrefix, endOfSpan } from '../../model/input/key-span.ts'
+import { prefixRangeEnd, spanRangeEnd } from '../../model/input/key-span.ts'
 
-/** What etcdctl says when something about users or roles was changed; '' of any other request. */
-export function authDone(what: ClientRequest): string {
-  switch (what.verb) {
+/** Returns etcdctl's confirmation message for a change to users, roles or auth, or '' for any other request. */
+export function formatAuthConfirmation(request: ClientRequest): string {
+  switch (request.verb) {
     case 'auth-enable':
       return 'Authentication Enabled'
     case 'auth-disable':
       return 'Authentication Disabled'
     case 'user-add':
-      return `User ${what.name} created`
+      return `User ${request.name} created`
     case 'user-delete':
-      return `User ${what.name} deleted`
+      return `User ${request.name} deleted`
     case 'user-passwd':
       return 'Password updated'
     case 'user-grant-role':
-      return `Role ${what.role} is granted to user ${what.name}`
+      return `Role ${request.role} is granted to user ${request.name}`
     case 'user-revoke-role':
-      return `Role ${what.role} is revoked from user ${what.name}`
+      return `Role ${request.role} is revoked from user ${request.name}`
     case 'role-add':
-      return `Role ${what.name} created`
+      return `Role ${request.name} created`
     case 'role-delete':
-      return `Role ${what.name} deleted`
+      return `Role ${request.name} deleted`
     case 'role-grant-permission':
-      return `Role ${what.name} updated`
+      return `Role ${request.name} updated`
     case 'role-revoke-permission': {
-      const { name, span } = what
-      const key = what.key === '\0' ? '' : what.key
+      const { name, span } = request
+      const key = request.key === '\0' ? '' : request.key
       if (span === undefined) return `Permission of key ${key} is revoked from role ${name}`
-      return `Permission of range ${rangeText(key, endOfSpan(key, span))} is revoked from role ${name}`
+      return `Permission of range ${formatKeyRange(key, spanRangeEnd(key, span))} is revoked from role ${name}`
     }
     default:
       return ''
   }
 }
 
-/** The keys of one of a role's permissions, a line. */
-export function permissionLine({ key, rangeEnd }: Permission): string {
-  const text = textOf(key)
+/** Formats the key range of a role's permission as one output line. */
+export function formatPermissionLine({ key, rangeEnd }: Permission): string {
+  const text = decodeUtf8(key)
   if (rangeEnd.length === 0) return `\t${text}\n`
-  const isPrefix = key.length > 0 && equalBytes(endOfPrefix(key), rangeEnd)
+  const isPrefix = key.length > 0 && equalBytes(prefixRangeEnd(key), rangeEnd)
   const prefix = isPrefix ? ` (prefix ${text})` : ''
-  return `\t${rangeText(text, rangeEnd)}${prefix}\n`
+  return `\t${formatKeyRange(text, rangeEnd)}${prefix}\n`
 }
 
-function rangeText(key: string, end: Uint8Array): string {
+function formatKeyRange(key: string, end: Uint8Array): string {
   const isOpen = end.length === 1 && end[0] === 0
-  return `[${key}, ${isOpen ? '<open ended>' : `${textOf(end)})`}`
+  return `[${key}, ${isOpen ? '<open ended>' : `${decodeUtf8(end)})`}`
 }

@@ -1,77 +1,85 @@
 import {
-  isThere,
-  MINORS,
-  type Lifetime,
-  type Minor,
-  minorNameOf,
+  isInVersionRange,
+  MINOR_VERSIONS,
+  type VersionRange,
+  type MinorVersion,
+  minorVersionOf,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
 import type { Invocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { Program } from './program.ts'
+import type { RunningCommand } from './program.ts'
 
-/** A command of etcdctl or etcdutl. */
-export interface CommandSpec extends Lifetime {
-  /** As the help writes it. */
+/** The definition of an etcdctl or etcdutl command, modeled on `cobra.Command`. */
+export interface CommandSpec extends VersionRange {
+  /** The usage line as shown in the help. */
   readonly use: string
   readonly short: string
-  /** More words of its help. */
+  /** The long description shown in the help. */
   readonly long?: string
   readonly example?: string
   readonly flags?: readonly FlagSpec[]
-  /** Flags that every command below it has, too. */
+  /** Flags that all subcommands inherit. */
   readonly persistent?: readonly FlagSpec[]
-  /** How many words it takes; not given: it counts them itself. */
-  readonly takes?: number
-  /** One that asks nobody gives its exit code at once. Without `run` and `subs` it is not there yet. */
-  readonly run?: (line: Invocation) => Program | number
-  /** In the order of the alphabet. */
-  readonly subs?: readonly CommandSpec[]
-  /** Under which title the help of newer releases lists it. */
-  readonly group?: Group
-  /** What newer releases say otherwise. */
-  readonly newer?: { readonly [R in Minor]?: Partial<CommandSpec> }
+  /** The exact number of positional arguments. If omitted, the command validates them itself. */
+  readonly exactArgs?: number
+  /**
+   * Runs the command. One that sends no requests returns its exit code directly. A command with neither `run` nor
+   * `subcommands` is not implemented yet.
+   */
+  readonly run?: (cmd: Invocation) => RunningCommand | number
+  /** Subcommands in alphabetical order. */
+  readonly subcommands?: readonly CommandSpec[]
+  /** The heading under which newer releases list the command in the help. */
+  readonly group?: CommandGroup
+  /** Fields that change in later releases, keyed by the minor release that changes them. */
+  readonly overrides?: { readonly [R in MinorVersion]?: Partial<CommandSpec> }
 }
 
-/** In the order in which they are listed. */
-export const GROUPS = [
+/** The headings of etcdctl's grouped help, in display order. */
+export const COMMAND_GROUPS = [
   'Key-value commands',
   'Cluster maintenance commands',
   'Concurrency commands',
   'Authentication commands',
   'Utility commands',
 ] as const
-export type Group = (typeof GROUPS)[number]
+export type CommandGroup = (typeof COMMAND_GROUPS)[number]
 
-/** The commands that a release has, each with the flags that it has there. */
-export function commandsOf(commands: readonly CommandSpec[], release: ReleaseName): readonly CommandSpec[] {
-  return commands.filter((spec) => isThere(spec, release)).map((spec) => commandOf(spec, release))
+/** Resolves command specs for a release, keeping only the commands and flags that it has. */
+export function commandsForRelease(
+  commands: readonly CommandSpec[],
+  release: ReleaseName,
+): readonly CommandSpec[] {
+  return commands
+    .filter((spec) => isInVersionRange(spec, release))
+    .map((spec) => commandForRelease(spec, release))
 }
 
-function commandOf(first: CommandSpec, release: ReleaseName): CommandSpec {
-  const spec = MINORS.slice(0, MINORS.indexOf(minorNameOf(release)) + 1).reduce(
-    (known, one) => ({ ...known, ...first.newer?.[one] }),
+function commandForRelease(first: CommandSpec, release: ReleaseName): CommandSpec {
+  const spec = MINOR_VERSIONS.slice(0, MINOR_VERSIONS.indexOf(minorVersionOf(release)) + 1).reduce(
+    (known, one) => ({ ...known, ...first.overrides?.[one] }),
     first,
   )
-  const { flags, persistent, subs } = spec
+  const { flags, persistent, subcommands } = spec
   return {
     ...spec,
-    ...(flags !== undefined && { flags: flagsOf(flags, release) }),
-    ...(persistent !== undefined && { persistent: flagsOf(persistent, release) }),
-    ...(subs !== undefined && { subs: commandsOf(subs, release) }),
+    ...(flags !== undefined && { flags: flagsForRelease(flags, release) }),
+    ...(persistent !== undefined && { persistent: flagsForRelease(persistent, release) }),
+    ...(subcommands !== undefined && { subcommands: commandsForRelease(subcommands, release) }),
   }
 }
 
-export function flagsOf(flags: readonly FlagSpec[], release: ReleaseName): readonly FlagSpec[] {
-  return flags.filter((flag) => isThere(flag, release))
+export function flagsForRelease(flags: readonly FlagSpec[], release: ReleaseName): readonly FlagSpec[] {
+  return flags.filter((flag) => isInVersionRange(flag, release))
 }
 
-/** The words that name it: `lease grant`. */
-export function pathOf({ use }: Pick<CommandSpec, 'use'>): string {
+/** Returns a command's full name without its arguments, such as `lease grant`. */
+export function commandPath({ use }: Pick<CommandSpec, 'use'>): string {
   return use.split(/ [<[({]/)[0] ?? use
 }
 
-/** The last of them. */
-export function nameOf(spec: Pick<CommandSpec, 'use'>): string {
-  return pathOf(spec).split(' ').at(-1) ?? ''
+/** Returns the last word of a command's full name, such as `grant` for `lease grant`. */
+export function commandName(spec: Pick<CommandSpec, 'use'>): string {
+  return commandPath(spec).split(' ').at(-1) ?? ''
 }

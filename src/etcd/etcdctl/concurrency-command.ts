@@ -1,36 +1,39 @@
-import { textOf } from '../../base/bytes.ts'
-import { hexOf, type Id64 } from '../../base/id64.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
+import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { ApiResponse, RangeResponse } from '../../model/pb/rpcpb.ts'
 import type { ClientRequest, GetRequest, TxnRequest } from '../../model/input/client-request.ts'
-import { isThere } from '../../model/releases/releases.ts'
+import { isInVersionRange } from '../../model/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
-import { execute } from './execute.ts'
-import { answered, type Invocation } from './invocation.ts'
+import { simulateExec } from './execute.ts'
+import { unwrapReply, type Invocation } from './invocation.ts'
 import {
   callOne,
-  close,
+  closeStream,
   EXIT_ERROR,
   ExitError,
-  Interrupted,
-  listen,
-  open,
-  type Effect,
-  type Heard,
-  type Program,
-  type Resumed,
+  InterruptedError,
+  waitForEvent,
+  openStream,
+  type CommandEffect,
+  type CommandEvent,
+  type RunningCommand,
+  type EffectResult,
 } from './program.ts'
 
-/** `lock` and `elect` are made of leases, keys and watches, as clientv3's package concurrency: the server knows nothing of them. */
+/**
+ * `etcdctl lock`. Like `elect`, it is built on the client from leases, keys and watches, as in clientv3's `concurrency`
+ * package.
+ */
 
-export const LOCK: CommandSpec = {
+export const LOCK_COMMAND: CommandSpec = {
   use: 'lock <lockname> [exec-command arg1 arg2 ...]',
   short: 'Acquires a named lock',
   group: 'Concurrency commands',
-  flags: [{ name: 'ttl', type: 'int', zero: '10', help: 'timeout for session' }],
+  flags: [{ name: 'ttl', type: 'int', defaultValue: '10', help: 'timeout for session' }],
   run: lock,
 }
 
-export const ELECT: CommandSpec = {
+export const ELECT_COMMAND: CommandSpec = {
   use: 'elect <election-name> [proposal]',
   short: 'Observes and participates in leader election',
   group: 'Concurrency commands',
@@ -42,238 +45,266 @@ const SECOND = 1_000_000
 const LOCK_TTL = 10
 const SESSION_TTL = 60
 
-type Step<T> = Generator<Effect, T, Resumed>
+type Step<T> = Generator<CommandEffect, T, EffectResult>
 
-/** A lease that is kept while the command runs. */
-interface Session {
+/** A lease that is kept alive while the command runs, like `concurrency.Session`. */
+interface LeaseSession {
   readonly lease: Id64
   readonly ttl: number
   readonly stream: number
-  /** Its lease is not renewed any more. */
+  /** True once the lease is no longer being renewed. */
   isLost: boolean
 }
 
-/** A key in the queue of its prefix: whose was created first has the lock, or leads. */
-interface Place {
+/**
+ * A waiter's key under a lock or election prefix. The key with the lowest create revision holds the lock or is the
+ * leader.
+ */
+interface WaiterKey {
   readonly prefix: string
   readonly key: string
   readonly revision: number
 }
 
-function* lock(line: Invocation): Program {
-  const [name, ...command] = line.args
+function* lock(cmd: Invocation): RunningCommand {
+  const [name, ...command] = cmd.args
   if (name === undefined) {
-    return line.badArgs('lock takes a lock name argument and an optional command to execute')
+    return cmd.badArgs('lock takes a lock name argument and an optional command to execute')
   }
-  line.checkFormat()
-  const ttl = line.flags.has('ttl') ? line.int('ttl') : LOCK_TTL
-  const session = yield* begin(line, ttl > 0 ? ttl : SESSION_TTL)
-  const place = yield* enqueue(line, session, name, '')
+  cmd.checkClientConfig()
+  const ttl = cmd.flags.has('ttl') ? cmd.intFlag('ttl') : LOCK_TTL
+  const session = yield* openSession(cmd, ttl > 0 ? ttl : SESSION_TTL)
+  const waiter = yield* enqueue(cmd, session, name, '')
   const leave = function* (): Step<void> {
-    yield* ask(line, { verb: 'del', key: place.key })
+    yield* sendRequest(cmd, { verb: 'del', key: waiter.key })
   }
-  const waited = yield* waitTurn(line, session, place, leave)
-  if (waited && isThere({ since: '3.5' }, line.shell.release)) {
-    const mine = yield* ask(line, getOf(place.key))
+  const waited = yield* waitForPredecessors(cmd, session, waiter, leave)
+  if (waited && isInVersionRange({ since: '3.5' }, cmd.shell.release)) {
+    const mine = yield* sendRequest(cmd, getRequest(waiter.key))
     if (mine.kind === 'range' && mine.kvs.length === 0)
       throw new ExitError(EXIT_ERROR, 'mutex: session is expired')
   }
   if (command.length > 0) {
     const variables = [
-      ['ETCD_LOCK_KEY', place.key],
-      ['ETCD_LOCK_REV', String(place.revision)],
+      ['ETCD_LOCK_KEY', waiter.key],
+      ['ETCD_LOCK_REV', String(waiter.revision)],
     ] as const
-    line.shell.out(execute(command, new Map(variables)))
+    cmd.shell.out(simulateExec(command, new Map(variables)))
     yield* leave()
     return 0
   }
-  const own = yield* ask(line, getOf(place.key))
+  const own = yield* sendRequest(cmd, getRequest(waiter.key))
   if (own.kind === 'range' && own.kvs.length === 0) throw new ExitError(EXIT_ERROR, 'lock lost on init')
-  line.print(own)
-  return yield* hold(session, leave, 'session expired')
+  cmd.print(own)
+  return yield* holdUntilInterrupted(session, leave, 'session expired')
 }
 
-function* elect(line: Invocation): Program {
-  const [name = '', proposal, more] = line.args
-  if (line.args.length === 0 || more !== undefined) {
-    return line.badArgs('elect takes one election name argument and an optional proposal argument')
+function* elect(cmd: Invocation): RunningCommand {
+  const [name = '', proposal, more] = cmd.args
+  if (cmd.args.length === 0 || more !== undefined) {
+    return cmd.badArgs('elect takes one election name argument and an optional proposal argument')
   }
-  const listens = line.on('listen')
-  if (proposal === undefined && !listens) return line.badArgs('no proposal argument but -l not set')
-  if (proposal !== undefined && listens) return line.badArgs('proposal given but -l is set')
-  line.checkFormat()
-  const session = yield* begin(line, SESSION_TTL)
-  if (proposal === undefined) return yield* observe(line, session, `${name}/`)
-  const place = yield* enqueue(line, session, name, proposal)
+  const listens = cmd.boolFlag('listen')
+  if (proposal === undefined && !listens) return cmd.badArgs('no proposal argument but -l not set')
+  if (proposal !== undefined && listens) return cmd.badArgs('proposal given but -l is set')
+  cmd.checkClientConfig()
+  const session = yield* openSession(cmd, SESSION_TTL)
+  if (proposal === undefined) return yield* observe(cmd, session, `${name}/`)
+  const waiter = yield* enqueue(cmd, session, name, proposal)
   const resign = function* (): Step<void> {
     const isOwn = {
       target: 'CREATE',
-      key: place.key,
+      key: waiter.key,
       result: 'EQUAL',
-      value: String(place.revision),
+      value: String(waiter.revision),
     } as const
-    yield* ask(line, {
+    yield* sendRequest(cmd, {
       verb: 'txn',
       compare: [isOwn],
-      success: [{ verb: 'del', key: place.key }],
+      success: [{ verb: 'del', key: waiter.key }],
       failure: [],
     })
   }
-  yield* waitTurn(line, session, place, resign)
-  line.print(yield* ask(line, getOf(place.key)))
-  return yield* hold(session, resign, 'elect: session expired')
+  yield* waitForPredecessors(cmd, session, waiter, resign)
+  cmd.print(yield* sendRequest(cmd, getRequest(waiter.key)))
+  return yield* holdUntilInterrupted(session, resign, 'elect: session expired')
 }
 
-function* ask(line: Invocation, request: ClientRequest): Step<ApiResponse> {
-  return answered(yield* callOne(line.patientCallOf(request)))
+function* sendRequest(cmd: Invocation, request: ClientRequest): Step<ApiResponse> {
+  return unwrapReply(yield* callOne(cmd.buildCallWithoutDeadline(request)))
 }
 
-function* begin(line: Invocation, ttl: number): Step<Session> {
-  const granted = yield* ask(line, { verb: 'lease-grant', ttl, id: '0' })
+function* openSession(cmd: Invocation, ttl: number): Step<LeaseSession> {
+  const granted = yield* sendRequest(cmd, { verb: 'lease-grant', ttl, id: '0' })
   if (granted.kind !== 'lease-grant') throw new ExitError(EXIT_ERROR, 'no lease')
   const { id: lease } = granted
-  const stream = yield* open(line.callOf({ verb: 'lease-keep-alive', id: hexOf(lease), once: false }))
+  const stream = yield* openStream(
+    cmd.buildCall({ verb: 'lease-keep-alive', id: idToHex(lease), once: false }),
+  )
   return { lease, ttl: granted.ttl, stream, isLost: false }
 }
 
-const getOf = (key: string): GetRequest => ({ verb: 'get', key, serializable: false })
+const getRequest = (key: string): GetRequest => ({ verb: 'get', key, serializable: false })
 
-/** Of all keys with the prefix, the one that was created first or last. */
-const endOf = (prefix: string, sortOrder: 'ASCEND' | 'DESCEND'): GetRequest => ({
-  ...getOf(prefix),
+/** Builds a request for the first or last created key under a prefix. */
+const byCreateOrder = (prefix: string, sortOrder: 'ASCEND' | 'DESCEND'): GetRequest => ({
+  ...getRequest(prefix),
   span: { kind: 'prefix' },
   limit: 1,
   sortOrder,
   sortTarget: 'CREATE',
 })
 
-/** Puts the session's key, unless it is there already. */
-function* enqueue(line: Invocation, { lease }: Session, name: string, value: string): Step<Place> {
+/** Joins the wait queue by creating the session's key, unless it already exists. */
+function* enqueue(cmd: Invocation, { lease }: LeaseSession, name: string, value: string): Step<WaiterKey> {
   const prefix = `${name}/`
-  const key = `${prefix}${hexOf(lease)}`
+  const key = `${prefix}${idToHex(lease)}`
   const request: TxnRequest = {
     verb: 'txn',
     compare: [{ target: 'CREATE', key, result: 'EQUAL', value: '0' }],
-    success: [{ verb: 'put', key, value, lease: hexOf(lease) }],
-    failure: [getOf(key)],
+    success: [{ verb: 'put', key, value, lease: idToHex(lease) }],
+    failure: [getRequest(key)],
   }
-  const done = yield* ask(line, request)
+  const done = yield* sendRequest(cmd, request)
   const [found] = done.kind === 'txn' ? done.responses : []
   const before = found?.kind === 'range' ? found.kvs[0]?.createRevision : undefined
   return { prefix, key, revision: before ?? ('header' in done ? done.header.revision : 0) }
 }
 
 /**
- * Until no key is left that was created before, also when the own lease runs out meanwhile; whether there was one. `leave`: what somebody
- * does who does not want to wait any more.
+ * Waits until all keys created earlier are deleted, even if the session's own lease expires meanwhile. Returns whether
+ * it had to wait. Calls `leave` on Ctrl-C.
  */
-function* waitTurn(
-  line: Invocation,
-  session: Session,
-  { prefix, revision }: Place,
+function* waitForPredecessors(
+  cmd: Invocation,
+  session: LeaseSession,
+  { prefix, revision }: WaiterKey,
   leave: () => Step<void>,
 ): Step<boolean> {
   try {
     for (let waited = false; ; waited = true) {
-      const before = yield* ask(line, { ...endOf(prefix, 'DESCEND'), maxCreateRevision: revision - 1 })
+      const before = yield* sendRequest(cmd, {
+        ...byCreateOrder(prefix, 'DESCEND'),
+        maxCreateRevision: revision - 1,
+      })
       const [last] = before.kind === 'range' ? before.kvs : []
       if (last === undefined || before.kind !== 'range') return waited
-      const watched = yield* watchFrom(line, textOf(last.key), before.header.revision)
-      while (!isDeleted(yield* heardOf(session, null)));
-      yield* close(watched)
+      const watched = yield* watchFrom(cmd, decodeUtf8(last.key), before.header.revision)
+      while (!isDeleted(yield* nextEvent(session, null)));
+      yield* closeStream(watched)
     }
   } catch (error) {
-    if (!(error instanceof Interrupted)) throw error
+    if (!(error instanceof InterruptedError)) throw error
     yield* leave()
     throw new ExitError(EXIT_ERROR, 'context canceled')
   }
 }
 
-function* watchFrom(line: Invocation, key: string, revision: number, isPrefix = false): Step<number> {
+function* watchFrom(cmd: Invocation, key: string, revision: number, isPrefix = false): Step<number> {
   const span = isPrefix ? { span: { kind: 'prefix' } as const } : {}
-  return yield* open(
-    line.callOf({ verb: 'watch', key, ...span, revision, prevKv: false, filters: [], progressNotify: false }),
+  return yield* openStream(
+    cmd.buildCall({
+      verb: 'watch',
+      key,
+      ...span,
+      revision,
+      prevKv: false,
+      filters: [],
+      progressNotify: false,
+    }),
   )
 }
 
-function isDeleted(heard: Heard): boolean {
+function isDeleted(event: CommandEvent): boolean {
   return (
-    heard.kind === 'item' &&
-    heard.response.kind === 'watch' &&
-    heard.response.events.some(({ type }) => type === 'DELETE')
+    event.kind === 'item' &&
+    event.response.kind === 'watch' &&
+    event.response.events.some(({ type }) => type === 'DELETE')
   )
 }
 
-/** What comes next beside the renewals of the lease. Ends the command with `lost` when that is gone; with null it goes on. */
-function* heardOf(session: Session, lost: string | null): Step<Heard> {
+/**
+ * Waits for the next event other than a lease keep-alive. If the lease is lost, exits with the error `lostMessage`, or
+ * keeps waiting if that is null.
+ */
+function* nextEvent(session: LeaseSession, lostMessage: string | null): Step<CommandEvent> {
   const { stream, ttl } = session
   for (;;) {
-    if (session.isLost && lost !== null) throw new ExitError(EXIT_ERROR, lost)
-    const heard = yield* listen(false, ttl * SECOND)
-    if (heard.kind === 'line' || (heard.kind !== 'silence' && heard.stream !== stream)) return heard
-    const isKept =
-      heard.kind === 'item' && heard.response.kind === 'lease-keep-alive' && heard.response.ttl > 0
-    if (isKept || session.isLost) continue
+    if (session.isLost && lostMessage !== null) throw new ExitError(EXIT_ERROR, lostMessage)
+    const event = yield* waitForEvent(false, ttl * SECOND)
+    if (event.kind === 'line' || (event.kind !== 'silence' && event.stream !== stream)) return event
+    const isRenewed =
+      event.kind === 'item' && event.response.kind === 'lease-keep-alive' && event.response.ttl > 0
+    if (isRenewed || session.isLost) continue
     session.isLost = true
-    yield* close(stream)
+    yield* closeStream(stream)
   }
 }
 
-/** Until Ctrl-C, which gives up what is held. */
-function* hold(session: Session, leave: () => Step<void>, lost: string): Program {
+/** Holds the lock or leadership until Ctrl-C, and then releases it. */
+function* holdUntilInterrupted(
+  session: LeaseSession,
+  leave: () => Step<void>,
+  lostMessage: string,
+): RunningCommand {
   try {
-    for (;;) yield* heardOf(session, lost)
+    for (;;) yield* nextEvent(session, lostMessage)
   } catch (error) {
-    if (!(error instanceof Interrupted)) throw error
+    if (!(error instanceof InterruptedError)) throw error
     yield* leave()
     return 0
   }
 }
 
-/** Prints who leads, and whom others follow later. */
-function* observe(line: Invocation, session: Session, prefix: string): Program {
-  const lost = 'elect: observer lost'
+/** Prints the current leader and every later one (`elect --listen`). */
+function* observe(cmd: Invocation, session: LeaseSession, prefix: string): RunningCommand {
+  const lostMessage = 'elect: observer lost'
   try {
     for (;;) {
-      let leader = yield* ask(line, endOf(prefix, 'ASCEND'))
+      let leader = yield* sendRequest(cmd, byCreateOrder(prefix, 'ASCEND'))
       if (leader.kind !== 'range') return 0
-      if (leader.kvs.length === 0) leader = yield* firstPut(line, session, prefix, leader.header.revision)
+      if (leader.kvs.length === 0)
+        leader = yield* waitForFirstPut(cmd, session, prefix, leader.header.revision)
       const [kv] = leader.kvs
-      line.print({ ...leader, more: false, count: 0 })
-      const watched = yield* watchFrom(line, textOf(kv?.key ?? new Uint8Array(0)), leader.header.revision + 1)
+      cmd.print({ ...leader, more: false, count: 0 })
+      const watched = yield* watchFrom(
+        cmd,
+        decodeUtf8(kv?.key ?? new Uint8Array(0)),
+        leader.header.revision + 1,
+      )
       for (let gone = false; !gone;) {
-        const heard = yield* heardOf(session, lost)
-        gone = isDeleted(heard)
-        for (const response of putsOf(heard)) line.print(response)
+        const event = yield* nextEvent(session, lostMessage)
+        gone = isDeleted(event)
+        for (const response of putEventsToResponses(event)) cmd.print(response)
       }
-      yield* close(watched)
+      yield* closeStream(watched)
     }
   } catch (error) {
-    if (!(error instanceof Interrupted)) throw error
+    if (!(error instanceof InterruptedError)) throw error
     return 0
   }
 }
 
-function* firstPut(
-  line: Invocation,
-  session: Session,
+function* waitForFirstPut(
+  cmd: Invocation,
+  session: LeaseSession,
   prefix: string,
   revision: number,
 ): Step<RangeResponse> {
-  const watched = yield* watchFrom(line, prefix, revision, true)
+  const watched = yield* watchFrom(cmd, prefix, revision, true)
   for (;;) {
-    const [first] = putsOf(yield* heardOf(session, 'elect: observer lost'))
+    const [first] = putEventsToResponses(yield* nextEvent(session, 'elect: observer lost'))
     if (first === undefined) continue
-    yield* close(watched)
+    yield* closeStream(watched)
     const at = first.kvs[0]?.modRevision ?? revision
     return { ...first, header: { ...first.header, revision: at } }
   }
 }
 
-/** The puts of a watch's answer, each as the answer to a get. */
-function putsOf(heard: Heard): readonly RangeResponse[] {
-  if (heard.kind !== 'item' || heard.response.kind !== 'watch') return []
-  const { header, events } = heard.response
+/** Converts each PUT event of a watch response to a range response. */
+function putEventsToResponses(event: CommandEvent): readonly RangeResponse[] {
+  if (event.kind !== 'item' || event.response.kind !== 'watch') return []
+  const { header, events } = event.response
   return events
     .filter(({ type }) => type === 'PUT')
     .map(({ kv }) => ({ kind: 'range', header, kvs: [kv], more: false, count: 0 }))

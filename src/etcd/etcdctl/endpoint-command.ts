@@ -1,21 +1,29 @@
 import type { HashResponse, StatusResponse } from '../../model/pb/rpcpb.ts'
-import { ofRelease, type ByRelease, factsOf } from '../../model/releases/releases.ts'
+import { valueForRelease, type ByRelease, getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
-import { JSON_NULL, jsonList, jsonObject, jsonText, jsonTruth, omitNoText, type GoJson } from './go-json.ts'
-import { goDuration } from '../../base/go-duration.ts'
-import { answered, memberListOf, type Invocation } from './invocation.ts'
+import {
+  JSON_NULL,
+  jsonArray,
+  jsonObject,
+  jsonString,
+  jsonBool,
+  omitEmptyString,
+  type GoJson,
+} from './go-json.ts'
+import { formatGoDuration } from '../../base/go-duration.ts'
+import { unwrapReply, buildMemberListRequest, type Invocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import { field, hashFields, statusFields } from './print-fields.ts'
-import { STATUS_ROWS, type EndpointRows } from './print-simple.ts'
+import { formatField, formatHashFields, formatStatusFields } from './print-fields.ts'
+import { STATUS_TABLE_FORMATS, type EndpointTableFormat } from './print-simple.ts'
 import {
   callAll,
   callOne,
   EXIT_ERROR,
   ExitError,
-  type Effect,
-  type Program,
-  type Reply,
-  type Resumed,
+  type CommandEffect,
+  type RunningCommand,
+  type RpcReply,
+  type EffectResult,
 } from './program.ts'
 
 export const CLUSTER_FLAG: FlagSpec = {
@@ -23,14 +31,19 @@ export const CLUSTER_FLAG: FlagSpec = {
   type: 'truth',
   help: 'use all endpoints from the cluster member list',
 }
-const REVISION_FLAG: FlagSpec = { name: 'rev', type: 'int', zero: '0', help: 'maximum revision to hash' }
+const REVISION_FLAG: FlagSpec = {
+  name: 'rev',
+  type: 'int',
+  defaultValue: '0',
+  help: 'maximum revision to hash',
+}
 
-export const ENDPOINT: CommandSpec = {
+export const ENDPOINT_COMMAND: CommandSpec = {
   use: 'endpoint <subcommand>',
   short: 'Endpoint related commands',
   group: 'Cluster maintenance commands',
   persistent: [CLUSTER_FLAG],
-  subs: [
+  subcommands: [
     {
       use: 'endpoint hashkv',
       short: 'Prints the KV history hash for each endpoint in --endpoints',
@@ -54,21 +67,21 @@ export const ENDPOINT: CommandSpec = {
   ],
 }
 
-/** Of every endpoint, one after the other. */
-function* endpointStatus(line: Invocation): Program {
+/** Runs `endpoint status`, querying the endpoints one at a time. */
+function* endpointStatus(cmd: Invocation): RunningCommand {
   const found: EndpointResponse<StatusResponse>[] = []
   let failed = false
-  line.checkFormat()
-  for (const endpoint of yield* wantedEndpoints(line)) {
-    const reply = yield* callOne(line.callOf({ verb: 'status' }, [endpoint]))
+  cmd.checkClientConfig()
+  for (const endpoint of yield* resolveEndpoints(cmd)) {
+    const reply = yield* callOne(cmd.buildCall({ verb: 'status' }, [endpoint]))
     if (reply.ok && reply.response.kind === 'status') found.push([endpoint, reply.response])
     else {
       failed = true
       const why = reply.ok ? '' : reply.error
-      line.shell.err(`Failed to get the status of endpoint ${endpoint} (${why})\n`)
+      cmd.shell.err(`Failed to get the status of endpoint ${endpoint} (${why})\n`)
     }
   }
-  printEndpoints(line, found, { rows: STATUS_ROWS, jsonKey: 'Status', fields: statusFields })
+  printEndpoints(cmd, found, { rows: STATUS_TABLE_FORMATS, jsonKey: 'Status', fields: formatStatusFields })
   return failed ? EXIT_ERROR : 0
 }
 
@@ -79,62 +92,62 @@ interface Health {
   readonly error: string
 }
 
-/** From which release on an alarm is an illness, and healthy ones are told on stdout. */
-const ASKS_ALARMS: ByRelease<boolean> = { '3.4': false, '3.5': true }
+/** Whether `endpoint health` treats an alarm as unhealthy and prints healthy endpoints to stdout, by release. */
+const CHECKS_ALARMS: ByRelease<boolean> = { '3.4': false, '3.5': true }
 
-/** All endpoints at once: each reads a key, which needs a quorum. */
-function* endpointHealth(line: Invocation): Program {
-  line.checkFormat()
-  const asksAlarms = ofRelease(ASKS_ALARMS, line.shell.release)
-  const endpoints = yield* wantedEndpoints(line)
+/** Runs `endpoint health`: a linearizable read, which needs a quorum, on all endpoints in parallel. */
+function* endpointHealth(cmd: Invocation): RunningCommand {
+  cmd.checkClientConfig()
+  const checksAlarms = valueForRelease(CHECKS_ALARMS, cmd.shell.release)
+  const endpoints = yield* resolveEndpoints(cmd)
   const replies = yield* callAll(
     endpoints.map((endpoint) => ({
-      ...line.callOf({ verb: 'get', key: 'health', serializable: false }, [endpoint]),
-      apart: true,
+      ...cmd.buildCall({ verb: 'get', key: 'health', serializable: false }, [endpoint]),
+      ownClient: true,
     })),
   )
-  // DIFF(etcd): asked when all have answered, not each when it has.
-  const illnesses = replies.map(illnessOf)
-  const healthy = endpoints.filter((_, i) => illnesses[i] === '')
-  const alarms = asksAlarms
-    ? yield* callAll(healthy.map((endpoint) => line.callOf({ verb: 'alarm-list' }, [endpoint])))
+  // DIFF(etcd): alarms are queried after all endpoints have responded, not after each one.
+  const errors = replies.map(healthError)
+  const healthy = endpoints.filter((_, i) => errors[i] === '')
+  const alarms = checksAlarms
+    ? yield* callAll(healthy.map((endpoint) => cmd.buildCall({ verb: 'alarm-list' }, [endpoint])))
     : []
   const found = replies.map((reply, i): Health => {
     const endpoint = endpoints[i] ?? ''
-    const error = illnesses[i] || alarmsTold(alarms[healthy.indexOf(endpoint)])
+    const error = errors[i] || formatActiveAlarms(alarms[healthy.indexOf(endpoint)])
     return {
       endpoint,
       health: error === '',
-      took: reply.tookMicros === null ? '' : goDuration(reply.tookMicros),
+      took: reply.tookMicros === null ? '' : formatGoDuration(reply.tookMicros),
       error,
     }
   })
-  switch (line.format) {
+  switch (cmd.format) {
     case 'simple':
       for (const { endpoint, health, took, error } of found) {
-        if (!health) line.shell.err(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`)
+        if (!health) cmd.shell.err(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`)
         else {
           const text = `${endpoint} is healthy: successfully committed proposal: took = ${took}\n`
-          if (asksAlarms) line.shell.out(text)
-          else line.shell.err(text)
+          if (checksAlarms) cmd.shell.out(text)
+          else cmd.shell.err(text)
         }
       }
       break
     case 'table':
-      line.table(
+      cmd.printTable(
         ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],
         found.map(({ endpoint, health, took, error }) => [endpoint, String(health), took, error]),
       )
       break
     case 'json':
-      line.shell.out(
-        `${jsonList(
+      cmd.shell.out(
+        `${jsonArray(
           found.map(({ endpoint, health, took, error }) =>
             jsonObject([
-              ['endpoint', jsonText(endpoint)],
-              ['health', jsonTruth(health)],
-              ['took', jsonText(took)],
-              ['error', omitNoText(error)],
+              ['endpoint', jsonString(endpoint)],
+              ['health', jsonBool(health)],
+              ['took', jsonString(took)],
+              ['error', omitEmptyString(error)],
             ]),
           ),
         )}\n`,
@@ -142,8 +155,8 @@ function* endpointHealth(line: Invocation): Program {
       break
     case 'fields':
       for (const { endpoint, health, took, error } of found) {
-        line.shell.out(
-          `${field('Endpoint', jsonText(endpoint))}${field('Health', health)}${field('Took', took)}${field('Error', error)}\n`,
+        cmd.shell.out(
+          `${formatField('Endpoint', jsonString(endpoint))}${formatField('Health', health)}${formatField('Took', took)}${formatField('Error', error)}\n`,
         )
       }
   }
@@ -153,21 +166,24 @@ function* endpointHealth(line: Invocation): Program {
 
 const PERMISSION_DENIED = 'etcdserver: permission denied'
 
-/** '' for none: who may not read the key has his answer from a quorum all the same. */
-function illnessOf(reply: Reply): string {
+/**
+ * Returns a health check's error, or '' if healthy. "Permission denied" counts as healthy, because it still took a
+ * quorum.
+ */
+function healthError(reply: RpcReply): string {
   return reply.ok || reply.error === PERMISSION_DENIED ? '' : reply.error
 }
 
-/** '' when there are none. */
-function alarmsTold(reply: Reply | undefined): string {
+/** Formats an endpoint's active alarms as a health error, or returns '' if there are none. */
+function formatActiveAlarms(reply: RpcReply | undefined): string {
   if (reply === undefined) return ''
   if (!reply.ok || reply.response.kind !== 'alarm') return 'Unable to fetch the alarm list'
   const { alarms } = reply.response
   return alarms.length === 0 ? '' : `Active Alarm(s): ${alarms.map(({ alarm }) => `${alarm} `).join('')}`
 }
 
-/** Newer ones say of which revision the hash is. */
-const HASH_ROWS: ByRelease<EndpointRows<HashResponse>> = {
+/** The columns of `endpoint hashkv`. Since 3.6 they include the revision that was hashed. */
+const HASH_ROWS: ByRelease<EndpointTableFormat<HashResponse>> = {
   '3.4': {
     columns: ['ENDPOINT', 'HASH'],
     cells: (endpoint, { hash }) => [endpoint, String(hash)],
@@ -178,19 +194,19 @@ const HASH_ROWS: ByRelease<EndpointRows<HashResponse>> = {
   },
 }
 
-function* endpointHashKv(line: Invocation): Program {
-  line.checkFormat()
+function* endpointHashKv(cmd: Invocation): RunningCommand {
+  cmd.checkClientConfig()
   const found: EndpointResponse<HashResponse>[] = []
   let failure: string | null = null
-  for (const endpoint of yield* wantedEndpoints(line)) {
-    const reply = yield* callOne(line.callOf({ verb: 'hash-kv', revision: line.int('rev') }, [endpoint]))
+  for (const endpoint of yield* resolveEndpoints(cmd)) {
+    const reply = yield* callOne(cmd.buildCall({ verb: 'hash-kv', revision: cmd.intFlag('rev') }, [endpoint]))
     if (reply.ok && reply.response.kind === 'hash-kv') found.push([endpoint, reply.response])
     else {
       failure = reply.ok ? '' : reply.error
-      line.shell.err(`Failed to get the hash of endpoint ${endpoint} (${failure})\n`)
+      cmd.shell.err(`Failed to get the hash of endpoint ${endpoint} (${failure})\n`)
     }
   }
-  printEndpoints(line, found, { rows: HASH_ROWS, jsonKey: 'HashKV', fields: hashFields })
+  printEndpoints(cmd, found, { rows: HASH_ROWS, jsonKey: 'HashKV', fields: formatHashFields })
   if (failure !== null) throw new ExitError(EXIT_ERROR, failure)
   return 0
 }
@@ -198,63 +214,70 @@ function* endpointHashKv(line: Invocation): Program {
 type EndpointResponse<R> = readonly [endpoint: string, response: R]
 
 interface EndpointFormats<R> {
-  readonly rows: ByRelease<EndpointRows<R>>
+  readonly rows: ByRelease<EndpointTableFormat<R>>
   readonly jsonKey: string
-  readonly fields: (response: R, endpoint: string, form: Invocation['form']) => string
+  readonly fields: (response: R, endpoint: string, form: Invocation['printContext']) => string
 }
 
 /** Prints one response per endpoint in the format chosen with `--write-out`. */
 function printEndpoints<R extends StatusResponse | HashResponse>(
-  line: Invocation,
+  cmd: Invocation,
   found: readonly EndpointResponse<R>[],
   formats: EndpointFormats<R>,
 ): void {
-  const { columns, cells } = ofRelease(formats.rows, line.shell.release)
+  const { columns, cells } = valueForRelease(formats.rows, cmd.shell.release)
   const rows = found.map(([endpoint, response]) => cells(endpoint, response))
-  switch (line.format) {
+  switch (cmd.format) {
     case 'simple':
-      return line.shell.out(rows.map((row) => `${row.join(', ')}\n`).join(''))
+      return cmd.shell.out(rows.map((row) => `${row.join(', ')}\n`).join(''))
     case 'table':
-      return line.table(columns, rows)
+      return cmd.printTable(columns, rows)
     case 'json': {
       const objects = found.map(([endpoint, response]) =>
         jsonObject([
-          ['Endpoint', jsonText(endpoint)],
-          [formats.jsonKey, line.json(response)],
+          ['Endpoint', jsonString(endpoint)],
+          [formats.jsonKey, cmd.json(response)],
         ]),
       )
-      return line.shell.out(`${toldJson(line, objects)}\n`)
+      return cmd.shell.out(`${endpointsJson(cmd, objects)}\n`)
     }
     case 'fields':
       for (const [endpoint, response] of found)
-        line.shell.out(`${formats.fields(response, endpoint, line.form)}\n`)
+        cmd.shell.out(`${formats.fields(response, endpoint, cmd.printContext)}\n`)
   }
 }
 
-/** What `-w json` says when no endpoint answered. */
-const NOBODY: ByRelease<GoJson> = { '3.4': jsonList([]), '3.6': JSON_NULL }
+/** The output of `-w json` when no endpoint responded. */
+const EMPTY_RESULT_JSON: ByRelease<GoJson> = { '3.4': jsonArray([]), '3.6': JSON_NULL }
 
-function toldJson({ shell }: Invocation, told: readonly GoJson[]): GoJson {
-  return told.length === 0 ? ofRelease(NOBODY, shell.release) : jsonList(told)
+function endpointsJson({ shell }: Invocation, objects: readonly GoJson[]): GoJson {
+  return objects.length === 0 ? valueForRelease(EMPTY_RESULT_JSON, shell.release) : jsonArray(objects)
 }
 
-/** Who is not let in here ends with another exit code than elsewhere. */
-function* askForMembers(line: Invocation): Generator<Effect, Reply, Resumed> {
+/**
+ * Fetches the member list for `--cluster`. An authentication failure here exits with the generic error code, unlike
+ * elsewhere.
+ */
+function* fetchMemberList(cmd: Invocation): Generator<CommandEffect, RpcReply, EffectResult> {
   try {
-    const call = line.callOf(memberListOf(line))
-    return yield* callOne(factsOf(line.shell.release).has('lists-unnamed') ? { ...call, token: '' } : call)
+    const call = cmd.buildCall(buildMemberListRequest(cmd))
+    return yield* callOne(
+      getReleaseBehavior(cmd.shell.release).has('lists-unnamed') ? { ...call, token: '' } : call,
+    )
   } catch (error) {
     throw error instanceof ExitError ? new ExitError(EXIT_ERROR, error.message) : error
   }
 }
 
-/** With `--cluster` the client URLs of all members. */
-export function* wantedEndpoints(line: Invocation): Generator<Effect, readonly string[], Resumed> {
-  if (!line.on('cluster')) return line.endpoints
-  const reply = yield* askForMembers(line)
+/** Returns the endpoints to query: those in `--endpoints`, or with `--cluster` the client URLs of all members. */
+export function* resolveEndpoints(
+  cmd: Invocation,
+): Generator<CommandEffect, readonly string[], EffectResult> {
+  if (!cmd.boolFlag('cluster')) return cmd.endpoints
+  const reply = yield* fetchMemberList(cmd)
   if (!reply.ok) {
     throw new ExitError(EXIT_ERROR, `failed to fetch endpoints from etcd cluster member list: ${reply.error}`)
   }
-  const response = answered(reply)
+  const response = unwrapReply(reply)
   return response.kind === 'member-list' ? response.members.flatMap(({ clientURLs }) => clientURLs) : []
 }

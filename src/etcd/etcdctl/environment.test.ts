@@ -9,9 +9,9 @@ test.each([
   ['3.7.4', 'ETCDCTL_UNKNOWN', 94],
 ] as const)('etcdctl %s logs %s from line %i of its source', (release, variable, line) => {
   const text = `${variable}=localhost:2379 etcdctl --endpoints=localhost:2379 get foo`
-  const answers = new PageSession([{ text, runs: true, before: null }], release).act({
-    does: 'run',
+  const responses = new PageSession([{ text, runnable: true, before: null }], release).act({
+    action: 'run',
     block: 0,
   })
-  expect(JSON.stringify(answers)).toContain(`flags/flag.go:${line}`)
+  expect(JSON.stringify(responses)).toContain(`flags/flag.go:${line}`)
 })

@@ -1,61 +1,73 @@
 import {
-  ofRelease,
-  minorNameOf,
+  valueForRelease,
+  minorVersionOf,
   type ByRelease,
-  releaseNamed,
+  resolveRelease,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
-import { AUTH } from './auth-command.ts'
-import { commandsOf, flagsOf, type CommandSpec } from './command-spec.ts'
-import { ELECT, LOCK } from './concurrency-command.ts'
-import { ENDPOINT } from './endpoint-command.ts'
-import { flagUsages, HELP_IN_GROUPS } from './help-cobra.ts'
-import { helpInSections } from './help-sections.ts'
-import { DEL, GET, PUT } from './kv-command.ts'
-import { LEASE } from './lease-command.ts'
-import { ALARM, COMPACTION, DEFRAG, DOWNGRADE, MOVE_LEADER, VERSION } from './maintenance-command.ts'
-import { MEMBER } from './member-command.ts'
+import { AUTH_COMMAND } from './auth-command.ts'
+import { commandsForRelease, flagsForRelease, type CommandSpec } from './command-spec.ts'
+import { ELECT_COMMAND, LOCK_COMMAND } from './concurrency-command.ts'
+import { ENDPOINT_COMMAND } from './endpoint-command.ts'
+import { formatFlagUsages, GROUPED_HELP } from './help-cobra.ts'
+import { sectionedHelp } from './help-sections.ts'
+import { DEL_COMMAND, GET_COMMAND, PUT_COMMAND } from './kv-command.ts'
+import { LEASE_COMMAND } from './lease-command.ts'
+import {
+  ALARM_COMMAND,
+  COMPACTION_COMMAND,
+  DEFRAG_COMMAND,
+  DOWNGRADE_COMMAND,
+  MOVE_LEADER_COMMAND,
+  VERSION_COMMAND,
+} from './maintenance-command.ts'
+import { MEMBER_COMMAND } from './member-command.ts'
 import type { FlagSpec } from './pflag.ts'
-import { ROLE } from './role-command.ts'
-import { SNAPSHOT } from './snapshot-command.ts'
-import type { HelpForm, Tool } from './tool.ts'
-import { TXN } from './txn-command.ts'
-import { USER } from './user-command.ts'
-import { WATCH } from './watch-command.ts'
+import { ROLE_COMMAND } from './role-command.ts'
+import { SNAPSHOT_COMMAND } from './snapshot-command.ts'
+import type { HelpFormat, CliTool } from './tool.ts'
+import { TXN_COMMAND } from './txn-command.ts'
+import { USER_COMMAND } from './user-command.ts'
+import { WATCH_COMMAND } from './watch-command.ts'
 
-const text = (name: string, zero: string, help: string): FlagSpec => ({ name, type: 'text', zero, help })
+const stringFlag = (name: string, defaultValue: string, help: string): FlagSpec => ({
+  name,
+  type: 'text',
+  defaultValue,
+  help,
+})
 
-/** Flags of every command; those of TLS, JWT and discovery are taken and change nothing. */
+/** etcdctl's global flags. The TLS, JWT and discovery flags are accepted but ignored. */
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {
-    ...text(
+    ...stringFlag(
       'auth-jwt-token',
       '""',
       'JWT token used for authentication (if this option is used, --user and --password should not be set)',
     ),
     since: '3.7',
   },
-  text('cacert', '""', 'verify certificates of TLS-enabled secure servers using this CA bundle'),
-  text('cert', '""', 'identify secure client using this TLS certificate file'),
+  stringFlag('cacert', '""', 'verify certificates of TLS-enabled secure servers using this CA bundle'),
+  stringFlag('cert', '""', 'identify secure client using this TLS certificate file'),
   {
     name: 'command-timeout',
     type: 'duration',
-    zero: '5s',
+    defaultValue: '5s',
     help: 'timeout for short running command (excluding dial timeout)',
   },
   { name: 'debug', type: 'truth', help: 'enable client-side debug logging' },
-  { name: 'dial-timeout', type: 'duration', zero: '2s', help: 'dial timeout for client connections' },
+  { name: 'dial-timeout', type: 'duration', defaultValue: '2s', help: 'dial timeout for client connections' },
   {
-    ...text('discovery-srv', '""', 'domain name to query for SRV records describing cluster endpoints'),
+    ...stringFlag('discovery-srv', '""', 'domain name to query for SRV records describing cluster endpoints'),
     short: 'd',
   },
-  text('discovery-srv-name', '""', 'service name to query when using DNS discovery'),
-  { name: 'endpoints', type: 'list', zero: '[127.0.0.1:2379]', help: 'gRPC endpoints' },
+  stringFlag('discovery-srv-name', '""', 'service name to query when using DNS discovery'),
+  { name: 'endpoints', type: 'list', defaultValue: '[127.0.0.1:2379]', help: 'gRPC endpoints' },
   { name: 'hex', type: 'truth', help: 'print byte strings as hex encoded strings' },
   {
     name: 'insecure-discovery',
     type: 'truth',
-    zero: 'true',
+    defaultValue: 'true',
     help: 'accept insecure SRV records describing cluster endpoints',
   },
   {
@@ -66,59 +78,67 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {
     name: 'insecure-transport',
     type: 'truth',
-    zero: 'true',
+    defaultValue: 'true',
     help: 'disable transport security for client connections',
   },
-  { name: 'keepalive-time', type: 'duration', zero: '2s', help: 'keepalive time for client connections' },
+  {
+    name: 'keepalive-time',
+    type: 'duration',
+    defaultValue: '2s',
+    help: 'keepalive time for client connections',
+  },
   {
     name: 'keepalive-timeout',
     type: 'duration',
-    zero: '6s',
+    defaultValue: '6s',
     help: 'keepalive timeout for client connections',
   },
-  text('key', '""', 'identify secure client using this TLS key file'),
+  stringFlag('key', '""', 'identify secure client using this TLS key file'),
   {
     name: 'max-recv-bytes',
     type: 'int',
-    zero: '0',
+    defaultValue: '0',
     help: 'client-side response receive limit in bytes (if 0, it defaults to "math.MaxInt32")',
     since: '3.6',
   },
   {
     name: 'max-request-bytes',
     type: 'int',
-    zero: '0',
+    defaultValue: '0',
     help: 'client-side request send limit in bytes (if 0, it defaults to 2.0 MiB (2 * 1024 * 1024).)',
     since: '3.6',
   },
-  text(
+  stringFlag(
     'password',
     '""',
     "password for authentication (if this option is used, --user option shouldn't include password)",
   ),
-  text('user', '""', 'username[:password] for authentication (prompt if password is not supplied)'),
+  stringFlag('user', '""', 'username[:password] for authentication (prompt if password is not supplied)'),
   {
-    ...text('write-out', '"simple"', 'set the output format (fields, json, protobuf, simple, table)'),
+    ...stringFlag('write-out', '"simple"', 'set the output format (fields, json, protobuf, simple, table)'),
     short: 'w',
   },
 ]
 
-/** In the order in which etcdctl knows them. Their names stand beside them: a page of documentation loads only those that it uses. */
+/**
+ * etcdctl's commands in registration order. Names are listed separately so that a documentation page loads only the
+ * commands it uses.
+ */
 const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
-  ['get', GET],
-  ['put', PUT],
-  ['del', DEL],
-  ['txn', TXN],
-  ['compaction', COMPACTION],
-  ['alarm', ALARM],
-  ['defrag', DEFRAG],
-  ['endpoint', ENDPOINT],
-  ['move-leader', MOVE_LEADER],
-  ['watch', WATCH],
-  ['version', VERSION],
-  ['lease', LEASE],
-  ['member', MEMBER],
-  ['snapshot', SNAPSHOT],
+  ['get', GET_COMMAND],
+  ['put', PUT_COMMAND],
+  ['del', DEL_COMMAND],
+  ['txn', TXN_COMMAND],
+  ['compaction', COMPACTION_COMMAND],
+  ['alarm', ALARM_COMMAND],
+  ['defrag', DEFRAG_COMMAND],
+  ['endpoint', ENDPOINT_COMMAND],
+  ['move-leader', MOVE_LEADER_COMMAND],
+  ['watch', WATCH_COMMAND],
+  ['version', VERSION_COMMAND],
+  ['lease', LEASE_COMMAND],
+  ['member', MEMBER_COMMAND],
+  ['snapshot', SNAPSHOT_COMMAND],
   [
     'make-mirror',
     {
@@ -128,18 +148,18 @@ const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
     },
   ],
   ['migrate', { use: 'migrate', short: 'Migrates keys in a v2 store to a mvcc store', until: '3.4' }],
-  ['lock', LOCK],
-  ['elect', ELECT],
-  ['auth', AUTH],
-  ['user', USER],
-  ['role', ROLE],
+  ['lock', LOCK_COMMAND],
+  ['elect', ELECT_COMMAND],
+  ['auth', AUTH_COMMAND],
+  ['user', USER_COMMAND],
+  ['role', ROLE_COMMAND],
   [
     'check',
     {
       use: 'check <subcommand>',
       short: 'commands for checking properties of the etcd cluster',
       group: 'Utility commands',
-      subs: [
+      subcommands: [
         {
           use: 'check datascale [options]',
           short: 'Check the memory usage of holding data for different workloads on a given server endpoint.',
@@ -155,7 +175,7 @@ const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
       short: 'Generate the autocompletion script for the specified shell',
       long: "Generate the autocompletion script for etcdctl for the specified shell.\nSee each sub-command's help for details on how to use the generated script.",
       until: '3.4',
-      subs: ['bash', 'fish', 'powershell', 'zsh'].map((name) => ({
+      subcommands: ['bash', 'fish', 'powershell', 'zsh'].map((name) => ({
         use: `completion ${name}`,
         short: `Generate the autocompletion script for ${name}`,
       })),
@@ -170,7 +190,7 @@ const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
       since: '3.6',
     },
   ],
-  ['downgrade', DOWNGRADE],
+  ['downgrade', DOWNGRADE_COMMAND],
   [
     'options',
     {
@@ -179,7 +199,7 @@ const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
       group: 'Utility commands',
       since: '3.7',
       run({ shell }) {
-        const flags = flagUsages(flagsOf(GLOBAL_FLAGS, shell.release))
+        const flags = formatFlagUsages(flagsForRelease(GLOBAL_FLAGS, shell.release))
         shell.out(`The following options can be passed to any command:\n\n${flags}`)
         return 0
       },
@@ -188,28 +208,28 @@ const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
   ['help', { use: 'help [command]', short: 'Help about any command', group: 'Utility commands' }],
 ]
 
-const HELP: ByRelease<() => HelpForm> = {
-  '3.4': () => helpInSections('\t'),
-  '3.6': () => helpInSections('  '),
-  '3.7': () => HELP_IN_GROUPS,
+const HELP: ByRelease<() => HelpFormat> = {
+  '3.4': () => sectionedHelp('\t'),
+  '3.6': () => sectionedHelp('  '),
+  '3.7': () => GROUPED_HELP,
 }
 
-export function etcdctlOf(name: ReleaseName): Tool {
-  const release = releaseNamed(name)
-  const minor = minorNameOf(release)
+export function getEtcdctl(name: ReleaseName): CliTool {
+  const release = resolveRelease(name)
+  const minor = minorVersionOf(release)
   return {
     name: 'etcdctl',
     short: 'A simple command line client for etcd3.',
     release,
-    commands: (begun = '') =>
-      commandsOf(
-        COMMANDS.flatMap(([word, spec]) => (word.startsWith(begun) ? [spec] : [])),
+    commands: (prefix = '') =>
+      commandsForRelease(
+        COMMANDS.flatMap(([word, spec]) => (word.startsWith(prefix) ? [spec] : [])),
         minor,
       ),
-    global: flagsOf(GLOBAL_FLAGS, minor),
+    globalFlags: flagsForRelease(GLOBAL_FLAGS, minor),
     get help() {
-      return ofRelease(HELP, minor)()
+      return valueForRelease(HELP, minor)()
     },
-    repeats: ofRelease({ '3.4': true, '3.6': false }, minor),
+    repeatsErrors: valueForRelease({ '3.4': true, '3.6': false }, minor),
   }
 }

@@ -1,35 +1,40 @@
-import { quotedText } from '../../base/go-quoted.ts'
+import { goQuote } from '../../base/go-quote.ts'
 import {
-  factsOf,
-  isThere,
-  type Minor,
-  minorNameOf,
-  MINORS,
-  releaseNamed,
+  getReleaseBehavior,
+  isInVersionRange,
+  type MinorVersion,
+  minorVersionOf,
+  MINOR_VERSIONS,
+  resolveRelease,
   type ReleaseName,
-  usualPatch,
+  defaultPatchRelease,
 } from '../../model/releases/releases.ts'
-import { commandsOf, flagsOf, type CommandSpec } from './command-spec.ts'
+import { commandsForRelease, flagsForRelease, type CommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
 import { jsonNumber, jsonObject } from './go-json.ts'
-import { HELP_OF_USE } from './help-cobra.ts'
+import { USAGE_ONLY_HELP } from './help-cobra.ts'
 import type { Invocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import { field } from './print-fields.ts'
+import { formatField } from './print-fields.ts'
 import { EXIT_BAD_ARGS, EXIT_ERROR, ExitError } from './program.ts'
-import { RESTORE_FLAGS, snapshotRestore, snapshotStatus } from './snapshot-files.ts'
-import type { Tool } from './tool.ts'
+import { RESTORE_FLAGS, runSnapshotRestore, runSnapshotStatus } from './snapshot-files.ts'
+import type { CliTool } from './tool.ts'
 
-/** The tool for files that no server has open. It came with 3.5. */
+/** The release that introduced etcdutl, the tool for data files that no server has open. */
 
-const SINCE: Minor = '3.5'
-const DATA_DIR: FlagSpec = { name: 'data-dir', type: 'text', zero: '""', help: 'Path to the etcd data dir' }
+const SINCE: MinorVersion = '3.5'
+const DATA_DIR: FlagSpec = {
+  name: 'data-dir',
+  type: 'text',
+  defaultValue: '""',
+  help: 'Path to the etcd data dir',
+}
 
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {
     name: 'timeout',
     type: 'duration',
-    zero: '10s',
+    defaultValue: '10s',
     help: 'time to wait to obtain a file lock on db file, 0 to block indefinitely',
     since: '3.7',
   },
@@ -37,7 +42,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
     name: 'write-out',
     short: 'w',
     type: 'text',
-    zero: '"simple"',
+    defaultValue: '"simple"',
     help: 'set the output format (fields, json, protobuf, simple, table)',
   },
 ]
@@ -48,7 +53,7 @@ const COMMANDS: readonly CommandSpec[] = [
     use: 'check',
     short: 'commands for checking properties',
     until: '3.5',
-    subs: [{ use: 'check v2store', short: 'Check custom content in v2store' }],
+    subcommands: [{ use: 'check v2store', short: 'Check custom content in v2store' }],
   },
   { use: 'completion [bash|zsh|fish|powershell]', short: 'Generate completion script', since: '3.6' },
   {
@@ -67,9 +72,14 @@ const COMMANDS: readonly CommandSpec[] = [
     use: 'hashkv <filename>',
     short: 'Prints the KV history hash of a given file',
     since: '3.6',
-    takes: 1,
+    exactArgs: 1,
     flags: [
-      { name: 'rev', type: 'int', zero: '0', help: 'maximum revision to hash (default: latest revision)' },
+      {
+        name: 'rev',
+        type: 'int',
+        defaultValue: '0',
+        help: 'maximum revision to hash (default: latest revision)',
+      },
     ],
     run: hashKv,
   },
@@ -88,7 +98,7 @@ const COMMANDS: readonly CommandSpec[] = [
       {
         name: 'target-version',
         type: 'text',
-        zero: '""',
+        defaultValue: '""',
         help: 'Target etcd version to migrate contents of data dir. Minimal value 3.5. Format "X.Y" for example 3.6.',
         required: true,
       },
@@ -98,26 +108,29 @@ const COMMANDS: readonly CommandSpec[] = [
   {
     use: 'snapshot <subcommand>',
     short: 'Manages etcd node snapshots',
-    subs: [
+    subcommands: [
       {
         use: 'snapshot restore <filename> --data-dir {output dir} [options]',
         short: 'Restores an etcd member snapshot to an etcd directory',
-        flags: RESTORE_FLAGS.flatMap(forUtl),
-        run: snapshotRestore,
+        flags: RESTORE_FLAGS.flatMap(adaptRestoreFlag),
+        run: runSnapshotRestore,
       },
       {
         use: 'snapshot status <filename>',
         short: 'Gets backend snapshot status of a given file',
-        run: snapshotStatus,
+        run: runSnapshotStatus,
       },
     ],
   },
   { use: 'version', short: 'Prints the version of etcdutl', run: version },
 ]
 
-/** Here the directory had to be named at first, and the size of the map has another default. */
-function forUtl(flag: FlagSpec): readonly FlagSpec[] {
-  if (flag.name === 'initial-memory-map-size') return [{ ...flag, zero: '10737418240' }]
+/**
+ * Adapts a `snapshot restore` flag for etcdutl: `--data-dir` is required in 3.5, and the memory map size has a
+ * different default.
+ */
+function adaptRestoreFlag(flag: FlagSpec): readonly FlagSpec[] {
+  if (flag.name === 'initial-memory-map-size') return [{ ...flag, defaultValue: '10737418240' }]
   if (flag.name !== 'data-dir') return [flag]
   const named = { ...flag, help: 'Path to the output data directory' }
   return [
@@ -126,41 +139,41 @@ function forUtl(flag: FlagSpec): readonly FlagSpec[] {
   ]
 }
 
-const TOOLS = MINORS.map((release): Tool | null =>
-  isThere({ since: SINCE }, release)
+const TOOLS = MINOR_VERSIONS.map((release): CliTool | null =>
+  isInVersionRange({ since: SINCE }, release)
     ? {
         name: 'etcdutl',
         short: 'An administrative command line tool for etcd3.',
-        release: usualPatch(release),
-        commands: () => commandsOf(COMMANDS, release),
-        global: flagsOf(GLOBAL_FLAGS, release),
-        help: HELP_OF_USE,
-        repeats: true,
+        release: defaultPatchRelease(release),
+        commands: () => commandsForRelease(COMMANDS, release),
+        globalFlags: flagsForRelease(GLOBAL_FLAGS, release),
+        help: USAGE_ONLY_HELP,
+        repeatsErrors: true,
       }
     : null,
 )
 
-/** null: the release has none. */
-export function etcdutlOf(name: ReleaseName): Tool | null {
-  const release = releaseNamed(name)
-  const tool = TOOLS[MINORS.indexOf(minorNameOf(release))] ?? null
+/** Returns the definition of etcdutl for a release, or null if the release predates it. */
+export function getEtcdutl(name: ReleaseName): CliTool | null {
+  const release = resolveRelease(name)
+  const tool = TOOLS[MINOR_VERSIONS.indexOf(minorVersionOf(release))] ?? null
   return tool && { ...tool, release }
 }
 
 function defrag({ shell, flags }: Invocation): number {
   const dir = flags.get('data-dir') ?? ''
-  const refusal = shell.files.defragment(dir)
-  if (refusal === null) return 0
-  throw new ExitError(EXIT_ERROR, `Failed to defragment etcd data[${dir}] (${refusal})`)
+  const error = shell.files.defragment(dir)
+  if (error === null) return 0
+  throw new ExitError(EXIT_ERROR, `Failed to defragment etcd data[${dir}] (${error})`)
 }
 
-/** A backup's own hash fits no more afterwards. */
-function hashKv(line: Invocation): number {
-  const { format } = line
-  const found = line.shell.files.hashKv(line.args[0] ?? '', line.int('rev'))
+/** Runs `etcdutl hashkv`. This modifies the file, so a backup's SHA-256 no longer matches afterward. */
+function hashKv(cmd: Invocation): number {
+  const { format } = cmd
+  const found = cmd.shell.files.hashKv(cmd.args[0] ?? '', cmd.intFlag('rev'))
   if ('error' in found) throw new ExitError(EXIT_ERROR, found.error)
   const { hash, revision, compactRevision } = found
-  line.row(
+  cmd.printRow(
     format,
     ['HASH', 'HASH REVISION', 'COMPACT REVISION'],
     [String(hash), String(revision), String(compactRevision)],
@@ -170,33 +183,40 @@ function hashKv(line: Invocation): number {
         ['hashRevision', jsonNumber(revision)],
         ['compactRevision', jsonNumber(compactRevision)],
       ]),
-    () => field('Hash', hash) + field('Hash revision', revision) + field('Compact revision', compactRevision),
+    () =>
+      formatField('Hash', hash) +
+      formatField('Hash revision', revision) +
+      formatField('Compact revision', compactRevision),
   )
   return 0
 }
 
-function migrate(line: Invocation): number {
-  const target = line.text('target-version')
-  const refuse = (why: string): never => {
+function migrate(cmd: Invocation): number {
+  const target = cmd.stringFlag('target-version')
+  const failBadArgs = (why: string): never => {
     throw new ExitError(EXIT_BAD_ARGS, why)
   }
   if (target.split('.').length !== 2) {
-    return refuse(`wrong target version format, expected "X.Y", got ${quotedText(target)}`)
+    return failBadArgs(`wrong target version format, expected "X.Y", got ${goQuote(target)}`)
   }
   const parts = target.split('.').map((part) => parseGoInt(part, 10))
   const bad = parts.find((part) => typeof part !== 'bigint')
-  if (bad !== undefined) return refuse(`failed to parse target version: ${bad.error}`)
+  if (bad !== undefined) return failBadArgs(`failed to parse target version: ${bad.error}`)
   const [major, minor] = parts.map(Number) as [number, number]
   if (major < 3 || (major === 3 && minor < 5)) {
-    return refuse(`target version ${quotedText(target)} not supported. Minimal "3.5"`)
+    return failBadArgs(`target version ${goQuote(target)} not supported. Minimal "3.5"`)
   }
-  const refusal = line.shell.files.migrate(line.text('data-dir'), `${major}.${minor}.0`, line.on('force'))
-  if (refusal !== null) throw new ExitError(EXIT_ERROR, refusal)
+  const error = cmd.shell.files.migrate(
+    cmd.stringFlag('data-dir'),
+    `${major}.${minor}.0`,
+    cmd.boolFlag('force'),
+  )
+  if (error !== null) throw new ExitError(EXIT_ERROR, error)
   return 0
 }
 
 function version({ shell }: Invocation): number {
-  const { version: own, minor } = factsOf(shell.release)
+  const { version: own, minor } = getReleaseBehavior(shell.release)
   shell.out(`etcdutl version: ${own}\nAPI version: ${minor}\n`)
   return 0
 }

@@ -1,18 +1,19 @@
 /**
- * DIFF(etcd): there is no other program here. `echo`, and one in a shell that names variables, prints its words; of any other command
- * what it would find is printed.
+ * Simulates the command that `etcdctl lock` executes, and returns its output.
+ * DIFF(etcd): no other programs exist here. `echo` and `sh -c 'echo …'` print their arguments; any other command prints
+ * the environment variables it would get.
  */
-export function execute(command: readonly string[], variables: ReadonlyMap<string, string>): string {
+export function simulateExec(command: readonly string[], variables: ReadonlyMap<string, string>): string {
   const [program, option, script = ''] = command
   if (program === 'echo') return `${command.slice(1).join(' ')}\n`
   const words =
     program === 'sh' && option === '-c' ? /^\s*echo\s+([^|;&><`()]*)$/.exec(script)?.[1] : undefined
   if (words !== undefined) {
-    const said = words
+    const output = words
       .replace(/["']/g, '')
       .trim()
       .replace(/\$\{?(\w+)\}?/g, (_, name: string) => variables.get(name) ?? '')
-    return `${said}\n`
+    return `${output}\n`
   }
   return [...variables].map(([name, value]) => `${name}=${value}\n`).join('')
 }

@@ -1,48 +1,54 @@
-import { nameOf, type CommandSpec } from './command-spec.ts'
+import { commandName, type CommandSpec } from './command-spec.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { Tool } from './tool.ts'
+import type { CliTool } from './tool.ts'
 
 export interface FoundCommand {
-  /** null: the tool itself. */
+  /** The matched command, or null for the root command. */
   readonly spec: CommandSpec | null
   readonly parent: CommandSpec | null
-  /** The words of the line that do not name the command. */
+  /** The arguments that remain after removing the command name. */
   readonly rest: readonly string[]
   readonly unknown: string | null
-  /** What `help` was asked about, and knows nothing of. */
+  /** The topic passed to `help` if it is not a known command, otherwise null. */
   readonly unknownTopic: string | null
 }
 
-/** As cobra's Find: the first words that are neither flags nor their values name the command. */
-export function findCommand(tool: Tool, argv: readonly string[]): FoundCommand {
-  const first = wordAt(argv, 0, tool.global)
+/**
+ * Resolves a command line to a command like cobra's `Find`: the first arguments that are not flags or flag values name
+ * the command.
+ */
+export function findCommand(tool: CliTool, argv: readonly string[]): FoundCommand {
+  const first = nextPositionalIndex(argv, 0, tool.globalFlags)
   const root: FoundCommand = { spec: null, parent: null, rest: argv, unknown: null, unknownTopic: null }
   const name = argv[first] ?? ''
   if (name === '') return root
-  const spec = commandNamed(tool.commands(name), name)
+  const spec = matchCommand(tool.commands(name), name)
   const rest = argv.filter((_, i) => i !== first)
   if (spec === null) return { ...root, unknown: name }
-  if (nameOf(spec) === 'help') {
-    const asked = findCommand(tool, rest)
-    return { ...asked, rest: ['--help'], unknown: null, unknownTopic: asked.unknown }
+  if (commandName(spec) === 'help') {
+    const topic = findCommand(tool, rest)
+    return { ...topic, rest: ['--help'], unknown: null, unknownTopic: topic.unknown }
   }
   const found: FoundCommand = { ...root, spec, rest }
-  if (spec.subs === undefined) return found
-  const second = wordAt(rest, first, [...tool.global, ...(spec.persistent ?? [])])
-  const sub = second < 0 ? null : commandNamed(spec.subs, rest[second] ?? '')
+  if (spec.subcommands === undefined) return found
+  const second = nextPositionalIndex(rest, first, [...tool.globalFlags, ...(spec.persistent ?? [])])
+  const sub = second < 0 ? null : matchCommand(spec.subcommands, rest[second] ?? '')
   if (sub === null) return found
   return { ...found, spec: sub, parent: spec, rest: rest.filter((_, i) => i !== second) }
 }
 
-/** The command that a word means: one of its name, or the only one whose name begins with it. */
-export function commandNamed(commands: readonly CommandSpec[], word: string): CommandSpec | null {
-  const begun = commands.filter((spec) => nameOf(spec).startsWith(word))
-  const exact = begun.find((spec) => nameOf(spec) === word)
-  return exact ?? (begun.length === 1 ? (begun[0] ?? null) : null)
+/** Finds a command by exact name or unique prefix, or returns null. */
+export function matchCommand(commands: readonly CommandSpec[], word: string): CommandSpec | null {
+  const candidates = commands.filter((spec) => commandName(spec).startsWith(word))
+  const exact = candidates.find((spec) => commandName(spec) === word)
+  return exact ?? (candidates.length === 1 ? (candidates[0] ?? null) : null)
 }
 
-/** Where the next word stands from `from` on; -1 for none before `--`. A flag that is not known here is taken to have a value. */
-function wordAt(argv: readonly string[], from: number, specs: readonly FlagSpec[]): number {
+/**
+ * Returns the index of the next positional argument at or after `from`, or -1 if there is none before `--`. Unknown
+ * flags are assumed to take a value.
+ */
+function nextPositionalIndex(argv: readonly string[], from: number, specs: readonly FlagSpec[]): number {
   for (let i = from; i < argv.length; i++) {
     const word = argv[i] ?? ''
     if (word === '--') return -1

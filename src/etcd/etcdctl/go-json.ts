@@ -1,19 +1,21 @@
-import { decimalOf, type Id64 } from '../../base/id64.ts'
-import { base64 } from '../../base/base64.ts'
-import { signedDecimal } from './go-int.ts'
+import { idToDecimal, type Id64 } from '../../base/id64.ts'
+import { toBase64 } from '../../base/base64.ts'
+import { formatInt64 } from './go-int.ts'
 
-/** JSON as Go's encoding/json writes it, built as text: 64-bit numbers stay whole. */
+/**
+ * JSON text formatted like Go's `encoding/json`. It is built as a string so that 64-bit integers keep their precision.
+ */
 export type GoJson = string & { readonly json: true }
 
 type Field = readonly [name: string, value: GoJson | null]
 
-/** Fields in order; null is one that Go's `omitempty` leaves out. */
+/** Builds a JSON object with the fields in the given order. Null fields are left out, like Go's `omitempty`. */
 export function jsonObject(fields: readonly Field[]): GoJson {
-  const shown = fields.filter(([, value]) => value !== null)
-  return `{${shown.map(([name, value]) => `"${name}":${value ?? ''}`).join(',')}}` as GoJson
+  const present = fields.filter(([, value]) => value !== null)
+  return `{${present.map(([name, value]) => `"${name}":${value ?? ''}`).join(',')}}` as GoJson
 }
 
-export function jsonList(items: readonly GoJson[]): GoJson {
+export function jsonArray(items: readonly GoJson[]): GoJson {
   return `[${items.join(',')}]` as GoJson
 }
 
@@ -23,37 +25,37 @@ export function jsonNumber(value: number): GoJson {
   return String(value) as GoJson
 }
 
-export function jsonTruth(value: boolean): GoJson {
+export function jsonBool(value: boolean): GoJson {
   return String(value) as GoJson
 }
 
-/** As an uint64. */
-export function jsonId(id: Id64): GoJson {
-  return decimalOf(id) as GoJson
+/** Encodes a member or cluster ID as a JSON uint64. */
+export function jsonUint64(id: Id64): GoJson {
+  return idToDecimal(id) as GoJson
 }
 
-/** As an int64, which a lease's id is. */
-export function jsonLease(id: Id64): GoJson {
-  return signedDecimal(id) as GoJson
+/** Encodes a lease ID as a JSON int64. */
+export function jsonInt64(id: Id64): GoJson {
+  return formatInt64(id) as GoJson
 }
 
 export function jsonBytes(bytes: Uint8Array): GoJson {
-  return `"${base64(bytes)}"` as GoJson
+  return `"${toBase64(bytes)}"` as GoJson
 }
 
-/** HTML's characters are escaped, too. */
-export function jsonText(text: string): GoJson {
+/** Encodes a JSON string, escaping HTML characters as Go does. */
+export function jsonString(text: string): GoJson {
   return JSON.stringify(text).replace(
     /[<>&\u2028\u2029]/g,
     (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`,
   ) as GoJson
 }
 
-/** null when it is the zero of its kind. */
+/** Encodes a number with Go's `omitempty` semantics: returns null for 0. */
 export const omitZero = (value: number): GoJson | null => (value === 0 ? null : jsonNumber(value))
-export const omitFalse = (value: boolean): GoJson | null => (value ? jsonTruth(value) : null)
-export const omitNoText = (text: string): GoJson | null => (text === '' ? null : jsonText(text))
-export const omitNoBytes = (bytes: Uint8Array): GoJson | null =>
+export const omitFalse = (value: boolean): GoJson | null => (value ? jsonBool(value) : null)
+export const omitEmptyString = (text: string): GoJson | null => (text === '' ? null : jsonString(text))
+export const omitEmptyBytes = (bytes: Uint8Array): GoJson | null =>
   bytes.length === 0 ? null : jsonBytes(bytes)
-export const omitNone = (items: readonly GoJson[]): GoJson | null =>
-  items.length === 0 ? null : jsonList(items)
+export const omitEmptyArray = (items: readonly GoJson[]): GoJson | null =>
+  items.length === 0 ? null : jsonArray(items)

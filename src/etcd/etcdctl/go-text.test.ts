@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { utf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import { humanBytes } from '../../base/human-bytes.ts'
-import { base64 } from '../../base/base64.ts'
-import { goDuration, parseGoDuration } from '../../base/go-duration.ts'
+import { toBase64 } from '../../base/base64.ts'
+import { formatGoDuration, parseGoDuration } from '../../base/go-duration.ts'
 import { parseGoInt } from './go-int.ts'
-import { quoted } from '../../base/go-quoted.ts'
+import { goQuoteBytes } from '../../base/go-quote.ts'
 
 test.each([
   ['foo', '"foo"'],
@@ -12,12 +12,12 @@ test.each([
   ['k"\\x', String.raw`"k\"\\x"`],
   ['\u00a0', String.raw`"\u00a0"`],
   ['\u{1f600}', '"\u{1f600}"'],
-])('%%q of %j', (text, wanted) => {
-  expect(quoted(utf8(text))).toBe(wanted)
+])('%%q quotes %j as Go does', (text, expected) => {
+  expect(goQuoteBytes(encodeUtf8(text))).toBe(expected)
 })
 
-test('%q shows bytes that are no UTF-8', () => {
-  expect(quoted(Uint8Array.of(0xff, 0xfe, 0x61, 0xc3))).toBe(String.raw`"\xff\xfea\xc3"`)
+test('%q escapes bytes that are not valid UTF-8', () => {
+  expect(goQuoteBytes(Uint8Array.of(0xff, 0xfe, 0x61, 0xc3))).toBe(String.raw`"\xff\xfea\xc3"`)
 })
 
 test.each([
@@ -28,18 +28,18 @@ test.each([
   [1000, '1.0 kB'],
   [274432, '274 kB'],
   [1_500_000, '1.5 MB'],
-])('%i bytes are %s', (bytes, wanted) => {
-  expect(humanBytes(bytes)).toBe(wanted)
+])('formats %i bytes as %s', (bytes, expected) => {
+  expect(humanBytes(bytes)).toBe(expected)
 })
 
-test('durations are read and written as Go does', () => {
+test('parses and formats durations as Go does', () => {
   expect(['300ms', '1m30s', '1.5h', '-2s', '0'].map(parseGoDuration)).toEqual([
     300_000, 90_000_000, 5_400_000_000, -2_000_000, 0,
   ])
   expect(parseGoDuration('1')).toEqual({ error: 'time: missing unit in duration "1"' })
   expect(parseGoDuration('x')).toEqual({ error: 'time: invalid duration "x"' })
   expect(parseGoDuration('1y')).toEqual({ error: 'time: unknown unit "y" in duration "1y"' })
-  expect([0, 904, 2476, 1_255_000, 61_500_000].map(goDuration)).toEqual([
+  expect([0, 904, 2476, 1_255_000, 61_500_000].map(formatGoDuration)).toEqual([
     '0s',
     '904µs',
     '2.476ms',
@@ -48,7 +48,7 @@ test('durations are read and written as Go does', () => {
   ])
 })
 
-test('integers are read as Go does, to 64 bits', () => {
+test('parses 64-bit integers as Go does', () => {
   expect(parseGoInt('-9223372036854775808', 10)).toBe(-(2n ** 63n))
   expect(parseGoInt('9223372036854775808', 10)).toEqual({
     error: 'strconv.ParseInt: parsing "9223372036854775808": value out of range',
@@ -62,6 +62,11 @@ test('integers are read as Go does, to 64 bits', () => {
   expect(parseGoInt('', 10)).toEqual({ error: 'strconv.ParseInt: parsing "": invalid syntax' })
 })
 
-test('base64', () => {
-  expect(['', 'f', 'fo', 'foo'].map((text) => base64(utf8(text)))).toEqual(['', 'Zg==', 'Zm8=', 'Zm9v'])
+test('encodes base64 with padding', () => {
+  expect(['', 'f', 'fo', 'foo'].map((text) => toBase64(encodeUtf8(text)))).toEqual([
+    '',
+    'Zg==',
+    'Zm8=',
+    'Zm9v',
+  ])
 })

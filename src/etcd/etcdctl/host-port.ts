@@ -1,5 +1,8 @@
-/** `http://127.0.0.1:2379/`, `localhost:2379`, `:2379` and `127.0.0.1:2379` are one endpoint. */
-export function hostPort(url: string): string {
+/**
+ * Normalizes an endpoint to `host:port`, so that `http://127.0.0.1:2379/`, `localhost:2379`, `:2379` and
+ * `127.0.0.1:2379` compare equal.
+ */
+export function normalizeHostPort(url: string): string {
   return url
     .trim()
     .replace(/^https?:\/\//, '')

@@ -1,16 +1,16 @@
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { ApiResponse } from '../../model/pb/rpcpb.ts'
-import { ofRelease, type ByRelease } from '../../model/releases/releases.ts'
+import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import { parseGoDuration } from '../../base/go-duration.ts'
 import { parseGoInt } from './go-int.ts'
 import type { GoJson } from './go-json.ts'
-import { isTrue, type Flags } from './pflag.ts'
-import { responseFields } from './print-fields.ts'
-import { responseJson } from './print-json.ts'
-import type { PrintForm } from './print-form.ts'
-import { PLAIN, responseSimple, type SimpleOptions } from './print-simple.ts'
-import { tableOf } from './table.ts'
+import { isFlagTrue, type FlagValues } from './pflag.ts'
+import { formatResponseFields } from './print-fields.ts'
+import { formatResponseJson } from './print-json.ts'
+import type { PrintContext } from './print-context.ts'
+import { DEFAULT_PRINT_OPTIONS, formatResponseSimple, type SimplePrintOptions } from './print-simple.ts'
+import { renderTable } from './table.ts'
 import {
   callOne,
   EXIT_BAD_ARGS,
@@ -19,36 +19,36 @@ import {
   ExitError,
   NO_DEADLINE,
   type RpcCall,
-  type Effect,
-  type Reply,
-  type Resumed,
+  type CommandEffect,
+  type RpcReply,
+  type EffectResult,
   type CommandShell,
 } from './program.ts'
 
-export type Format = 'simple' | 'json' | 'fields' | 'table'
+export type OutputFormat = 'simple' | 'json' | 'fields' | 'table'
 
-/** A command line that was understood, and what surrounds it. */
+/** A parsed etcdctl command line with its shell, and helpers to read flags, send requests and print responses. */
 export class Invocation {
   constructor(
     readonly args: readonly string[],
-    /** How many of `args` came before `--`; -1 without one. */
-    readonly dash: number,
-    readonly flags: Flags,
+    /** Number of `args` before `--`, or -1 if there is no `--`. */
+    readonly argsLenAtDash: number,
+    readonly flags: FlagValues,
     readonly shell: CommandShell,
   ) {}
 
-  text(name: string): string {
+  stringFlag(name: string): string {
     return this.flags.get(name) ?? ''
   }
 
-  on(name: string): boolean {
-    return isTrue(this.flags, name)
+  boolFlag(name: string): boolean {
+    return isFlagTrue(this.flags, name)
   }
 
-  /** An int64 flag; beyond 2^53 it is its nearest safe neighbour. */
-  int(name: string): number {
-    const value = parseGoInt(this.text(name), 0)
-    return typeof value === 'bigint' ? safe(value) : 0
+  /** Reads an int64 flag, clamped to JavaScript's safe integer range. */
+  intFlag(name: string): number {
+    const value = parseGoInt(this.stringFlag(name), 0)
+    return typeof value === 'bigint' ? clampToSafeInteger(value) : 0
   }
 
   get endpoints(): readonly string[] {
@@ -57,87 +57,92 @@ export class Invocation {
   }
 
   get timeoutMicros(): SimMicros {
-    return this.micros('command-timeout', '5s')
+    return this.durationFlag('command-timeout', '5s')
   }
 
-  /** A duration flag; below zero is none. */
-  micros(name: string, zero: string): SimMicros {
-    const micros = parseGoDuration(this.flags.get(name) ?? zero)
-    return typeof micros === 'number' ? Math.max(0, micros) : 0
+  /** Reads a duration flag in simulated microseconds. Negative values become 0. */
+  durationFlag(name: string, defaultValue: string): SimMicros {
+    const durationFlag = parseGoDuration(this.flags.get(name) ?? defaultValue)
+    return typeof durationFlag === 'number' ? Math.max(0, durationFlag) : 0
   }
 
   get hex(): boolean {
-    return this.on('hex')
+    return this.boolFlag('hex')
   }
 
-  get form(): PrintForm {
+  get printContext(): PrintContext {
     return { release: this.shell.release, hex: this.hex }
   }
 
-  /** Asked when the first connection is made, as etcdctl does. */
-  get format(): Format {
-    const text = this.flags.get('write-out') ?? 'simple'
-    if (text === 'simple' || text === 'json' || text === 'fields' || text === 'table') return text
+  /** The `--write-out` format. Throws if it is unsupported, so read it when etcdctl would: on the first connection. */
+  get format(): OutputFormat {
+    const stringFlag = this.flags.get('write-out') ?? 'simple'
+    if (stringFlag === 'simple' || stringFlag === 'json' || stringFlag === 'fields' || stringFlag === 'table')
+      return stringFlag
     throw new ExitError(
       EXIT_BAD_FEATURE,
-      text === 'protobuf' ? 'protobuf is not there yet' : 'unsupported output format',
+      stringFlag === 'protobuf' ? 'protobuf is not there yet' : 'unsupported output format',
     )
   }
 
-  /** Ends the command when the format is none, or when there is nobody to ask, as etcdctl does before it asks anybody. */
-  checkFormat(): void {
+  /**
+   * Exits with an error if the output format is invalid or there are no endpoints, as etcdctl does before any request.
+   */
+  checkClientConfig(): void {
     if (this.format !== 'simple' && this.endpoints.length > 0) return
     if (this.endpoints.length === 0) {
       throw new ExitError(EXIT_BAD_CONNECTION, 'etcdclient: no available endpoints')
     }
   }
 
-  /** Makes the client before there is something to ask: some mistakes in a line are only found then. */
-  *connect(): Generator<Effect, void, Resumed> {
-    this.checkFormat()
+  /** Creates the client before the first request. etcdctl detects some usage errors only after this point. */
+  *connect(): Generator<CommandEffect, void, EffectResult> {
+    this.checkClientConfig()
     yield { kind: 'connect', endpoints: this.endpoints }
   }
 
-  callOf(request: ClientRequest, endpoints = this.endpoints): RpcCall {
+  buildCall(request: ClientRequest, endpoints = this.endpoints): RpcCall {
     return { request, endpoints, timeoutMicros: this.timeoutMicros }
   }
 
-  /** Without a deadline of the client's. */
-  patientCallOf(request: ClientRequest, endpoints = this.endpoints): RpcCall {
+  /** Builds an RPC call with no client-side deadline. */
+  buildCallWithoutDeadline(request: ClientRequest, endpoints = this.endpoints): RpcCall {
     return { request, endpoints, timeoutMicros: NO_DEADLINE }
   }
 
-  /** Asks, and ends the command with what went wrong. */
-  *ask(request: ClientRequest): Generator<Effect, ApiResponse, Resumed> {
-    this.checkFormat()
-    return answered(yield* callOne(this.callOf(request)))
+  /** Sends a request and returns its response. Throws `ExitError` if it fails. */
+  *send(request: ClientRequest): Generator<CommandEffect, ApiResponse, EffectResult> {
+    this.checkClientConfig()
+    return unwrapReply(yield* callOne(this.buildCall(request)))
   }
 
-  /** Prints one answer in the wanted format; most have no table. */
-  print(response: ApiResponse, options: Partial<SimpleOptions> = {}): void {
+  /** Prints a response in the `--write-out` format. Most responses do not support `table`. */
+  print(response: ApiResponse, options: Partial<SimplePrintOptions> = {}): void {
     switch (this.format) {
       case 'simple':
-        return this.shell.out(responseSimple(response, { ...PLAIN, ...this.form, ...options }))
+        return this.shell.out(
+          formatResponseSimple(response, { ...DEFAULT_PRINT_OPTIONS, ...this.printContext, ...options }),
+        )
       case 'json':
         return this.shell.out(`${this.json(response)}\n`)
       case 'fields':
-        return this.shell.out(responseFields(response, this.form) ?? this.unsupported('fields'))
+        return this.shell.out(formatResponseFields(response, this.printContext) ?? this.unsupported('fields'))
       case 'table':
         this.unsupported('table')
     }
   }
 
   json(response: ApiResponse): GoJson {
-    return responseJson(response, this.form)
+    return formatResponseJson(response, this.printContext)
   }
 
-  table(heads: readonly string[], rows: readonly (readonly string[])[]): void {
-    this.shell.out(tableOf(heads, rows, this.shell.release))
+  printTable(headers: readonly string[], rows: readonly (readonly string[])[]): void {
+    this.shell.out(renderTable(headers, rows, this.shell.release))
   }
 
-  /** One row of values, in the wanted format. */
-  row(
-    format: Format,
+  /** Prints a single row of values in the given output format. */
+  printRow(
+    format: OutputFormat,
     columns: readonly string[],
     cells: readonly string[],
     json: () => GoJson,
@@ -147,7 +152,7 @@ export class Invocation {
       case 'simple':
         return this.shell.out(`${cells.join(', ')}\n`)
       case 'table':
-        return this.table(columns, [cells])
+        return this.printTable(columns, [cells])
       case 'json':
         return this.shell.out(`${json()}\n`)
       case 'fields':
@@ -155,7 +160,7 @@ export class Invocation {
     }
   }
 
-  unsupported(format: Format): never {
+  unsupported(format: OutputFormat): never {
     throw new ExitError(EXIT_BAD_FEATURE, `${format} not supported as output format`)
   }
 
@@ -164,20 +169,20 @@ export class Invocation {
   }
 }
 
-export function answered(reply: Reply): ApiResponse {
+export function unwrapReply(reply: RpcReply): ApiResponse {
   if (!reply.ok) throw new ExitError(1, reply.error)
   return reply.response
 }
 
-export function safe(value: bigint): number {
-  const most = BigInt(Number.MAX_SAFE_INTEGER)
-  return Number(value > most ? most : value < -most ? -most : value)
+export function clampToSafeInteger(value: bigint): number {
+  const max = BigInt(Number.MAX_SAFE_INTEGER)
+  return Number(value > max ? max : value < -max ? -max : value)
 }
 
-/** From 3.5 on the client wants the list that a quorum has, unless it is told otherwise. */
-const WANTS_QUORUM: ByRelease<boolean> = { '3.4': false, '3.5': true }
+/** Whether the member list request is linearizable by default, as it is since 3.5. */
+const LINEARIZABLE_MEMBER_LIST: ByRelease<boolean> = { '3.4': false, '3.5': true }
 
-export function memberListOf({ shell }: Invocation, serializable = false): ClientRequest {
-  const linearizable = !serializable && ofRelease(WANTS_QUORUM, shell.release)
+export function buildMemberListRequest({ shell }: Invocation, serializable = false): ClientRequest {
+  const linearizable = !serializable && valueForRelease(LINEARIZABLE_MEMBER_LIST, shell.release)
   return { verb: 'member-list', ...(linearizable ? { linearizable: true } : {}) }
 }

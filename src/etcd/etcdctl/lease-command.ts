@@ -1,9 +1,17 @@
-import { hexOf, id64, type Id64 } from '../../base/id64.ts'
+import { idToHex, id64, type Id64 } from '../../base/id64.ts'
 import type { CommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
-import { type Invocation, safe } from './invocation.ts'
+import { type Invocation, clampToSafeInteger } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import { callOne, EXIT_BAD_CONNECTION, EXIT_ERROR, ExitError, listen, open, type Program } from './program.ts'
+import {
+  callOne,
+  EXIT_BAD_CONNECTION,
+  EXIT_ERROR,
+  ExitError,
+  waitForEvent,
+  openStream,
+  type RunningCommand,
+} from './program.ts'
 
 const ONCE: FlagSpec = {
   name: 'once',
@@ -11,11 +19,11 @@ const ONCE: FlagSpec = {
   help: 'Resets the keep-alive time to its original value and exits immediately',
 }
 
-export const LEASE: CommandSpec = {
+export const LEASE_COMMAND: CommandSpec = {
   use: 'lease <subcommand>',
   short: 'Lease related commands',
   group: 'Key-value commands',
-  subs: [
+  subcommands: [
     { use: 'lease grant <ttl>', short: 'Creates leases', run: leaseGrant },
     {
       use: 'lease keep-alive [options] <leaseID>',
@@ -39,78 +47,82 @@ export const LEASE: CommandSpec = {
 
 const SECOND = 1_000_000
 
-function* leaseGrant(line: Invocation): Program {
-  const [text] = line.args
-  if (text === undefined || line.args.length > 1) line.badArgs('lease grant command needs TTL argument')
+function* leaseGrant(cmd: Invocation): RunningCommand {
+  const [text] = cmd.args
+  if (text === undefined || cmd.args.length > 1) cmd.badArgs('lease grant command needs TTL argument')
   const ttl = parseGoInt(text ?? '', 10)
-  if (typeof ttl !== 'bigint') return line.badArgs(`bad TTL (${ttl.error})`)
-  line.checkFormat()
-  const reply = yield* callOne(line.callOf({ verb: 'lease-grant', ttl: safe(ttl), id: '0' }))
+  if (typeof ttl !== 'bigint') return cmd.badArgs(`bad TTL (${ttl.error})`)
+  cmd.checkClientConfig()
+  const reply = yield* callOne(cmd.buildCall({ verb: 'lease-grant', ttl: clampToSafeInteger(ttl), id: '0' }))
   if (!reply.ok) throw new ExitError(EXIT_ERROR, `failed to grant lease (${reply.error})`)
-  line.print(reply.response)
+  cmd.print(reply.response)
   return 0
 }
 
-function* leaseRevoke(line: Invocation): Program {
-  if (line.args.length !== 1) line.badArgs('lease revoke command needs 1 argument')
-  const id = leaseOf(line)
-  line.checkFormat()
-  const reply = yield* callOne(line.callOf({ verb: 'lease-revoke', id: hexOf(id) }))
+function* leaseRevoke(cmd: Invocation): RunningCommand {
+  if (cmd.args.length !== 1) cmd.badArgs('lease revoke command needs 1 argument')
+  const id = parseLeaseIdArg(cmd)
+  cmd.checkClientConfig()
+  const reply = yield* callOne(cmd.buildCall({ verb: 'lease-revoke', id: idToHex(id) }))
   if (!reply.ok) throw new ExitError(EXIT_ERROR, `failed to revoke lease (${reply.error})`)
-  line.print(reply.response, { subject: id })
+  cmd.print(reply.response, { subject: id })
   return 0
 }
 
-function* leaseTimeToLive(line: Invocation): Program {
-  if (line.args.length !== 1) line.badArgs('lease timetolive command needs lease ID as argument')
-  const id = leaseOf(line)
-  const keys = line.on('keys')
-  line.checkFormat()
-  const reply = yield* callOne(line.patientCallOf({ verb: 'lease-timetolive', id: hexOf(id), keys }))
+function* leaseTimeToLive(cmd: Invocation): RunningCommand {
+  if (cmd.args.length !== 1) cmd.badArgs('lease timetolive command needs lease ID as argument')
+  const id = parseLeaseIdArg(cmd)
+  const keys = cmd.boolFlag('keys')
+  cmd.checkClientConfig()
+  const reply = yield* callOne(
+    cmd.buildCallWithoutDeadline({ verb: 'lease-timetolive', id: idToHex(id), keys }),
+  )
   if (!reply.ok) throw new ExitError(EXIT_BAD_CONNECTION, reply.error)
-  line.print(reply.response, { leaseKeys: keys })
+  cmd.print(reply.response, { leaseKeys: keys })
   return 0
 }
 
-function* leaseList(line: Invocation): Program {
-  line.checkFormat()
-  const reply = yield* callOne(line.patientCallOf({ verb: 'lease-list' }))
+function* leaseList(cmd: Invocation): RunningCommand {
+  cmd.checkClientConfig()
+  const reply = yield* callOne(cmd.buildCallWithoutDeadline({ verb: 'lease-list' }))
   if (!reply.ok) throw new ExitError(EXIT_BAD_CONNECTION, reply.error)
-  line.print(reply.response)
+  cmd.print(reply.response)
   return 0
 }
 
-function* leaseKeepAlive(line: Invocation): Program {
-  if (line.args.length !== 1) line.badArgs('lease keep-alive command needs lease ID as argument')
-  const id = leaseOf(line)
-  line.checkFormat()
-  if (line.on('once')) return yield* keepAliveOnce(line, id)
-  yield* open(line.callOf({ verb: 'lease-keep-alive', id: hexOf(id), once: false }))
-  // The client's library gives a lease up of which it does not hear in time.
-  let patience = line.micros('dial-timeout', '2s') + SECOND
+function* leaseKeepAlive(cmd: Invocation): RunningCommand {
+  if (cmd.args.length !== 1) cmd.badArgs('lease keep-alive command needs lease ID as argument')
+  const id = parseLeaseIdArg(cmd)
+  cmd.checkClientConfig()
+  if (cmd.boolFlag('once')) return yield* keepAliveOnce(cmd, id)
+  yield* openStream(cmd.buildCall({ verb: 'lease-keep-alive', id: idToHex(id), once: false }))
+  // clientv3 gives up on a lease if no keep-alive response arrives in time.
+  let timeout = cmd.durationFlag('dial-timeout', '2s') + SECOND
   for (;;) {
-    const heard = yield* listen(false, patience)
-    if (heard.kind !== 'item' || heard.response.kind !== 'lease-keep-alive' || heard.response.ttl <= 0) break
-    line.print(heard.response)
-    patience = heard.response.ttl * SECOND
+    const event = yield* waitForEvent(false, timeout)
+    if (event.kind !== 'item' || event.response.kind !== 'lease-keep-alive' || event.response.ttl <= 0) break
+    cmd.print(event.response)
+    timeout = event.response.ttl * SECOND
   }
-  // Only the simple printer says it.
-  if (line.format === 'simple') line.shell.out(`lease ${id} expired or revoked.\n`)
+  // Only the simple printer prints this message.
+  if (cmd.format === 'simple') cmd.shell.out(`lease ${id} expired or revoked.\n`)
   return 0
 }
 
-function* keepAliveOnce(line: Invocation, id: Id64): Program {
-  const reply = yield* callOne(line.patientCallOf({ verb: 'lease-keep-alive', id: hexOf(id), once: true }))
+function* keepAliveOnce(cmd: Invocation, id: Id64): RunningCommand {
+  const reply = yield* callOne(
+    cmd.buildCallWithoutDeadline({ verb: 'lease-keep-alive', id: idToHex(id), once: true }),
+  )
   if (!reply.ok) throw new ExitError(EXIT_BAD_CONNECTION, reply.error)
   if (reply.response.kind === 'lease-keep-alive' && reply.response.ttl <= 0) {
     throw new ExitError(EXIT_BAD_CONNECTION, 'etcdserver: requested lease not found')
   }
-  line.print(reply.response)
+  cmd.print(reply.response)
   return 0
 }
 
-function leaseOf(line: Invocation): Id64 {
-  const id = parseGoInt(line.args[0] ?? '', 16)
-  if (typeof id !== 'bigint') return line.badArgs(`bad lease ID arg (${id.error}), expecting ID in Hex`)
+function parseLeaseIdArg(cmd: Invocation): Id64 {
+  const id = parseGoInt(cmd.args[0] ?? '', 16)
+  if (typeof id !== 'bigint') return cmd.badArgs(`bad lease ID arg (${id.error}), expecting ID in Hex`)
   return id64(id)
 }

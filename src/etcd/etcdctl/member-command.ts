@@ -1,33 +1,33 @@
-import { hexOf, id64 } from '../../base/id64.ts'
-import { factsOf } from '../../model/releases/releases.ts'
+import { idToHex, id64 } from '../../base/id64.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
-import { memberListOf, type Invocation } from './invocation.ts'
-import { badPeerUrls } from './peer-urls.ts'
+import { buildMemberListRequest, type Invocation } from './invocation.ts'
+import { validatePeerUrls } from './peer-urls.ts'
 import type { FlagSpec } from './pflag.ts'
-import { memberCells } from './print-simple.ts'
+import { memberTableCells } from './print-simple.ts'
 import {
   EXIT_BAD_FEATURE,
   EXIT_ERROR,
   ExitError,
-  type Effect,
-  type Program,
-  type Resumed,
-  Panic,
+  type CommandEffect,
+  type RunningCommand,
+  type EffectResult,
+  PanicError,
 } from './program.ts'
 
 const PEER_URLS: FlagSpec = {
   name: 'peer-urls',
   type: 'text',
-  zero: '""',
+  defaultValue: '""',
   help: 'comma separated peer URLs for the new member.',
 }
 
-export const MEMBER: CommandSpec = {
+export const MEMBER_COMMAND: CommandSpec = {
   use: 'member <subcommand>',
   short: 'Membership related commands',
   group: 'Cluster maintenance commands',
-  subs: [
+  subcommands: [
     {
       use: 'member add <memberName> [options]',
       short: 'Adds a member into the cluster',
@@ -45,7 +45,7 @@ export const MEMBER: CommandSpec = {
         {
           name: 'consistency',
           type: 'text',
-          zero: '"l"',
+          defaultValue: '"l"',
           help: 'Linearizable(l) or Serializable(s)',
           since: '3.6',
         },
@@ -72,70 +72,70 @@ export const MEMBER: CommandSpec = {
   ],
 }
 
-function* memberAdd(line: Invocation): Program {
-  const [name, extra] = line.args
-  if (name === undefined) return line.badArgs('member name not provided')
+function* memberAdd(cmd: Invocation): RunningCommand {
+  const [name, extra] = cmd.args
+  if (name === undefined) return cmd.badArgs('member name not provided')
   if (extra !== undefined) {
-    const ev = line.args.length === 2 && extra.includes('://') ? `, did you mean --peer-urls=${extra}` : ''
-    return line.badArgs(`too many arguments${ev}`)
+    const ev = cmd.args.length === 2 && extra.includes('://') ? `, did you mean --peer-urls=${extra}` : ''
+    return cmd.badArgs(`too many arguments${ev}`)
   }
-  const peerURLs = yield* peerUrlsOf(line)
-  const response = yield* line.ask({ verb: 'member-add', name, peerURLs, learner: line.on('learner') })
-  line.print(response, { subject: name })
+  const peerURLs = yield* parsePeerUrlsFlag(cmd)
+  const response = yield* cmd.send({ verb: 'member-add', name, peerURLs, learner: cmd.boolFlag('learner') })
+  cmd.print(response, { subject: name })
   return 0
 }
 
-function* memberRemove(line: Invocation): Program {
-  const id = memberOf(line)
-  line.print(yield* line.ask({ verb: 'member-remove', id }), { subject: id })
+function* memberRemove(cmd: Invocation): RunningCommand {
+  const id = parseMemberIdArg(cmd)
+  cmd.print(yield* cmd.send({ verb: 'member-remove', id }), { subject: id })
   return 0
 }
 
-function* memberUpdate(line: Invocation): Program {
-  const id = memberOf(line)
-  const peerURLs = yield* peerUrlsOf(line)
-  line.print(yield* line.ask({ verb: 'member-update', id, peerURLs }), { subject: id })
+function* memberUpdate(cmd: Invocation): RunningCommand {
+  const id = parseMemberIdArg(cmd)
+  const peerURLs = yield* parsePeerUrlsFlag(cmd)
+  cmd.print(yield* cmd.send({ verb: 'member-update', id, peerURLs }), { subject: id })
   return 0
 }
 
-function* memberPromote(line: Invocation): Program {
-  const id = memberOf(line)
-  const response = yield* line.ask({ verb: 'member-promote', id })
-  if (line.format !== 'simple' && factsOf(line.shell.release).has('panics-at-promotion'))
-    throw new Panic('runtime error: invalid memory address or nil pointer dereference')
-  line.print(response, { subject: id })
+function* memberPromote(cmd: Invocation): RunningCommand {
+  const id = parseMemberIdArg(cmd)
+  const response = yield* cmd.send({ verb: 'member-promote', id })
+  if (cmd.format !== 'simple' && getReleaseBehavior(cmd.shell.release).has('panics-at-promotion'))
+    throw new PanicError('runtime error: invalid memory address or nil pointer dereference')
+  cmd.print(response, { subject: id })
   return 0
 }
 
 const COLUMNS = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER']
 
-function* memberList(line: Invocation): Program {
-  const consistency = line.flags.get('consistency') ?? 'l'
+function* memberList(cmd: Invocation): RunningCommand {
+  const consistency = cmd.flags.get('consistency') ?? 'l'
   if (consistency !== 'l' && consistency !== 's') {
-    // etcdctl names the flag of `get`, which nobody has given.
+    // etcdctl mistakenly reports the value of `get`'s consistency flag, which is still its default.
     throw new ExitError(EXIT_BAD_FEATURE, 'unknown consistency flag "l"')
   }
-  const response = yield* line.ask(memberListOf(line, consistency === 's'))
-  if (line.format === 'table' && response.kind === 'member-list') {
-    line.table(COLUMNS, response.members.map(memberCells))
-  } else line.print(response)
+  const response = yield* cmd.send(buildMemberListRequest(cmd, consistency === 's'))
+  if (cmd.format === 'table' && response.kind === 'member-list') {
+    cmd.printTable(COLUMNS, response.members.map(memberTableCells))
+  } else cmd.print(response)
   return 0
 }
 
-function memberOf(line: Invocation): string {
-  const [text] = line.args
-  if (text === undefined || line.args.length > 1) return line.badArgs('member ID is not provided')
+function parseMemberIdArg(cmd: Invocation): string {
+  const [text] = cmd.args
+  if (text === undefined || cmd.args.length > 1) return cmd.badArgs('member ID is not provided')
   const id = parseGoInt(text, 16, 'ParseUint')
-  if (typeof id !== 'bigint') return line.badArgs(`bad member ID arg (${id.error}), expecting ID in Hex`)
-  return hexOf(id64(id))
+  if (typeof id !== 'bigint') return cmd.badArgs(`bad member ID arg (${id.error}), expecting ID in Hex`)
+  return idToHex(id64(id))
 }
 
-function* peerUrlsOf(line: Invocation): Generator<Effect, readonly string[], Resumed> {
-  const text = line.text('peer-urls')
-  if (text === '') return line.badArgs('member peer urls not provided')
-  yield* line.connect()
+function* parsePeerUrlsFlag(cmd: Invocation): Generator<CommandEffect, readonly string[], EffectResult> {
+  const text = cmd.stringFlag('peer-urls')
+  if (text === '') return cmd.badArgs('member peer urls not provided')
+  yield* cmd.connect()
   const urls = text.split(',')
-  const problem = badPeerUrls(urls)
+  const problem = validatePeerUrls(urls)
   if (problem !== null) throw new ExitError(EXIT_ERROR, problem)
   return urls
 }

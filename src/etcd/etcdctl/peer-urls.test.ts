@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { badPeerUrls } from './peer-urls.ts'
+import { validatePeerUrls } from './peer-urls.ts'
 
-// As etcdctl 3.4.23 answers `member add n4 --peer-urls=…`.
+// The expected errors are those of `member add n4 --peer-urls=…` in etcdctl 3.4.23.
 test.each([
   ['http://10.0.0.4:2380', null],
   ['10.0.0.4:2380', 'parse "10.0.0.4:2380": first path segment in URL cannot contain colon'],
@@ -13,6 +13,6 @@ test.each([
   ['ftp://a:1', 'URL scheme must be http, https, unix, or unixs: ftp://a:1'],
   ['http://a', 'URL address does not have the form "host:port": http://a'],
   ['http://a:x', 'parse "http://a:x": invalid port ":x" after host'],
-])('a member at %s', (url, refusal) => {
-  expect(badPeerUrls([url])).toBe(refusal)
+])('validates the peer URL %s as etcdctl does', (url, error) => {
+  expect(validatePeerUrls([url])).toBe(error)
 })

@@ -1,35 +1,44 @@
 import { parseGoDuration } from '../../base/go-duration.ts'
 import { parseGoInt } from './go-int.ts'
-import { quotedText } from '../../base/go-quoted.ts'
-import type { Lifetime } from '../../model/releases/releases.ts'
+import { goQuote } from '../../base/go-quote.ts'
+import type { VersionRange } from '../../model/releases/releases.ts'
 
-/** A flag as spf13/pflag has it. */
-export interface FlagSpec extends Lifetime {
+/** The definition of a command-line flag, modeled on spf13/pflag. */
+export interface FlagSpec extends VersionRange {
   readonly name: string
   readonly short?: string
   readonly type: 'text' | 'list' | 'truth' | 'int' | 'uint' | 'duration'
-  /** As the help prints the default; a truth's is always false unless it says `true`. */
-  readonly zero?: string
+  /** The default value as the help prints it. A boolean flag defaults to false unless this is `true`. */
+  readonly defaultValue?: string
   readonly help: string
-  /** The command does nothing without it. */
+  /** If set, the command fails without this flag. */
   readonly required?: true
 }
 
-/** Values that were given, by flag name. */
-export type Flags = ReadonlyMap<string, string>
+/** The values of the flags given on the command line, by flag name. */
+export type FlagValues = ReadonlyMap<string, string>
 
 export type ParsedFlags =
-  | { readonly ok: true; readonly args: readonly string[]; readonly flags: Flags; readonly dash: number }
+  | {
+      readonly ok: true
+      readonly args: readonly string[]
+      readonly flags: FlagValues
+      readonly argsLenAtDash: number
+    }
   | { readonly ok: false; readonly error: string }
 
-/** Flags and arguments may be mixed; all after `--` are arguments, of which `dash` came before it (-1: no `--`). */
+/**
+ * Parses a command line like pflag. Flags and arguments may be mixed, and everything after `--` is an argument.
+ * `argsLenAtDash` is the number of arguments before `--`, or -1 if there is none.
+ */
 export function parseFlags(argv: readonly string[], specs: readonly FlagSpec[]): ParsedFlags {
   const args: string[] = []
   const flags = new Map<string, string>()
-  const refuse = (error: string): ParsedFlags => ({ ok: false, error })
+  const fail = (error: string): ParsedFlags => ({ ok: false, error })
   for (let i = 0; i < argv.length; i++) {
     const word = argv[i] ?? ''
-    if (word === '--') return { ok: true, args: [...args, ...argv.slice(i + 1)], flags, dash: args.length }
+    if (word === '--')
+      return { ok: true, args: [...args, ...argv.slice(i + 1)], flags, argsLenAtDash: args.length }
     if (!word.startsWith('-') || word === '-') {
       args.push(word)
       continue
@@ -37,62 +46,61 @@ export function parseFlags(argv: readonly string[], specs: readonly FlagSpec[]):
     if (word.startsWith('--')) {
       const equals = word.indexOf('=')
       const name = word.slice(2, equals < 0 ? undefined : equals)
-      if (name === '' || name.startsWith('-')) return refuse(`bad flag syntax: ${word}`)
+      if (name === '' || name.startsWith('-')) return fail(`bad flag syntax: ${word}`)
       const spec = specs.find((flag) => flag.name === name)
-      if (spec === undefined) return refuse(name === 'help' ? HELP_ASKED : `unknown flag: --${name}`)
+      if (spec === undefined) return fail(name === 'help' ? HELP_REQUESTED : `unknown flag: --${name}`)
       let value = equals < 0 ? null : word.slice(equals + 1)
       if (value === null && spec.type === 'truth') value = 'true'
       else if (value === null) {
-        if (i + 1 >= argv.length) return refuse(`flag needs an argument: --${name}`)
+        if (i + 1 >= argv.length) return fail(`flag needs an argument: --${name}`)
         value = argv[++i] ?? ''
       }
-      const problem = badValue(spec, value)
+      const problem = validateFlagValue(spec, value)
       if (problem !== null)
-        return refuse(`invalid argument ${quotedText(value)} for "${flagName(spec)}" flag: ${problem}`)
+        return fail(`invalid argument ${goQuote(value)} for "${flagName(spec)}" flag: ${problem}`)
       flags.set(name, value)
       continue
     }
-    const problem = shorthands(word, argv[i + 1], specs, flags)
-    if (typeof problem === 'string') return refuse(problem)
-    if (problem.tookNext) i++
+    const problem = parseShorthands(word, argv[i + 1], specs, flags)
+    if (typeof problem === 'string') return fail(problem)
+    if (problem.consumedNext) i++
   }
-  return { ok: true, args, flags, dash: -1 }
+  return { ok: true, args, flags, argsLenAtDash: -1 }
 }
 
-/** What `parseFlags` refuses with when `--help` or `-h` was given. */
-export const HELP_ASKED = 'pflag: help requested'
+/** The error that `parseFlags` returns for `--help` or `-h`. */
+export const HELP_REQUESTED = 'pflag: help requested'
 
-/** `-w json`, `-wjson`, `-w=json`, and several truths in one word. */
-function shorthands(
+/** Parses a shorthand flag argument: `-w json`, `-wjson`, `-w=json`, or several boolean flags combined. */
+function parseShorthands(
   word: string,
   next: string | undefined,
   specs: readonly FlagSpec[],
   flags: Map<string, string>,
-): string | { readonly tookNext: boolean } {
+): string | { readonly consumedNext: boolean } {
   let rest = word.slice(1)
   while (rest !== '') {
     const letter = rest.charAt(0)
     const spec = specs.find((flag) => flag.short === letter)
     if (spec === undefined) {
-      return letter === 'h' ? HELP_ASKED : `unknown shorthand flag: ${singleQuoted(letter)} in ${word}`
+      return letter === 'h' ? HELP_REQUESTED : `unknown shorthand flag: ${singleQuoted(letter)} in ${word}`
     }
     let value: string
-    let tookNext = false
+    let consumedNext = false
     if (rest.charAt(1) === '=' && rest.length > 2) value = rest.slice(2)
     else if (spec.type === 'truth') value = 'true'
     else if (rest.length > 1) value = rest.slice(1)
     else if (next !== undefined) {
       value = next
-      tookNext = true
+      consumedNext = true
     } else return `flag needs an argument: ${singleQuoted(letter)} in ${word}`
-    const problem = badValue(spec, value)
-    if (problem !== null)
-      return `invalid argument ${quotedText(value)} for "${flagName(spec)}" flag: ${problem}`
+    const problem = validateFlagValue(spec, value)
+    if (problem !== null) return `invalid argument ${goQuote(value)} for "${flagName(spec)}" flag: ${problem}`
     flags.set(spec.name, value)
-    if (spec.type !== 'truth' || rest.charAt(1) === '=') return { tookNext }
+    if (spec.type !== 'truth' || rest.charAt(1) === '=') return { consumedNext }
     rest = rest.slice(1)
   }
-  return { tookNext: false }
+  return { consumedNext: false }
 }
 
 function singleQuoted(letter: string): string {
@@ -103,22 +111,22 @@ function flagName({ name, short }: FlagSpec): string {
   return short === undefined ? `--${name}` : `-${short}, --${name}`
 }
 
-const TRUTHS = ['1', 't', 'T', 'true', 'TRUE', 'True']
-const LIES = ['0', 'f', 'F', 'false', 'FALSE', 'False']
+const TRUE_VALUES = ['1', 't', 'T', 'true', 'TRUE', 'True']
+const FALSE_VALUES = ['0', 'f', 'F', 'false', 'FALSE', 'False']
 
-export function isTrue(flags: Flags, name: string): boolean {
-  return TRUTHS.includes(flags.get(name) ?? '')
+export function isFlagTrue(flags: FlagValues, name: string): boolean {
+  return TRUE_VALUES.includes(flags.get(name) ?? '')
 }
 
-/** Why the flag does not take the value; null when it does. */
-export function badValue(spec: FlagSpec, value: string): string | null {
+/** Returns pflag's error if the value is invalid for the flag's type, or null if it is valid. */
+export function validateFlagValue(spec: FlagSpec, value: string): string | null {
   switch (spec.type) {
     case 'text':
     case 'list':
       return null
     case 'truth':
-      if (TRUTHS.includes(value) || LIES.includes(value)) return null
-      return `strconv.ParseBool: parsing ${quotedText(value)}: invalid syntax`
+      if (TRUE_VALUES.includes(value) || FALSE_VALUES.includes(value)) return null
+      return `strconv.ParseBool: parsing ${goQuote(value)}: invalid syntax`
     case 'int':
     case 'uint': {
       const number = parseGoInt(value, 0, spec.type === 'int' ? 'ParseInt' : 'ParseUint')

@@ -1,123 +1,134 @@
-import { quoted, quotedText } from '../../base/go-quoted.ts'
-import { decimalOf, hexOf, type Id64 } from '../../base/id64.ts'
+import { goQuoteBytes, goQuote } from '../../base/go-quote.ts'
+import { idToDecimal, idToHex, type Id64 } from '../../base/id64.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { ApiResponse, HashResponse, ResponseHeader, StatusResponse } from '../../model/pb/rpcpb.ts'
-import { ofRelease, type ByRelease, factsOf } from '../../model/releases/releases.ts'
-import { signedDecimal } from './go-int.ts'
-import type { PrintForm } from './print-form.ts'
+import { valueForRelease, type ByRelease, getReleaseBehavior } from '../../model/releases/releases.ts'
+import { formatInt64 } from './go-int.ts'
+import type { PrintContext } from './print-context.ts'
 
-/** From 3.6 on `--hex` holds for ids, too, and a revision of 0 is none. */
-const NEW_FIELDS: ByRelease<boolean> = { '3.4': false, '3.6': true }
+/**
+ * Whether a release uses the `-w fields` format of 3.6, where `--hex` also applies to IDs and a revision of 0 is
+ * omitted.
+ */
+const USES_3_6_FIELDS: ByRelease<boolean> = { '3.4': false, '3.6': true }
 
-/** Of a member or the cluster. */
-function idText(id: Id64, { release, hex }: PrintForm): string {
-  return hex && ofRelease(NEW_FIELDS, release) ? hexOf(id) : decimalOf(id)
+/** Formats a member or cluster ID. */
+function formatId(id: Id64, { release, hex }: PrintContext): string {
+  return hex && valueForRelease(USES_3_6_FIELDS, release) ? idToHex(id) : idToDecimal(id)
 }
 
-function leaseText(id: Id64, { release, hex }: PrintForm): string {
-  return hex && ofRelease(NEW_FIELDS, release) ? id : signedDecimal(id)
+function formatLeaseId(id: Id64, { release, hex }: PrintContext): string {
+  return hex && valueForRelease(USES_3_6_FIELDS, release) ? id : formatInt64(id)
 }
 
-/** etcdctl's `-w fields`: one `"Name" : value` a line; the endpoint commands have lists of their own. */
-export function responseFields(response: ApiResponse, form: PrintForm): string | null {
+/**
+ * Formats a response for `-w fields`, one `"Name" : value` per line, or returns null if that is unsupported. The
+ * endpoint commands have their own formatters.
+ */
+export function formatResponseFields(response: ApiResponse, context: PrintContext): string | null {
   switch (response.kind) {
     case 'put':
       return (
-        header(response.header, form) +
-        (response.prevKv === null ? '' : kvFields('Prev', response.prevKv, form))
+        header(response.header, context) +
+        (response.prevKv === null ? '' : kvFields('Prev', response.prevKv, context))
       )
     case 'range':
       return [
-        header(response.header, form),
-        ...response.kvs.map((kv) => kvFields('', kv, form)),
-        field('More', response.more),
-        field('Count', response.count),
+        header(response.header, context),
+        ...response.kvs.map((kv) => kvFields('', kv, context)),
+        formatField('More', response.more),
+        formatField('Count', response.count),
       ].join('')
     case 'delete-range':
       return [
-        header(response.header, form),
-        field('Deleted', response.deleted),
-        ...response.prevKvs.map((kv) => kvFields('Prev', kv, form)),
+        header(response.header, context),
+        formatField('Deleted', response.deleted),
+        ...response.prevKvs.map((kv) => kvFields('Prev', kv, context)),
       ].join('')
     case 'txn':
       return [
-        header(response.header, form),
-        field('Succeeded', response.succeeded),
+        header(response.header, context),
+        formatField('Succeeded', response.succeeded),
         ...response.responses.map((op) =>
-          op.kind === 'txn' ? '"Unknown" : "unexpected response"\n' : (responseFields(op, form) ?? ''),
+          op.kind === 'txn'
+            ? '"Unknown" : "unexpected response"\n'
+            : (formatResponseFields(op, context) ?? ''),
         ),
       ].join('')
     case 'watch':
       return [
-        header(response.header, form),
+        header(response.header, context),
         ...response.events.map(
           ({ type, kv, prevKv }) =>
-            field('Type', type) +
-            (prevKv === null ? '' : kvFields('Prev', prevKv, form)) +
-            kvFields('', kv, form),
+            formatField('Type', type) +
+            (prevKv === null ? '' : kvFields('Prev', prevKv, context)) +
+            kvFields('', kv, context),
         ),
       ].join('')
     case 'lease-grant':
     case 'lease-keep-alive':
       return (
-        header(response.header, form) + field('ID', leaseText(response.id, form)) + field('TTL', response.ttl)
+        header(response.header, context) +
+        formatField('ID', formatLeaseId(response.id, context)) +
+        formatField('TTL', response.ttl)
       )
     case 'lease-timetolive':
       return [
-        header(response.header, form),
-        field('ID', leaseText(response.id, form)),
-        field('TTL', response.ttl),
-        field('GrantedTTL', response.grantedTtl),
-        ...response.keys.map((key) => field('Key', quoted(key))),
+        header(response.header, context),
+        formatField('ID', formatLeaseId(response.id, context)),
+        formatField('TTL', response.ttl),
+        formatField('GrantedTTL', response.grantedTtl),
+        ...response.keys.map((key) => formatField('Key', goQuoteBytes(key))),
       ].join('')
     case 'lease-list':
       return (
-        header(response.header, form) + response.leases.map((id) => field('ID', leaseText(id, form))).join('')
+        header(response.header, context) +
+        response.leases.map((id) => formatField('ID', formatLeaseId(id, context))).join('')
       )
     case 'member-list':
       return [
-        header(response.header, form),
+        header(response.header, context),
         ...response.members.map(({ id, name, peerURLs, clientURLs, isLearner }) =>
           [
-            field('ID', idText(id, form)),
-            field('Name', quotedText(name)),
-            ...peerURLs.map((url) => field('PeerURL', quotedText(url))),
-            ...clientURLs.map((url) => field('ClientURL', quotedText(url))),
-            field('IsLearner', isLearner),
+            formatField('ID', formatId(id, context)),
+            formatField('Name', goQuote(name)),
+            ...peerURLs.map((url) => formatField('PeerURL', goQuote(url))),
+            ...clientURLs.map((url) => formatField('ClientURL', goQuote(url))),
+            formatField('IsLearner', isLearner),
             '\n',
           ].join(''),
         ),
       ].join('')
     case 'alarm':
       return [
-        header(response.header, form),
+        header(response.header, context),
         ...response.alarms.map(
           ({ memberId, alarm }) =>
-            `${field('MemberID', idText(memberId, form))}${field('AlarmType', alarm)}\n`,
+            `${formatField('MemberID', formatId(memberId, context))}${formatField('AlarmType', alarm)}\n`,
         ),
       ].join('')
     case 'status':
-      return statusFields(response, '', form)
+      return formatStatusFields(response, '', context)
     case 'hash-kv':
     case 'compaction':
     case 'lease-revoke':
     case 'defragment':
     case 'move-leader':
     case 'auth-changed':
-      return header(response.header, form)
+      return header(response.header, context)
     case 'role-list':
-      return `${header(response.header, form)}"Roles" :${response.roles.map((name) => ` ${quotedText(name)}`).join('')}\n`
+      return `${header(response.header, context)}"Roles" :${response.roles.map((name) => ` ${goQuote(name)}`).join('')}\n`
     case 'role-get':
       return [
-        header(response.header, form),
+        header(response.header, context),
         ...response.permissions.map(
           ({ permType, key, rangeEnd }) =>
-            field('PermType', ` ${permType}`) +
-            field('Key', quoted(key)) +
-            field('RangeEnd', quoted(rangeEnd)),
+            formatField('PermType', ` ${permType}`) +
+            formatField('Key', goQuoteBytes(key)) +
+            formatField('RangeEnd', goQuoteBytes(rangeEnd)),
         ),
       ].join('')
-    // etcdctl has no list of fields for these.
+    // etcdctl has no `fields` output for these responses.
     case 'auth-status':
     case 'authenticate':
     case 'user-list':
@@ -132,57 +143,61 @@ export function responseFields(response: ApiResponse, form: PrintForm): string |
   }
 }
 
-export function field(name: string, value: string | number | boolean): string {
+export function formatField(name: string, value: string | number | boolean): string {
   return `"${name}" : ${value}\n`
 }
 
-function header({ clusterId, memberId, revision, raftTerm }: ResponseHeader, form: PrintForm): string {
+function header({ clusterId, memberId, revision, raftTerm }: ResponseHeader, context: PrintContext): string {
   return [
-    field('ClusterID', idText(clusterId, form)),
-    field('MemberID', idText(memberId, form)),
-    revision === 0 && ofRelease(NEW_FIELDS, form.release) ? '' : field('Revision', revision),
-    field('RaftTerm', raftTerm),
+    formatField('ClusterID', formatId(clusterId, context)),
+    formatField('MemberID', formatId(memberId, context)),
+    revision === 0 && valueForRelease(USES_3_6_FIELDS, context.release)
+      ? ''
+      : formatField('Revision', revision),
+    formatField('RaftTerm', raftTerm),
   ].join('')
 }
 
-/** Of an endpoint; newer ones say more of the disk, and whether a downgrade is under way. */
-export function statusFields(status: StatusResponse, endpoint: string, form: PrintForm): string {
-  const isNew = ofRelease(NEW_FIELDS, form.release)
+/** Formats an endpoint's status for `-w fields`. Since 3.6 it includes more storage details and the downgrade state. */
+export function formatStatusFields(status: StatusResponse, endpoint: string, context: PrintContext): string {
+  const isNew = valueForRelease(USES_3_6_FIELDS, context.release)
   const { storageVersion, dbSizeInUse, dbSizeQuota, downgrade } = status
   return [
-    header(status.header, form),
-    field('Version', quotedText(status.version)),
-    isNew ? field('StorageVersion', quotedText(storageVersion)) : '',
-    field('DBSize', status.dbSize),
-    isNew ? field('DBSizeInUse', dbSizeInUse) + field('DBSizeQuota', dbSizeQuota) : '',
-    field('Leader', decimalOf(status.leader)),
-    field('IsLearner', status.isLearner),
-    field('RaftIndex', status.raftIndex),
-    factsOf(form.release).has('tells-term-twice') ? field('RaftTerm', status.raftTerm) : '',
-    field('RaftAppliedIndex', status.raftAppliedIndex),
-    field('Errors', `[${status.errors.join(' ')}]`),
-    field('Endpoint', quotedText(endpoint)),
-    isNew ? field('DowngradeTargetVersion', quotedText(downgrade?.targetVersion ?? '')) : '',
-    isNew ? field('DowngradeEnabled', downgrade?.enabled ?? false) : '',
+    header(status.header, context),
+    formatField('Version', goQuote(status.version)),
+    isNew ? formatField('StorageVersion', goQuote(storageVersion)) : '',
+    formatField('DBSize', status.dbSize),
+    isNew ? formatField('DBSizeInUse', dbSizeInUse) + formatField('DBSizeQuota', dbSizeQuota) : '',
+    formatField('Leader', idToDecimal(status.leader)),
+    formatField('IsLearner', status.isLearner),
+    formatField('RaftIndex', status.raftIndex),
+    getReleaseBehavior(context.release).has('tells-term-twice')
+      ? formatField('RaftTerm', status.raftTerm)
+      : '',
+    formatField('RaftAppliedIndex', status.raftAppliedIndex),
+    formatField('Errors', `[${status.errors.join(' ')}]`),
+    formatField('Endpoint', goQuote(endpoint)),
+    isNew ? formatField('DowngradeTargetVersion', goQuote(downgrade?.targetVersion ?? '')) : '',
+    isNew ? formatField('DowngradeEnabled', downgrade?.enabled ?? false) : '',
   ].join('')
 }
 
-export function hashFields(hash: HashResponse, endpoint: string, form: PrintForm): string {
+export function formatHashFields(hash: HashResponse, endpoint: string, context: PrintContext): string {
   return [
-    header(hash.header, form),
-    field('Endpoint', quotedText(endpoint)),
-    field('Hash', hash.hash),
-    ofRelease(NEW_FIELDS, form.release) ? field('HashRevision', hash.hashRevision) : '',
+    header(hash.header, context),
+    formatField('Endpoint', goQuote(endpoint)),
+    formatField('Hash', hash.hash),
+    valueForRelease(USES_3_6_FIELDS, context.release) ? formatField('HashRevision', hash.hashRevision) : '',
   ].join('')
 }
 
-function kvFields(prefix: string, kv: KeyValue, form: PrintForm): string {
+function kvFields(prefix: string, kv: KeyValue, context: PrintContext): string {
   return [
-    field(`${prefix}Key`, quoted(kv.key)),
-    field(`${prefix}CreateRevision`, kv.createRevision),
-    field(`${prefix}ModRevision`, kv.modRevision),
-    field(`${prefix}Version`, kv.version),
-    field(`${prefix}Value`, quoted(kv.value)),
-    field(`${prefix}Lease`, leaseText(kv.lease, form)),
+    formatField(`${prefix}Key`, goQuoteBytes(kv.key)),
+    formatField(`${prefix}CreateRevision`, kv.createRevision),
+    formatField(`${prefix}ModRevision`, kv.modRevision),
+    formatField(`${prefix}Version`, kv.version),
+    formatField(`${prefix}Value`, goQuoteBytes(kv.value)),
+    formatField(`${prefix}Lease`, formatLeaseId(kv.lease, context)),
   ].join('')
 }

@@ -1,5 +1,5 @@
 import { assertNever } from '../../base/assert.ts'
-import { hexOf, ID_NONE } from '../../base/id64.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
 import { type Permission, PERMISSION_TYPES } from '../../model/pb/authpb.ts'
 import { ALARM_TYPES } from '../../model/pb/etcdserverpb.ts'
 import type { Member } from '../../model/pb/membership.ts'
@@ -13,27 +13,27 @@ import type {
   StatusResponse,
   WatchResponse,
 } from '../../model/pb/rpcpb.ts'
-import { ofRelease, type ByRelease } from '../../model/releases/releases.ts'
+import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import {
   JSON_NULL,
   jsonBytes,
-  jsonId,
-  jsonLease,
-  jsonList,
+  jsonUint64,
+  jsonInt64,
+  jsonArray,
   jsonNumber,
   jsonObject,
-  jsonText,
-  jsonTruth,
+  jsonString,
+  jsonBool,
   omitFalse,
-  omitNoBytes,
-  omitNone,
-  omitNoText,
+  omitEmptyBytes,
+  omitEmptyArray,
+  omitEmptyString,
   omitZero,
   type GoJson,
 } from './go-json.ts'
-import type { PrintForm } from './print-form.ts'
+import type { PrintContext } from './print-context.ts'
 
-/** How a transaction's answer calls those to its operations. */
+/** The JSON field names of the per-operation responses inside a txn response, by release. */
 const OP_NAMES: ByRelease<Readonly<Record<OpResponse['kind'], string>>> = {
   '3.4': {
     put: 'ResponsePut',
@@ -49,16 +49,18 @@ const OP_NAMES: ByRelease<Readonly<Record<OpResponse['kind'], string>>> = {
   },
 }
 
-/** One answer on one line, as etcdctl's JSON printer; the endpoint commands have lists of their own. */
-export function responseJson(response: ApiResponse, form: PrintForm): GoJson {
+/**
+ * Formats a response as one line of JSON, like etcdctl's JSON printer. The endpoint commands have their own formatters.
+ */
+export function formatResponseJson(response: ApiResponse, context: PrintContext): GoJson {
   switch (response.kind) {
     case 'put':
     case 'range':
     case 'delete-range':
     case 'txn':
-      return opJson(response, form)
+      return opJson(response, context)
     case 'watch':
-      return watchJson(response, form)
+      return watchJson(response, context)
     case 'status':
       return statusJson(response)
     case 'member-add':
@@ -66,7 +68,7 @@ export function responseJson(response: ApiResponse, form: PrintForm): GoJson {
     case 'member-update':
     case 'member-promote':
     case 'member-list':
-      return membersJson(response, form)
+      return membersJson(response, context)
     case 'compaction':
     case 'lease-revoke':
     case 'defragment':
@@ -76,28 +78,28 @@ export function responseJson(response: ApiResponse, form: PrintForm): GoJson {
     case 'lease-grant':
       return jsonObject([
         ...headerFields(response.header),
-        ['ID', jsonLease(response.id)],
+        ['ID', jsonInt64(response.id)],
         ['TTL', jsonNumber(response.ttl)],
-        ['Error', jsonText('')],
+        ['Error', jsonString('')],
       ])
     case 'lease-keep-alive':
       return jsonObject([
         ...headerFields(response.header),
-        ['ID', jsonLease(response.id)],
+        ['ID', jsonInt64(response.id)],
         ['TTL', jsonNumber(response.ttl)],
       ])
     case 'lease-timetolive':
       return jsonObject([
         ...headerFields(response.header),
-        ['id', jsonLease(response.id)],
+        ['id', jsonInt64(response.id)],
         ['ttl', jsonNumber(response.ttl)],
         ['granted-ttl', jsonNumber(response.grantedTtl)],
-        ['keys', response.keys.length === 0 ? JSON_NULL : jsonList(response.keys.map(jsonBytes))],
+        ['keys', response.keys.length === 0 ? JSON_NULL : jsonArray(response.keys.map(jsonBytes))],
       ])
     case 'lease-list':
       return jsonObject([
         ...headerFields(response.header),
-        ['leases', jsonList(response.leases.map((id) => jsonObject([['id', jsonLease(id)]])))],
+        ['leases', jsonArray(response.leases.map((id) => jsonObject([['id', jsonInt64(id)]])))],
       ])
     case 'hash-kv':
       return jsonObject([
@@ -111,10 +113,10 @@ export function responseJson(response: ApiResponse, form: PrintForm): GoJson {
         ['header', response.header.clusterId === ID_NONE ? null : headerJson(response.header)],
         [
           'alarms',
-          omitNone(
+          omitEmptyArray(
             response.alarms.map(({ memberId, alarm }) =>
               jsonObject([
-                ['memberID', memberId === ID_NONE ? null : jsonId(memberId)],
+                ['memberID', memberId === ID_NONE ? null : jsonUint64(memberId)],
                 ['alarm', omitZero(ALARM_TYPES.indexOf(alarm))],
               ]),
             ),
@@ -124,23 +126,23 @@ export function responseJson(response: ApiResponse, form: PrintForm): GoJson {
     case 'authenticate':
       return jsonObject([
         ['header', headerJson(response.header)],
-        ['token', jsonText(response.token)],
+        ['token', jsonString(response.token)],
       ])
     case 'user-list':
       return jsonObject([
         ['header', headerJson(response.header)],
-        ['users', omitNone(response.users.map(jsonText))],
+        ['users', omitEmptyArray(response.users.map(jsonString))],
       ])
     case 'role-list':
     case 'user-get':
       return jsonObject([
         ['header', headerJson(response.header)],
-        ['roles', omitNone(response.roles.map(jsonText))],
+        ['roles', omitEmptyArray(response.roles.map(jsonString))],
       ])
     case 'role-get':
       return jsonObject([
         ['header', headerJson(response.header)],
-        ['perm', omitNone(response.permissions.map(permissionJson))],
+        ['perm', omitEmptyArray(response.permissions.map(permissionJson))],
       ])
     case 'auth-status':
       return jsonObject([
@@ -151,7 +153,7 @@ export function responseJson(response: ApiResponse, form: PrintForm): GoJson {
     case 'downgrade':
       return jsonObject([
         ['header', headerJson(response.header)],
-        ['version', omitNoText(response.version)],
+        ['version', omitEmptyString(response.version)],
       ])
     case 'snapshot':
       return jsonObject([])
@@ -163,8 +165,8 @@ export function responseJson(response: ApiResponse, form: PrintForm): GoJson {
 function permissionJson({ permType, key, rangeEnd }: Permission): GoJson {
   return jsonObject([
     ['permType', omitZero(PERMISSION_TYPES.indexOf(permType))],
-    ['key', omitNoBytes(key)],
-    ['range_end', omitNoBytes(rangeEnd)],
+    ['key', omitEmptyBytes(key)],
+    ['range_end', omitEmptyBytes(rangeEnd)],
   ])
 }
 
@@ -175,8 +177,8 @@ function headerFields({
   raftTerm,
 }: ResponseHeader): [string, GoJson | null][] {
   return [
-    ['cluster_id', clusterId === ID_NONE ? null : jsonId(clusterId)],
-    ['member_id', memberId === ID_NONE ? null : jsonId(memberId)],
+    ['cluster_id', clusterId === ID_NONE ? null : jsonUint64(clusterId)],
+    ['member_id', memberId === ID_NONE ? null : jsonUint64(memberId)],
     ['revision', omitZero(revision)],
     ['raft_term', omitZero(raftTerm)],
   ]
@@ -186,7 +188,7 @@ function headerJson(header: ResponseHeader): GoJson {
   return jsonObject(headerFields(header))
 }
 
-function opJson(response: OpResponse, form: PrintForm): GoJson {
+function opJson(response: OpResponse, context: PrintContext): GoJson {
   const header = headerJson(response.header)
   switch (response.kind) {
     case 'put':
@@ -197,7 +199,7 @@ function opJson(response: OpResponse, form: PrintForm): GoJson {
     case 'range':
       return jsonObject([
         ['header', header],
-        ['kvs', omitNone(response.kvs.map(kvJson))],
+        ['kvs', omitEmptyArray(response.kvs.map(kvJson))],
         ['more', omitFalse(response.more)],
         ['count', omitZero(response.count)],
       ])
@@ -205,103 +207,105 @@ function opJson(response: OpResponse, form: PrintForm): GoJson {
       return jsonObject([
         ['header', header],
         ['deleted', omitZero(response.deleted)],
-        ['prev_kvs', omitNone(response.prevKvs.map(kvJson))],
+        ['prev_kvs', omitEmptyArray(response.prevKvs.map(kvJson))],
       ])
     case 'txn':
       return jsonObject([
         ['header', header],
         ['succeeded', omitFalse(response.succeeded)],
-        ['responses', omitNone(response.responses.map((op) => opResponseJson(op, form)))],
+        ['responses', omitEmptyArray(response.responses.map((op) => opResponseJson(op, context)))],
       ])
     default:
       return assertNever(response)
   }
 }
 
-function opResponseJson(response: OpResponse, form: PrintForm): GoJson {
-  const name = ofRelease(OP_NAMES, form.release)[response.kind]
-  return jsonObject([['Response', jsonObject([[name, opJson(response, form)]])]])
+function opResponseJson(response: OpResponse, context: PrintContext): GoJson {
+  const name = valueForRelease(OP_NAMES, context.release)[response.kind]
+  return jsonObject([['Response', jsonObject([[name, opJson(response, context)]])]])
 }
 
 function kvJson({ key, value, createRevision, modRevision, version, lease }: KeyValue): GoJson {
   return jsonObject([
-    ['key', omitNoBytes(key)],
+    ['key', omitEmptyBytes(key)],
     ['create_revision', omitZero(createRevision)],
     ['mod_revision', omitZero(modRevision)],
     ['version', omitZero(version)],
-    ['value', omitNoBytes(value)],
-    ['lease', lease === ID_NONE ? null : jsonLease(lease)],
+    ['value', omitEmptyBytes(value)],
+    ['lease', lease === ID_NONE ? null : jsonInt64(lease)],
   ])
 }
 
 function memberJson({ id, name, peerURLs, clientURLs, isLearner }: Member): GoJson {
   return jsonObject([
-    ['ID', jsonId(id)],
-    ['name', omitNoText(name)],
-    ['peerURLs', omitNone(peerURLs.map(jsonText))],
-    ['clientURLs', omitNone(clientURLs.map(jsonText))],
+    ['ID', jsonUint64(id)],
+    ['name', omitEmptyString(name)],
+    ['peerURLs', omitEmptyArray(peerURLs.map(jsonString))],
+    ['clientURLs', omitEmptyArray(clientURLs.map(jsonString))],
     ['isLearner', omitFalse(isLearner)],
   ])
 }
 
 type HexForm = 'none' | 'list-URLS' | 'list' | 'all'
 
-/** Which answers about members have their ids in hex with `--hex`; 3.5 misspells a name there. */
+/**
+ * Which member responses print IDs in hex with `--hex`, by release. 3.5 misspells `clientURLs` as `clientURLS` there.
+ */
 const HEX_MEMBERS: ByRelease<HexForm> = { '3.4': 'none', '3.5': 'list-URLS', '3.6': 'list', '3.7': 'all' }
 
 function membersJson(
   { kind, header, member, members }: MembersResponse,
-  { release, hex }: PrintForm,
+  { release, hex }: PrintContext,
 ): GoJson {
-  const form = hex ? ofRelease(HEX_MEMBERS, release) : 'none'
+  const form = hex ? valueForRelease(HEX_MEMBERS, release) : 'none'
   if (form === 'none' || (form !== 'all' && kind !== 'member-list')) {
     return jsonObject([
       ['header', headerJson(header)],
       ['member', member === null ? null : memberJson(member)],
-      ['members', omitNone(members.map(memberJson))],
+      ['members', omitEmptyArray(members.map(memberJson))],
     ])
   }
   return jsonObject([
     [
       'header',
       jsonObject([
-        ['cluster_id', jsonText(hexOf(header.clusterId))],
-        ['member_id', jsonText(hexOf(header.memberId))],
+        ['cluster_id', jsonString(idToHex(header.clusterId))],
+        ['member_id', jsonString(idToHex(header.memberId))],
         ['revision', form === 'all' ? omitZero(header.revision) : null],
         ['raft_term', form === 'all' ? omitZero(header.raftTerm) : jsonNumber(header.raftTerm)],
       ]),
     ],
     ['member', kind === 'member-add' && member !== null ? hexMemberJson(member, form) : null],
-    ['members', jsonList(members.map((one) => hexMemberJson(one, form)))],
+    ['members', jsonArray(members.map((one) => hexMemberJson(one, form)))],
   ])
 }
 
 function hexMemberJson({ id, name, peerURLs, clientURLs, isLearner }: Member, form: HexForm): GoJson {
-  const isWhole = form === 'all'
+  const omitsEmpty = form === 'all'
   const urls = (list: readonly string[]): GoJson | null =>
-    list.length === 0 ? (isWhole ? null : JSON_NULL) : jsonList(list.map(jsonText))
+    list.length === 0 ? (omitsEmpty ? null : JSON_NULL) : jsonArray(list.map(jsonString))
   return jsonObject([
-    ['ID', jsonText(hexOf(id))],
-    ['name', isWhole ? omitNoText(name) : jsonText(name)],
+    ['ID', jsonString(idToHex(id))],
+    ['name', omitsEmpty ? omitEmptyString(name) : jsonString(name)],
     ['peerURLs', urls(peerURLs)],
     [form === 'list-URLS' ? 'clientURLS' : 'clientURLs', urls(clientURLs)],
-    ['isLearner', isWhole ? omitFalse(isLearner) : null],
+    ['isLearner', omitsEmpty ? omitFalse(isLearner) : null],
   ])
 }
 
 function statusJson(status: StatusResponse): GoJson {
   return jsonObject([
     ['header', headerJson(status.header)],
-    ['version', omitNoText(status.version)],
+    ['version', omitEmptyString(status.version)],
     ['dbSize', omitZero(status.dbSize)],
-    ['leader', status.leader === ID_NONE ? null : jsonId(status.leader)],
+    ['leader', status.leader === ID_NONE ? null : jsonUint64(status.leader)],
     ['raftIndex', omitZero(status.raftIndex)],
     ['raftTerm', omitZero(status.raftTerm)],
     ['raftAppliedIndex', omitZero(status.raftAppliedIndex)],
-    ['errors', omitNone(status.errors.map(jsonText))],
+    ['errors', omitEmptyArray(status.errors.map(jsonString))],
     ['dbSizeInUse', omitZero(status.dbSizeInUse)],
     ['isLearner', omitFalse(status.isLearner)],
-    ['storageVersion', omitNoText(status.storageVersion)],
+    ['storageVersion', omitEmptyString(status.storageVersion)],
     ['dbSizeQuota', omitZero(status.dbSizeQuota)],
     ['downgradeInfo', status.downgrade === null ? null : downgradeJson(status.downgrade)],
   ])
@@ -310,16 +314,17 @@ function statusJson(status: StatusResponse): GoJson {
 function downgradeJson({ enabled, targetVersion }: DowngradeInfo): GoJson {
   return jsonObject([
     ['enabled', omitFalse(enabled)],
-    ['targetVersion', omitNoText(targetVersion)],
+    ['targetVersion', omitEmptyString(targetVersion)],
   ])
 }
 
-/** Newer ones say why a watch was ended, and have no list where there are no events. */
-const SAYS_WHY: ByRelease<boolean> = { '3.4': false, '3.7': true }
+/** Whether a watch response includes `CancelReason` and prints empty `Events` as null, as it does since 3.7. */
+const HAS_CANCEL_REASON: ByRelease<boolean> = { '3.4': false, '3.7': true }
 
-function watchJson(response: WatchResponse, { release }: PrintForm): GoJson {
-  const saysWhy = ofRelease(SAYS_WHY, release)
-  const isNone = response.events.length === 0 && (saysWhy || response.header.clusterId === ID_NONE)
+function watchJson(response: WatchResponse, { release }: PrintContext): GoJson {
+  const hasCancelReason = valueForRelease(HAS_CANCEL_REASON, release)
+  const eventsAreNull =
+    response.events.length === 0 && (hasCancelReason || response.header.clusterId === ID_NONE)
   const events = response.events.map(({ type, kv, prevKv }) =>
     jsonObject([
       ['type', omitZero(type === 'PUT' ? 0 : 1)],
@@ -329,10 +334,10 @@ function watchJson(response: WatchResponse, { release }: PrintForm): GoJson {
   )
   return jsonObject([
     ['Header', headerJson(response.header)],
-    ['Events', isNone ? JSON_NULL : jsonList(events)],
+    ['Events', eventsAreNull ? JSON_NULL : jsonArray(events)],
     ['CompactRevision', jsonNumber(response.compactRevision)],
-    ['Canceled', jsonTruth(response.canceled)],
-    ['Created', jsonTruth(response.created)],
-    ['CancelReason', saysWhy ? jsonText(response.cancelReason) : null],
+    ['Canceled', jsonBool(response.canceled)],
+    ['Created', jsonBool(response.created)],
+    ['CancelReason', hasCancelReason ? jsonString(response.cancelReason) : null],
   ])
 }

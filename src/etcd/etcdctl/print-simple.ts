@@ -1,26 +1,28 @@
 import { assertNever } from '../../base/assert.ts'
-import { textOf } from '../../base/bytes.ts'
-import { hexOf } from '../../base/id64.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { PermissionType } from '../../model/pb/authpb.ts'
 import type { Member } from '../../model/pb/membership.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { ApiResponse, MembersResponse, StatusResponse, WatchResponse } from '../../model/pb/rpcpb.ts'
-import { alarmText } from '../../model/releases/alarm-text.ts'
-import { ofRelease, type ByRelease } from '../../model/releases/releases.ts'
+import { formatAlarm } from '../../model/releases/alarm-text.ts'
+import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import { humanBytes } from '../../base/human-bytes.ts'
-import { permissionLine } from './auth-text.ts'
-import { hexBytes } from './go-text.ts'
-import type { PrintForm } from './print-form.ts'
+import { formatPermissionLine } from './auth-text.ts'
+import { hexEscapeBytes } from './go-text.ts'
+import type { PrintContext } from './print-context.ts'
 
-export interface SimpleOptions extends PrintForm {
+export interface SimplePrintOptions extends PrintContext {
   readonly valueOnly: boolean
-  /** Of a lease: the attached keys were asked for. */
+  /** True if `lease timetolive --keys` requested the attached keys. */
   readonly leaseKeys: boolean
-  /** What a request was about: a member, a lease, a user, a role; of a change of these what etcdctl says of it. */
+  /**
+   * The member, lease, user or role that the request was about. For an auth change, the confirmation message to print.
+   */
   readonly subject: string
 }
 
-export const PLAIN: SimpleOptions = {
+export const DEFAULT_PRINT_OPTIONS: SimplePrintOptions = {
   release: '3.4',
   hex: false,
   valueOnly: false,
@@ -28,24 +30,27 @@ export const PLAIN: SimpleOptions = {
   subject: '',
 }
 
-/** etcdctl's simple output on stdout. */
-export function responseSimple(response: ApiResponse, options: SimpleOptions = PLAIN): string {
+/** Formats a response in etcdctl's default `simple` output format. */
+export function formatResponseSimple(
+  response: ApiResponse,
+  options: SimplePrintOptions = DEFAULT_PRINT_OPTIONS,
+): string {
   switch (response.kind) {
     case 'put':
-      return `OK\n${response.prevKv === null ? '' : kvLines(response.prevKv, options)}`
+      return `OK\n${response.prevKv === null ? '' : formatKeyValue(response.prevKv, options)}`
     case 'range':
-      return response.kvs.map((kv) => kvLines(kv, options)).join('')
+      return response.kvs.map((kv) => formatKeyValue(kv, options)).join('')
     case 'delete-range':
-      return `${response.deleted}\n${response.prevKvs.map((kv) => kvLines(kv, options)).join('')}`
+      return `${response.deleted}\n${response.prevKvs.map((kv) => formatKeyValue(kv, options)).join('')}`
     case 'txn':
       return [
         response.succeeded ? 'SUCCESS\n' : 'FAILURE\n',
         ...response.responses.map(
-          (op) => `\n${op.kind === 'txn' ? 'unexpected response' : responseSimple(op, options)}`,
+          (op) => `\n${op.kind === 'txn' ? 'unexpected response' : formatResponseSimple(op, options)}`,
         ),
       ].join('')
     case 'watch':
-      return watchLines(response, options)
+      return formatWatchEvents(response, options)
     case 'compaction':
       return `compacted revision ${options.subject}\n`
     case 'lease-grant':
@@ -58,7 +63,7 @@ export function responseSimple(response: ApiResponse, options: SimpleOptions = P
         : `lease ${response.id} keepalived with TTL(${response.ttl})\n`
     case 'lease-timetolive': {
       if (response.grantedTtl === 0) return `lease ${response.id} already expired\n`
-      const keys = options.leaseKeys ? `, attached keys([${response.keys.map(textOf).join(' ')}])` : ''
+      const keys = options.leaseKeys ? `, attached keys([${response.keys.map(decodeUtf8).join(' ')}])` : ''
       return `lease ${response.id} granted with TTL(${response.grantedTtl}s), remaining(${response.ttl}s)${keys}\n`
     }
     case 'lease-list':
@@ -68,11 +73,11 @@ export function responseSimple(response: ApiResponse, options: SimpleOptions = P
     case 'member-update':
     case 'member-promote':
     case 'member-list':
-      return memberLines(response, options)
+      return formatMembersResponse(response, options)
     case 'alarm':
-      return response.alarms.map((alarm) => `${alarmText(alarm, options.release)}\n`).join('')
+      return response.alarms.map((alarm) => `${formatAlarm(alarm, options.release)}\n`).join('')
     case 'status':
-      return `${ofRelease(STATUS_ROWS, options.release).cells('', response).slice(1).join(', ')}\n`
+      return `${valueForRelease(STATUS_TABLE_FORMATS, options.release).cells('', response).slice(1).join(', ')}\n`
     case 'hash-kv':
       return `${response.hash}\n`
     case 'move-leader':
@@ -91,7 +96,7 @@ export function responseSimple(response: ApiResponse, options: SimpleOptions = P
       const lines = (wanted: PermissionType): string =>
         response.permissions
           .filter(({ permType }) => permType === wanted || permType === 'READWRITE')
-          .map(permissionLine)
+          .map(formatPermissionLine)
           .join('')
       return `Role ${options.subject}\nKV Read:\n${lines('READ')}KV Write:\n${lines('WRITE')}`
     }
@@ -107,36 +112,36 @@ export function responseSimple(response: ApiResponse, options: SimpleOptions = P
   }
 }
 
-export function kvLines({ key, value }: KeyValue, { hex, valueOnly }: SimpleOptions): string {
-  const shown = hex ? hexBytes : textOf
-  return valueOnly ? `${shown(value)}\n` : `${shown(key)}\n${shown(value)}\n`
+export function formatKeyValue({ key, value }: KeyValue, { hex, valueOnly }: SimplePrintOptions): string {
+  const format = hex ? hexEscapeBytes : decodeUtf8
+  return valueOnly ? `${format(value)}\n` : `${format(key)}\n${format(value)}\n`
 }
 
-function watchLines({ events }: WatchResponse, options: SimpleOptions): string {
+function formatWatchEvents({ events }: WatchResponse, options: SimplePrintOptions): string {
   return events
     .map(
       ({ type, kv, prevKv }) =>
-        `${type}\n${prevKv === null ? '' : kvLines(prevKv, options)}${kvLines(kv, options)}`,
+        `${type}\n${prevKv === null ? '' : formatKeyValue(prevKv, options)}${formatKeyValue(kv, options)}`,
     )
     .join('')
 }
 
-/** What goes to stderr when the server ends a watch. */
-export function canceledLine({ compactRevision, cancelReason }: WatchResponse): string {
+/** Formats the message that etcdctl prints to stderr when the server cancels a watch. */
+export function formatWatchCanceled({ compactRevision, cancelReason }: WatchResponse): string {
   const reason =
     compactRevision !== 0 ? 'etcdserver: mvcc: required revision has been compacted' : cancelReason
   return `watch was canceled (${reason})\n`
 }
 
-function memberLines(response: MembersResponse, options: SimpleOptions): string {
+function formatMembersResponse(response: MembersResponse, options: SimplePrintOptions): string {
   const { subject } = options
-  const cluster = hexOf(response.header.clusterId).padStart(16)
+  const cluster = idToHex(response.header.clusterId).padStart(16)
   const changed = (word: string): string => `Member ${subject.padStart(16)} ${word} cluster ${cluster}\n`
   switch (response.kind) {
     case 'member-list':
-      return response.members.map((member) => `${memberCells(member).join(', ')}\n`).join('')
+      return response.members.map((member) => `${memberTableCells(member).join(', ')}\n`).join('')
     case 'member-add':
-      return addedLines(response, options)
+      return formatMemberAdded(response, options)
     case 'member-remove':
       return changed('removed from')
     case 'member-update':
@@ -146,21 +151,21 @@ function memberLines(response: MembersResponse, options: SimpleOptions): string 
   }
 }
 
-/** Newer ones say that a new member is a learner. */
-const SAYS_LEARNER: ByRelease<boolean> = { '3.4': false, '3.6': true }
+/** Whether `member add` mentions that the new member is a learner, as it does since 3.6. */
+const MENTIONS_LEARNER: ByRelease<boolean> = { '3.4': false, '3.6': true }
 
-/** With the variables that the new process is to be started with. */
-function addedLines(
+/** Formats the output of `member add`, including the environment variables for starting the new member. */
+function formatMemberAdded(
   { header, member, members }: MembersResponse,
-  { subject: name, release }: SimpleOptions,
+  { subject: name, release }: SimplePrintOptions,
 ): string {
-  const as = member?.isLearner === true && ofRelease(SAYS_LEARNER, release) ? ' as learner' : ''
-  const id = member === null ? '' : hexOf(member.id)
+  const as = member?.isLearner === true && valueForRelease(MENTIONS_LEARNER, release) ? ' as learner' : ''
+  const id = member === null ? '' : idToHex(member.id)
   const urls = members.flatMap((one) =>
     one.peerURLs.map((url) => `${one.id === member?.id ? name : one.name}=${url}`),
   )
   return [
-    `Member ${id.padStart(16)} added${as} to cluster ${hexOf(header.clusterId).padStart(16)}`,
+    `Member ${id.padStart(16)} added${as} to cluster ${idToHex(header.clusterId).padStart(16)}`,
     '',
     `ETCD_NAME="${name}"`,
     `ETCD_INITIAL_CLUSTER="${urls.join(',')}"`,
@@ -170,13 +175,13 @@ function addedLines(
   ].join('\n')
 }
 
-export function memberCells({ id, name, peerURLs, clientURLs, isLearner }: Member): readonly string[] {
+export function memberTableCells({ id, name, peerURLs, clientURLs, isLearner }: Member): readonly string[] {
   const status = name === '' ? 'unstarted' : 'started'
-  return [hexOf(id), status, name, peerURLs.join(','), clientURLs.join(','), String(isLearner)]
+  return [idToHex(id), status, name, peerURLs.join(','), clientURLs.join(','), String(isLearner)]
 }
 
-/** A line or a table's row for each endpoint. */
-export interface EndpointRows<T> {
+/** The column headers and cell formatter for output that has one line or table row per endpoint. */
+export interface EndpointTableFormat<T> {
   readonly columns: readonly string[]
   readonly cells: (endpoint: string, response: T) => readonly string[]
 }
@@ -195,12 +200,12 @@ function raftCells(status: StatusResponse): readonly string[] {
   ]
 }
 
-export const STATUS_ROWS: ByRelease<EndpointRows<StatusResponse>> = {
+export const STATUS_TABLE_FORMATS: ByRelease<EndpointTableFormat<StatusResponse>> = {
   '3.4': {
     columns: ['ENDPOINT', 'ID', 'VERSION', 'DB SIZE', ...RAFT_COLUMNS],
     cells: (endpoint, status) => [
       endpoint,
-      hexOf(status.header.memberId),
+      idToHex(status.header.memberId),
       status.version,
       humanBytes(status.dbSize),
       ...raftCells(status),
@@ -222,7 +227,7 @@ export const STATUS_ROWS: ByRelease<EndpointRows<StatusResponse>> = {
     ],
     cells: (endpoint, status) => [
       endpoint,
-      hexOf(status.header.memberId),
+      idToHex(status.header.memberId),
       status.version,
       status.storageVersion,
       humanBytes(status.dbSize),

@@ -11,184 +11,203 @@ export const EXIT_BAD_FEATURE = 4
 export const EXIT_INTERRUPTED = 5
 export const EXIT_BAD_ARGS = 128
 
-/** Some commands wait for as long as it takes, whatever `--command-timeout` says. */
+/** The timeout, one hour, for commands that ignore `--command-timeout` and wait indefinitely. */
 export const NO_DEADLINE: SimMicros = 3_600_000_000
 
 export const DEADLINE_EXCEEDED = 'context deadline exceeded'
 
-/** A request and whom it may go to: `host:port`, in order of preference. */
+/** An RPC request and the endpoints it may be sent to, as `host:port` in order of preference. */
 export interface RpcCall {
   readonly request: ClientRequest
   readonly endpoints: readonly string[]
   readonly timeoutMicros: SimMicros
-  /** Who asks: what `authenticate` answered. '': nobody, whatever `--user` says. */
+  /** The auth token from `authenticate`. '' sends the request anonymously, regardless of `--user`. */
   readonly token?: string
-  /** It has a client of its own: that there can be none is told as its error, and ends nothing else. */
-  readonly apart?: true
+  /**
+   * Set if the call uses its own client. A failure to create that client becomes the call's error and does not end the
+   * command.
+   */
+  readonly ownClient?: true
 }
 
-/** The end of a call. */
-export type Reply =
+/** The outcome of an RPC call: a response or an error message, with the elapsed time. */
+export type RpcReply =
   | { readonly ok: true; readonly response: ApiResponse; readonly tookMicros: SimMicros }
-  /** `tookMicros` null: nothing was sent. */
+  /** A failed call. `tookMicros` is null if nothing was sent. */
   | { readonly ok: false; readonly error: string; readonly tookMicros: SimMicros | null }
 
-/** What comes next to a command that listens: an answer of its stream `stream`, that stream's end, or a line of stdin. */
-export type Heard =
+/** An event delivered to a waiting command: a stream response, the end of a stream, a line of stdin or a timeout. */
+export type CommandEvent =
   | { readonly kind: 'item'; readonly stream: number; readonly response: ApiResponse }
   | { readonly kind: 'end'; readonly stream: number; readonly error: string | null }
-  /** With its newline, if it has one. null: the end of the input. */
+  /** A line of stdin, including its newline if it has one. `text` is null at end of input. */
   | { readonly kind: 'line'; readonly text: string | null }
-  /** Nothing was heard for as long as the command listens. */
+  /** The timeout passed without any event. */
   | { readonly kind: 'silence' }
 
 /**
- * What a command wants done for it; whoever runs it resumes it with the result. `call`: all at once, with their replies
- * when all have ended. `open`: a stream, with its number. `listen`: with the next thing heard, or after `patience`. `sleep`: after
- * so long. `close`: when nobody listens to the stream any more.
+ * An I/O request that a command yields to its runner, which resumes it with the result.
+ * - `call`: sends all calls in parallel and resumes with their replies.
+ * - `open`: opens a stream and resumes with its number.
+ * - `listen`: resumes with the next event, or after `timeout`.
+ * - `sleep`: resumes after the delay.
+ * - `close`: closes a stream.
  */
-export type Effect =
+export type CommandEffect =
   | { readonly kind: 'call'; readonly calls: readonly RpcCall[] }
   | { readonly kind: 'open'; readonly call: RpcCall }
-  /** `unseen`: what is typed is not shown. */
+  /** Waits for an event. With `noEcho`, typed input is not displayed. */
   | {
       readonly kind: 'listen'
       readonly stdin: boolean
-      readonly patience: SimMicros | null
-      readonly unseen?: true
+      readonly timeout: SimMicros | null
+      readonly noEcho?: true
     }
-  /** A client for these endpoints is made: who asks is let in now, not with the first call. */
+  /** Creates a client for these endpoints, which authenticates now instead of on the first call. */
   | { readonly kind: 'connect'; readonly endpoints: readonly string[] }
   | { readonly kind: 'sleep'; readonly micros: SimMicros }
   | { readonly kind: 'close'; readonly stream: number }
 
-export type Resumed =
-  | { readonly kind: 'replies'; readonly replies: readonly Reply[] }
+export type EffectResult =
+  | { readonly kind: 'replies'; readonly replies: readonly RpcReply[] }
   | { readonly kind: 'opened'; readonly stream: number }
-  | { readonly kind: 'heard'; readonly heard: Heard }
-  /** Of what has no result. */
+  | { readonly kind: 'heard'; readonly event: CommandEvent }
+  /** The result of an effect that returns nothing. */
   | { readonly kind: 'done' }
 
-/** One command under way; it returns its exit code. */
-export type Program = Generator<Effect, number, Resumed>
+/** A running command: a generator that yields I/O effects and returns its exit code. */
+export type RunningCommand = Generator<CommandEffect, number, EffectResult>
 
-/** What `snapshot status` tells of a file. */
+/** The information that `snapshot status` reports about a backup file. */
 export interface SnapshotStatus {
   readonly hash: number
   readonly revision: number
-  /** Of all buckets. */
+  /** Number of rows in all buckets. */
   readonly rows: number
-  /** Keys that are there at that revision. */
+  /** Number of live keys at `revision`. */
   readonly keys: number
   readonly totalSize: number
-  /** Which release its layout is of; '': it does not say so. */
+  /** The db's storage version, or '' if it records none. */
   readonly version: string
 }
 
-/** A data directory of a member of a new cluster, to be made of the snapshot `path`. */
-export interface RestorePlan {
+/**
+ * Options for `snapshot restore`, which creates a data directory for a member of a new cluster from the backup at
+ * `path`.
+ */
+export interface SnapshotRestoreOptions {
   readonly path: string
   readonly dir: string
   readonly name: string
-  /** As `--initial-cluster` has it. */
+  /** The value of `--initial-cluster`. */
   readonly cluster: string
   readonly token: string
-  /** The newest revision rises by so many, and all before is compacted. */
+  /** Amount to add to the latest revision (`--bump-revision`). All earlier revisions are marked as compacted. */
   readonly bump: number
   readonly skipHashCheck: boolean
 }
 
-export interface HashOfFile {
+export interface FileHashResult {
   readonly hash: number
   readonly revision: number
   readonly compactRevision: number
 }
 
-/** The files of the client's machine. An error is a sentence of etcdctl's. */
+/**
+ * The file system of the client's machine, as etcdctl and etcdutl use it. Errors are returned as the tools' own
+ * messages.
+ */
 export interface ClientFiles {
   status(path: string): SnapshotStatus | { readonly error: string }
-  restore(plan: RestorePlan): string | null
-  /** `revision` 0: the newest. It opens the file to write to it, which changes its bytes. */
-  hashKv(path: string, revision: number): HashOfFile | { readonly error: string }
+  restore(plan: SnapshotRestoreOptions): string | null
+  /**
+   * Hashes a db file at `revision`, or at the latest if that is 0. This opens the file for writing, which changes its
+   * bytes.
+   */
+  hashKv(path: string, revision: number): FileHashResult | { readonly error: string }
   defragment(dir: string): string | null
-  /** Marks the db of a data directory as of another release: `3.6.0`. `force`: whatever speaks against it. */
+  /**
+   * Sets the storage version of a data directory's db, such as `3.6.0`. With `force`, migration failures are ignored.
+   */
   migrate(dir: string, version: string, force: boolean): string | null
-  /** A file of this name, or a folder. */
+  /** Checks whether a file or directory exists at `path`. */
   exists(path: string): boolean
-  isFolder(path: string): boolean
+  isDirectory(path: string): boolean
 }
 
-/** What surrounds a command. */
+/** The environment that a command runs in: etcd release, stdout, stderr, files and default endpoints. */
 export interface CommandShell {
-  /** Whose etcdctl it is. */
+  /** The etcd release that the tools belong to. */
   readonly release: ReleaseName
   readonly out: (text: string) => void
   readonly err: (text: string) => void
   readonly files: ClientFiles
-  /** Without `--endpoints`. */
+  /** The endpoints to use if `--endpoints` is not given. */
   readonly endpoints: readonly string[]
 }
 
-export function* callAll(calls: readonly RpcCall[]): Generator<Effect, readonly Reply[], Resumed> {
-  const resumed = yield { kind: 'call', calls }
-  return resumed.kind === 'replies' ? resumed.replies : []
+export function* callAll(
+  calls: readonly RpcCall[],
+): Generator<CommandEffect, readonly RpcReply[], EffectResult> {
+  const result = yield { kind: 'call', calls }
+  return result.kind === 'replies' ? result.replies : []
 }
 
-export function* callOne(call: RpcCall): Generator<Effect, Reply, Resumed> {
+export function* callOne(call: RpcCall): Generator<CommandEffect, RpcReply, EffectResult> {
   const [reply] = yield* callAll([call])
   return reply ?? { ok: false, error: DEADLINE_EXCEEDED, tookMicros: 0 }
 }
 
-export function* open(call: RpcCall): Generator<Effect, number, Resumed> {
-  const resumed = yield { kind: 'open', call }
-  return resumed.kind === 'opened' ? resumed.stream : -1
+export function* openStream(call: RpcCall): Generator<CommandEffect, number, EffectResult> {
+  const result = yield { kind: 'open', call }
+  return result.kind === 'opened' ? result.stream : -1
 }
 
-/** `patience`: how long at most; null: for ever. */
-export function* listen(
+/** Waits for the next stream event, or also for a line of input if `stdin` is set. A null `timeout` waits forever. */
+export function* waitForEvent(
   stdin: boolean,
-  patience: SimMicros | null = null,
-): Generator<Effect, Heard, Resumed> {
-  const resumed = yield { kind: 'listen', stdin, patience }
-  return resumed.kind === 'heard' ? resumed.heard : { kind: 'line', text: null }
+  timeout: SimMicros | null = null,
+): Generator<CommandEffect, CommandEvent, EffectResult> {
+  const result = yield { kind: 'listen', stdin, timeout }
+  return result.kind === 'heard' ? result.event : { kind: 'line', text: null }
 }
 
-export function* sleep(micros: SimMicros): Generator<Effect, void, Resumed> {
+export function* sleep(micros: SimMicros): Generator<CommandEffect, void, EffectResult> {
   yield { kind: 'sleep', micros }
 }
 
-export function* close(stream: number): Generator<Effect, void, Resumed> {
+export function* closeStream(stream: number): Generator<CommandEffect, void, EffectResult> {
   yield { kind: 'close', stream }
 }
 
-/** A line of stdin, with its newline; null at the end. */
-export function* readLine(): Generator<Effect, string | null, Resumed> {
-  const heard = yield* listen(true)
-  return heard.kind === 'line' ? heard.text : null
+/** Reads a line from stdin, including its newline. Returns null at end of input. */
+export function* readStdinLine(): Generator<CommandEffect, string | null, EffectResult> {
+  const event = yield* waitForEvent(true)
+  return event.kind === 'line' ? event.text : null
 }
 
-/** All of stdin: waits for its end. */
-export function* readAll(): Generator<Effect, string, Resumed> {
+/** Reads stdin until end of input. */
+export function* readAllStdin(): Generator<CommandEffect, string, EffectResult> {
   let text = ''
-  for (let line = yield* readLine(); line !== null; line = yield* readLine()) text += line
+  for (let line = yield* readStdinLine(); line !== null; line = yield* readStdinLine()) text += line
   return text
 }
 
-/** Ctrl-C, thrown into a command where it waits. Most do not catch it, and end. */
-export class Interrupted extends Error {}
+/** Thrown into a waiting command when the user presses Ctrl-C. Most commands do not catch it, and exit. */
+export class InterruptedError extends Error {}
 
-/** etcdctl's ExitWithError, as a value that is thrown up to `run` of the command. */
+/** Ends a command with a message and an exit code, like etcdctl's `ExitWithError`. `runTool` catches it. */
 export class ExitError extends Error {
   constructor(
-    readonly exit: number,
+    readonly exitCode: number,
     message: string,
   ) {
     super(message)
   }
 }
 
-/** The tool panics. DIFF(etcd): Go tells where, too. */
-export class Panic extends ExitError {
+/** A Go panic in etcdctl or etcdutl. DIFF(etcd): Go also prints a stack trace. */
+export class PanicError extends ExitError {
   constructor(message: string) {
     super(2, message)
   }

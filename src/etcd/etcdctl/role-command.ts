@@ -1,25 +1,25 @@
 import { PERMISSION_TYPES } from '../../model/pb/authpb.ts'
 import type { KeySpan } from '../../model/input/client-request.ts'
-import { askAuth, changeAuth, nameOf } from './change-auth.ts'
+import { sendAuthRequest, runAuthChange, requireNameArg } from './auth-request.ts'
 import type { CommandSpec } from './command-spec.ts'
 import type { Invocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { Program } from './program.ts'
+import type { RunningCommand } from './program.ts'
 
-const spanFlags = (does: 'grant' | 'revoke'): readonly FlagSpec[] => [
+const spanFlags = (action: 'grant' | 'revoke'): readonly FlagSpec[] => [
   {
     name: 'from-key',
     type: 'truth',
-    help: `${does} a permission of keys that are greater than or equal to the given key using byte compare`,
+    help: `${action} a permission of keys that are greater than or equal to the given key using byte compare`,
   },
-  { name: 'prefix', type: 'truth', help: `${does} a prefix permission` },
+  { name: 'prefix', type: 'truth', help: `${action} a prefix permission` },
 ]
 
-export const ROLE: CommandSpec = {
+export const ROLE_COMMAND: CommandSpec = {
   use: 'role <subcommand>',
   short: 'Role related commands',
   group: 'Authentication commands',
-  subs: [
+  subcommands: [
     { use: 'role add <role name>', short: 'Adds a new role', run: roleAdd },
     { use: 'role delete <role name>', short: 'Deletes a role', run: roleDelete },
     { use: 'role get <role name>', short: 'Gets detailed information of a role', run: roleGet },
@@ -39,57 +39,69 @@ export const ROLE: CommandSpec = {
   ],
 }
 
-function* roleAdd(line: Invocation): Program {
-  return yield* changeAuth(line, { verb: 'role-add', name: nameOf(line, 'role add') })
+function* roleAdd(cmd: Invocation): RunningCommand {
+  return yield* runAuthChange(cmd, { verb: 'role-add', name: requireNameArg(cmd, 'role add') })
 }
 
-function* roleDelete(line: Invocation): Program {
-  return yield* changeAuth(line, { verb: 'role-delete', name: nameOf(line, 'role delete') })
+function* roleDelete(cmd: Invocation): RunningCommand {
+  return yield* runAuthChange(cmd, { verb: 'role-delete', name: requireNameArg(cmd, 'role delete') })
 }
 
-function* roleGet(line: Invocation): Program {
-  const name = nameOf(line, 'role get')
-  line.print(yield* askAuth(line, { verb: 'role-get', name }), { subject: name })
+function* roleGet(cmd: Invocation): RunningCommand {
+  const name = requireNameArg(cmd, 'role get')
+  cmd.print(yield* sendAuthRequest(cmd, { verb: 'role-get', name }), { subject: name })
   return 0
 }
 
-function* roleList(line: Invocation): Program {
-  if (line.args.length > 0) line.badArgs('role list command requires no arguments')
-  line.print(yield* askAuth(line, { verb: 'role-list' }))
+function* roleList(cmd: Invocation): RunningCommand {
+  if (cmd.args.length > 0) cmd.badArgs('role list command requires no arguments')
+  cmd.print(yield* sendAuthRequest(cmd, { verb: 'role-list' }))
   return 0
 }
 
-function* roleGrantPermission(line: Invocation): Program {
-  const [name = '', word = '', ...keys] = line.args
+function* roleGrantPermission(cmd: Invocation): RunningCommand {
+  const [name = '', word = '', ...keys] = cmd.args
   if (keys.length === 0) {
-    line.badArgs('role grant command requires role name, permission type, and key [endkey] as its argument')
+    cmd.badArgs('role grant command requires role name, permission type, and key [endkey] as its argument')
   }
   const permission = PERMISSION_TYPES.find((known) => known === word.toUpperCase())
-  if (permission === undefined) return line.badArgs(`invalid permission type: ${word}`)
-  return yield* changeAuth(line, { verb: 'role-grant-permission', name, permission, ...rangeOf(line, keys) })
+  if (permission === undefined) return cmd.badArgs(`invalid permission type: ${word}`)
+  return yield* runAuthChange(cmd, {
+    verb: 'role-grant-permission',
+    name,
+    permission,
+    ...parsePermissionRange(cmd, keys),
+  })
 }
 
-function* roleRevokePermission(line: Invocation): Program {
-  const [name = '', ...keys] = line.args
+function* roleRevokePermission(cmd: Invocation): RunningCommand {
+  const [name = '', ...keys] = cmd.args
   if (keys.length === 0) {
-    line.badArgs('role revoke-permission command requires role name and key [endkey] as its argument')
+    cmd.badArgs('role revoke-permission command requires role name and key [endkey] as its argument')
   }
-  return yield* changeAuth(line, { verb: 'role-revoke-permission', name, ...rangeOf(line, keys) })
+  return yield* runAuthChange(cmd, {
+    verb: 'role-revoke-permission',
+    name,
+    ...parsePermissionRange(cmd, keys),
+  })
 }
 
-/** Without a key it is the first one that can be, and any end is passed over. */
-function rangeOf(
-  line: Invocation,
+/**
+ * Parses the key range of a permission. An empty key means the smallest possible key, and any range end is then
+ * ignored.
+ */
+function parsePermissionRange(
+  cmd: Invocation,
   [key = '', end]: readonly string[],
 ): { readonly key: string; readonly span?: KeySpan } {
-  const [prefix, fromKey] = [line.on('prefix'), line.on('from-key')]
+  const [prefix, fromKey] = [cmd.boolFlag('prefix'), cmd.boolFlag('from-key')]
   if (prefix && fromKey && (key === '' || end === undefined)) {
-    line.badArgs('--from-key and --prefix flags are mutually exclusive')
+    cmd.badArgs('--from-key and --prefix flags are mutually exclusive')
   }
   if (key === '') return { key: '\0', ...(prefix || fromKey ? { span: { kind: 'from-key' } } : {}) }
   if (end !== undefined) {
-    if (prefix) line.badArgs('unexpected endkey argument with --prefix flag')
-    if (fromKey) line.badArgs('unexpected endkey argument with --from-key flag')
+    if (prefix) cmd.badArgs('unexpected endkey argument with --prefix flag')
+    if (fromKey) cmd.badArgs('unexpected endkey argument with --from-key flag')
     return { key, ...(end === '' ? {} : { span: { kind: 'to', end } }) }
   }
   if (prefix) return { key, span: { kind: 'prefix' } }

@@ -1,85 +1,91 @@
-import { asUser } from './as-user.ts'
-import { nameOf, pathOf, type CommandSpec } from './command-spec.ts'
+import { withAuthentication } from './authenticated-clients.ts'
+import { commandName, commandPath, type CommandSpec } from './command-spec.ts'
 import { findCommand } from './find-command.ts'
 import { Invocation } from './invocation.ts'
-import { HELP_ASKED, parseFlags, type Flags } from './pflag.ts'
-import { EXIT_ERROR, ExitError, type Program, type CommandShell, Panic } from './program.ts'
-import type { Tool } from './tool.ts'
+import { HELP_REQUESTED, parseFlags, type FlagValues } from './pflag.ts'
+import { EXIT_ERROR, ExitError, type RunningCommand, type CommandShell, PanicError } from './program.ts'
+import type { CliTool } from './tool.ts'
 
-/** A command line of a tool as a program under way; its words and exit codes are those of the tool's release. */
-export function* runTool(tool: Tool, argv: readonly string[], shell: CommandShell): Program {
+/** Parses and runs a command line of etcdctl or etcdutl, with the messages and exit codes of the tool's release. */
+export function* runTool(tool: CliTool, argv: readonly string[], shell: CommandShell): RunningCommand {
   const found = findCommand(tool, argv)
   const { spec, parent, rest } = found
-  const tellUsage = (withHelp = true): void => {
+  const printUsage = (withHelp = true): void => {
     const { out, err } = tool.help.usage(tool, spec, parent, withHelp)
     shell.out(out)
     shell.err(err)
   }
   if (found.unknownTopic !== null) {
     shell.err(`Unknown help topic [\`${found.unknownTopic}\`]\n`)
-    tellUsage(false)
+    printUsage(false)
     return 0
   }
-  if (found.unknown !== null) return unknownCommand(tool, found.unknown, shell)
+  if (found.unknown !== null) return reportUnknownCommand(tool, found.unknown, shell)
   const flags = [
     ...(spec?.flags ?? []),
     ...(spec?.persistent ?? []),
     ...(parent?.persistent ?? []),
-    ...tool.global,
+    ...tool.globalFlags,
   ]
   const parsed = parseFlags(rest, flags)
-  const misused = parsed.ok ? refusesLine(spec, parsed.args, parsed.flags) : parsed.error
-  if (misused !== null && misused !== HELP_ASKED) {
-    shell.err(`Error: ${misused}\n`)
-    tellUsage()
-    shell.err(`\n${tool.repeats ? `Error: ${misused}\n` : ''}`)
+  const usageError = parsed.ok ? validateArgs(spec, parsed.args, parsed.flags) : parsed.error
+  if (usageError !== null && usageError !== HELP_REQUESTED) {
+    shell.err(`Error: ${usageError}\n`)
+    printUsage()
+    shell.err(`\n${tool.repeatsErrors ? `Error: ${usageError}\n` : ''}`)
     return EXIT_ERROR
   }
-  if (spec === null || spec.subs !== undefined || (!parsed.ok && spec.run !== undefined)) {
+  if (spec === null || spec.subcommands !== undefined || (!parsed.ok && spec.run !== undefined)) {
     shell.out(tool.help.help(tool, spec, parent))
     return 0
   }
   if (spec.run === undefined || !parsed.ok) {
-    shell.err(`Error: ${tool.name} ${pathOf(spec)} is not there yet\n`)
+    shell.err(`Error: ${tool.name} ${commandPath(spec)} is not there yet\n`)
     return EXIT_ERROR
   }
-  const invocation = new Invocation(parsed.args, parsed.dash, parsed.flags, shell)
+  const invocation = new Invocation(parsed.args, parsed.argsLenAtDash, parsed.flags, shell)
   try {
     const running = spec.run(invocation)
     if (typeof running === 'number') return running
-    return yield* parsed.flags.has('user') ? asUser(invocation, running) : running
+    return yield* parsed.flags.has('user') ? withAuthentication(invocation, running) : running
   } catch (error) {
     if (!(error instanceof ExitError)) throw error
-    shell.err(`${error instanceof Panic ? 'panic' : 'Error'}: ${error.message}\n`)
-    return error.exit
+    shell.err(`${error instanceof PanicError ? 'panic' : 'Error'}: ${error.message}\n`)
+    return error.exitCode
   }
 }
 
-/** What cobra itself looks at before a command runs. */
-function refusesLine(spec: CommandSpec | null, args: readonly string[], flags: Flags): string | null {
-  const { takes, flags: own = [] } = spec ?? {}
-  if (takes !== undefined && args.length !== takes) {
-    return `accepts ${takes} arg(s), received ${args.length}`
+/** Performs cobra's own checks of the argument count and required flags. Returns the error message, or null. */
+function validateArgs(spec: CommandSpec | null, args: readonly string[], flags: FlagValues): string | null {
+  const { exactArgs, flags: own = [] } = spec ?? {}
+  if (exactArgs !== undefined && args.length !== exactArgs) {
+    return `accepts ${exactArgs} arg(s), received ${args.length}`
   }
   const missing = own.filter(({ name, required }) => required === true && !flags.has(name))
   const names = missing.map(({ name }) => `"${name}"`).join(', ')
   return missing.length === 0 ? null : `required flag(s) ${names} not set`
 }
 
-function unknownCommand({ name: tool, commands, repeats }: Tool, name: string, shell: CommandShell): number {
-  const asked = name.toLowerCase()
-  const meant = commands()
-    .map(nameOf)
-    .filter((known) => known !== 'help' && (known.startsWith(asked) || distance(asked, known) <= 2))
+function reportUnknownCommand(
+  { name: tool, commands, repeatsErrors }: CliTool,
+  name: string,
+  shell: CommandShell,
+): number {
+  const typed = name.toLowerCase()
+  const suggestions = commands()
+    .map(commandName)
+    .filter((known) => known !== 'help' && (known.startsWith(typed) || editDistance(typed, known) <= 2))
   const hint =
-    meant.length === 0 ? '' : `\nDid you mean this?\n${meant.map((one) => `\t${one}\n`).join('')}\n`
+    suggestions.length === 0
+      ? ''
+      : `\nDid you mean this?\n${suggestions.map((one) => `\t${one}\n`).join('')}\n`
   const text = `Error: unknown command "${name}" for "${tool}"\n${hint}`
-  shell.err(`${text}Run '${tool} --help' for usage.\n${repeats ? text : ''}`)
+  shell.err(`${text}Run '${tool} --help' for usage.\n${repeatsErrors ? text : ''}`)
   return EXIT_ERROR
 }
 
-/** Letters to add, drop or change until one word is the other. */
-function distance(one: string, other: string): number {
+/** Returns the Levenshtein distance between two strings. */
+function editDistance(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, i) => i)
   for (let i = 1; i <= one.length; i++) {
     const next = [i]

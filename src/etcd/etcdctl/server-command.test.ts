@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { ReleaseName } from '../../model/releases/releases.ts'
-import { parseServerLine } from './server-command.ts'
+import { parseServerFlags } from './server-command.ts'
 
 const NONE: Readonly<Record<string, string>> = {}
 
-// Asked of etcd 3.4.23 and 3.7.1.
+// The expected errors were recorded from etcd 3.4.23 and 3.7.1.
 it.each<[ReleaseName, string, Readonly<Record<string, string>>, string, number]>([
   ['3.7', '--foo=1', NONE, 'flag provided but not defined: -foo', 2],
   ['3.7', '--name', NONE, 'flag needs an argument: -name', 2],
@@ -45,7 +45,7 @@ it.each<[ReleaseName, string, Readonly<Record<string, string>>, string, number]>
     'failed to verify flags: invalid value "later" for ETCD_INITIAL_CLUSTER_STATE: invalid value',
     1,
   ],
-  // A line that served for years ends with an upgrade.
+  // A command line that worked for years fails after an upgrade.
   [
     '3.7',
     '--experimental-initial-corrupt-check=true',
@@ -53,22 +53,22 @@ it.each<[ReleaseName, string, Readonly<Record<string, string>>, string, number]>
     'flag provided but not defined: -experimental-initial-corrupt-check',
     2,
   ],
-])('etcd %s dies of "%s" in its own words', (release, line, variables, text, exit) => {
+])('etcd %s rejects "%s" with its real error message', (release, line, variables, text, exit) => {
   const argv = line.split(' ').filter((word) => word !== '')
-  expect(parseServerLine(argv, new Map(Object.entries(variables)), release)).toEqual({
+  expect(parseServerFlags(argv, new Map(Object.entries(variables)), release)).toEqual({
     ok: false,
     text,
     exit,
   })
 })
 
-it('a variable counts as its flag, and a flag of another release is known there', () => {
+it('reads an ETCD_ variable as its flag, and accepts a flag that only older releases have', () => {
   const variables = new Map([
     ['INITIAL_CLUSTER_TOKEN', 'blue'],
     ['FOO', 'passed over'],
   ])
   const argv = ['-name=n2', '--experimental-initial-corrupt-check', '--force-new-cluster']
-  const line = parseServerLine(argv, variables, '3.6')
+  const line = parseServerFlags(argv, variables, '3.6')
   expect(line.ok && Object.fromEntries(line.flags)).toEqual({
     name: 'n2',
     'experimental-initial-corrupt-check': 'true',
@@ -77,8 +77,8 @@ it('a variable counts as its flag, and a flag of another release is known there'
   })
 })
 
-it('asked for its version, a server tells it and ends', () => {
-  expect(parseServerLine(['--version'], new Map(), '3.6.8')).toEqual({
+it('prints the version and exits for --version', () => {
+  expect(parseServerFlags(['--version'], new Map(), '3.6.8')).toEqual({
     ok: false,
     text: 'etcd Version: 3.6.8',
     exit: 0,

@@ -1,7 +1,9 @@
-import { isThere, type Minor, type ReleaseName } from '../../model/releases/releases.ts'
+import { isInVersionRange, type MinorVersion, type ReleaseName } from '../../model/releases/releases.ts'
 
-/** The flags that each release of the server knows, by its first and its last one; those with `?` are true without a value. */
-const FLAGS: readonly (readonly [since: Minor, until: Minor, names: string])[] = [
+/**
+ * The etcd server's flags, grouped by the first and last release that has them. A trailing `?` marks a boolean flag.
+ */
+const FLAGS: readonly (readonly [since: MinorVersion, until: MinorVersion, names: string])[] = [
   [
     '3.4',
     '3.4',
@@ -84,17 +86,17 @@ const FLAGS: readonly (readonly [since: Minor, until: Minor, names: string])[] =
   ],
 ]
 
-/** All that a release knows, by name. */
-export function serverFlags(release: ReleaseName): readonly string[] {
-  return FLAGS.filter(([since, until]) => isThere({ since, until }, release)).flatMap(([, , names]) =>
-    names.split(/\s+/).flatMap((name) => (name === '' ? [] : [name.replace('?', '')])),
+/** Returns the names of all server flags in a release. */
+export function listServerFlags(release: ReleaseName): readonly string[] {
+  return FLAGS.filter(([since, until]) => isInVersionRange({ since, until }, release)).flatMap(
+    ([, , names]) => names.split(/\s+/).flatMap((name) => (name === '' ? [] : [name.replace('?', '')])),
   )
 }
 
-/** Whether `--name` takes a value there; null when that etcd has no such flag. */
-export function serverFlag(name: string, release: ReleaseName): 'value' | 'truth' | null {
+/** Returns whether a server flag takes a value or is boolean, or null if the release has no such flag. */
+export function serverFlagType(name: string, release: ReleaseName): 'value' | 'truth' | null {
   for (const [since, until, names] of FLAGS) {
-    if (!isThere({ since, until }, release)) continue
+    if (!isInVersionRange({ since, until }, release)) continue
     const words = names.split(/\s+/)
     if (words.includes(name)) return 'value'
     if (words.includes(`${name}?`)) return 'truth'

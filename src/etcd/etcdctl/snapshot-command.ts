@@ -1,9 +1,14 @@
 import { cleanPath } from '../../base/clean-path.ts'
-import { ofRelease } from '../../model/releases/releases.ts'
+import { valueForRelease } from '../../model/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
 import type { Invocation } from './invocation.ts'
-import { callOne, EXIT_INTERRUPTED, ExitError, type Program } from './program.ts'
-import { RESTORE_FLAGS, snapshotRestore, snapshotStatus, STATUS_LONG } from './snapshot-files.ts'
+import { callOne, EXIT_INTERRUPTED, ExitError, type RunningCommand } from './program.ts'
+import {
+  RESTORE_FLAGS,
+  runSnapshotRestore,
+  runSnapshotStatus,
+  SNAPSHOT_STATUS_HELP,
+} from './snapshot-files.ts'
 
 const EXAMPLE = `  # Save snapshot to a given file
   etcdctl snapshot save /backup/etcd-snapshot.db
@@ -22,64 +27,64 @@ const EXAMPLE = `  # Save snapshot to a given file
   
   # Save snapshot with desirable time format
   etcdctl snapshot save /mnt/backup/etcd/backup_$(date +%Y%m%d_%H%M%S).db`
-/** As 3.6 writes it. */
+/** The help examples by release. 3.6 has a typo, which is reproduced here. */
 const EXAMPLES = {
   '3.6': { example: EXAMPLE.replace('snapshot with certain', 'snapshot wih certain') },
   '3.7': { example: EXAMPLE },
 }
 
-export const SNAPSHOT: CommandSpec = {
+export const SNAPSHOT_COMMAND: CommandSpec = {
   use: 'snapshot <subcommand>',
   short: 'Manages etcd node snapshots',
   group: 'Cluster maintenance commands',
-  newer: EXAMPLES,
-  subs: [
+  overrides: EXAMPLES,
+  subcommands: [
     {
       use: 'snapshot restore <filename> [options]',
       short: 'Restores an etcd member snapshot to an etcd directory',
       flags: RESTORE_FLAGS,
-      newer: { '3.5': { long: 'Moved to `etcdutl snapshot restore ...`' } },
+      overrides: { '3.5': { long: 'Moved to `etcdutl snapshot restore ...`' } },
       until: '3.5',
-      run: (line) => deprecated(line, 'restore', snapshotRestore),
+      run: (cmd) => runDeprecated(cmd, 'restore', runSnapshotRestore),
     },
     {
       use: 'snapshot save <filename>',
       short: 'Stores an etcd node backend snapshot to a given file',
-      newer: EXAMPLES,
+      overrides: EXAMPLES,
       run: snapshotSave,
     },
     {
       use: 'snapshot status <filename>',
       short: 'Gets backend snapshot status of a given file',
-      long: STATUS_LONG,
-      newer: {
+      long: SNAPSHOT_STATUS_HELP,
+      overrides: {
         '3.5': {
           short: '[deprecated] Gets backend snapshot status of a given file',
-          long: `${STATUS_LONG}\n\nMoved to 'etcdutl snapshot status ...'`,
+          long: `${SNAPSHOT_STATUS_HELP}\n\nMoved to 'etcdutl snapshot status ...'`,
         },
       },
       until: '3.5',
-      run: (line) => deprecated(line, 'status', snapshotStatus),
+      run: (cmd) => runDeprecated(cmd, 'status', runSnapshotStatus),
     },
   ],
 }
 
-/** Since there is an etcdutl, etcdctl says that the command moved there, and still does it. */
-function deprecated(line: Invocation, name: string, run: (line: Invocation) => number): number {
-  const isThere = ofRelease({ '3.4': false, '3.5': true }, line.shell.release)
-  if (isThere) line.shell.err(`Deprecated: Use \`etcdutl snapshot ${name}\` instead.\n\n`)
-  return run(line)
+/** Runs a snapshot command that has moved to etcdutl. Since 3.5, etcdctl prints a deprecation notice first. */
+function runDeprecated(cmd: Invocation, name: string, run: (cmd: Invocation) => number): number {
+  const hasEtcdutl = valueForRelease({ '3.4': false, '3.5': true }, cmd.shell.release)
+  if (hasEtcdutl) cmd.shell.err(`Deprecated: Use \`etcdutl snapshot ${name}\` instead.\n\n`)
+  return run(cmd)
 }
 
-function* snapshotSave(line: Invocation): Program {
-  const [path] = line.args
-  if (path === undefined || line.args.length > 1) {
-    const name = ofRelease({ '3.4': '', '3.6': ' <filename>' }, line.shell.release)
-    return line.badArgs(`snapshot save expects one argument${name}`)
+function* snapshotSave(cmd: Invocation): RunningCommand {
+  const [path] = cmd.args
+  if (path === undefined || cmd.args.length > 1) {
+    const name = valueForRelease({ '3.4': '', '3.6': ' <filename>' }, cmd.shell.release)
+    return cmd.badArgs(`snapshot save expects one argument${name}`)
   }
-  line.checkFormat()
-  const given = line.flags.has('endpoints')
-  const endpoints = given ? line.endpoints : line.endpoints.slice(0, 1)
+  cmd.checkClientConfig()
+  const given = cmd.flags.has('endpoints')
+  const endpoints = given ? cmd.endpoints : cmd.endpoints.slice(0, 1)
   if (endpoints.length !== 1) {
     const list = endpoints.join(' ')
     throw new ExitError(
@@ -87,23 +92,23 @@ function* snapshotSave(line: Invocation): Program {
       `snapshot must be requested to one selected node, not multiple [${list}]`,
     )
   }
-  if (line.shell.files.isFolder(path)) {
+  if (cmd.shell.files.isDirectory(path)) {
     const part = `${path}.part`
     throw new ExitError(
       EXIT_INTERRUPTED,
       `could not rename ${part} to ${path} (rename ${part} ${path}: file exists)`,
     )
   }
-  // DIFF(etcd): a folder that is not there is made.
+  // DIFF(etcd): a missing directory is created.
   const request = { verb: 'snapshot', path: cleanPath(path) } as const
-  // Only who says how long it may take is told when that is over.
-  const call = line.flags.has('command-timeout')
-    ? line.callOf(request, endpoints)
-    : line.patientCallOf(request, endpoints)
-  const reply = yield* callOne({ ...call, apart: true })
+  // The timeout applies only if `--command-timeout` was given explicitly.
+  const call = cmd.flags.has('command-timeout')
+    ? cmd.buildCall(request, endpoints)
+    : cmd.buildCallWithoutDeadline(request, endpoints)
+  const reply = yield* callOne({ ...call, ownClient: true })
   if (!reply.ok) throw new ExitError(EXIT_INTERRUPTED, reply.error)
-  line.shell.out(`Snapshot saved at ${path}\n`)
+  cmd.shell.out(`Snapshot saved at ${path}\n`)
   const version = reply.response.kind === 'snapshot' ? reply.response.version : ''
-  if (version !== '') line.shell.out(`Server version ${version}\n`)
+  if (version !== '') cmd.shell.out(`Server version ${version}\n`)
   return 0
 }

@@ -2,27 +2,32 @@ import type { Release } from '../../model/releases/releases.ts'
 import type { CommandSpec } from './command-spec.ts'
 import type { FlagSpec } from './pflag.ts'
 
-/** One of etcd's command line tools, as one release has it. */
-export interface Tool {
+/** The definition of etcdctl or etcdutl in one release: its commands, global flags and help format. */
+export interface CliTool {
   readonly name: 'etcdctl' | 'etcdutl'
   readonly short: string
   readonly release: Release
-  /** In the order in which it knows them. `begun`: those whose names begin so are enough. */
-  readonly commands: (begun?: string) => readonly CommandSpec[]
-  /** Flags of every command. */
-  readonly global: readonly FlagSpec[]
-  readonly help: HelpForm
-  /** Mistakes in a command line are told twice. */
-  readonly repeats: boolean
+  /**
+   * Returns the commands in registration order. Given a `prefix`, it may return only those whose names start with it.
+   */
+  readonly commands: (prefix?: string) => readonly CommandSpec[]
+  /** Flags that every command accepts. */
+  readonly globalFlags: readonly FlagSpec[]
+  readonly help: HelpFormat
+  /** True if usage errors are printed twice. */
+  readonly repeatsErrors: boolean
 }
 
-/** How a tool tells what its commands are for. A command is asked about with the one that holds it; null: the tool itself. */
-export interface HelpForm {
-  /** For `--help`, on stdout. */
-  help(tool: Tool, spec: CommandSpec | null, parent: CommandSpec | null): string
-  /** Beside a mistake. `withHelp`: the flag `--help` is listed, too. */
+/**
+ * Renders a tool's help and usage text. Each method takes a command and its parent; a null command means the tool
+ * itself.
+ */
+export interface HelpFormat {
+  /** Returns the text that `--help` prints to stdout. */
+  help(tool: CliTool, spec: CommandSpec | null, parent: CommandSpec | null): string
+  /** Returns the usage text that accompanies an error. With `withHelp`, it lists the `--help` flag too. */
   usage(
-    tool: Tool,
+    tool: CliTool,
     spec: CommandSpec | null,
     parent: CommandSpec | null,
     withHelp: boolean,

@@ -1,22 +1,22 @@
-import { askPassword } from './ask-password.ts'
-import { askAuth, changeAuth, nameOf } from './change-auth.ts'
+import { promptPassword } from './prompt-password.ts'
+import { sendAuthRequest, runAuthChange, requireNameArg } from './auth-request.ts'
 import type { CommandSpec } from './command-spec.ts'
 import type { Invocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import { readLine, type Effect, type Program, type Resumed } from './program.ts'
+import { readStdinLine, type CommandEffect, type RunningCommand, type EffectResult } from './program.ts'
 
 const INTERACTIVE: FlagSpec = {
   name: 'interactive',
   type: 'truth',
-  zero: 'true',
+  defaultValue: 'true',
   help: 'If true, read password from stdin instead of interactive terminal',
 }
 
-export const USER: CommandSpec = {
+export const USER_COMMAND: CommandSpec = {
   use: 'user <subcommand>',
   short: 'User related commands',
   group: 'Authentication commands',
-  subs: [
+  subcommands: [
     {
       use: 'user add <user name or user:password> [options]',
       short: 'Adds a new user',
@@ -25,7 +25,7 @@ export const USER: CommandSpec = {
         {
           name: 'new-user-password',
           type: 'text',
-          zero: '""',
+          defaultValue: '""',
           help: 'Supply password from the command line flag',
         },
         {
@@ -63,72 +63,71 @@ export const USER: CommandSpec = {
   ],
 }
 
-function* userAdd(line: Invocation): Program {
-  const word = nameOf(line, 'user add')
-  if (line.on('no-password'))
-    return yield* changeAuth(line, { verb: 'user-add', name: word, password: '', noPassword: true })
-  const flag = line.text('new-user-password')
-  if (flag !== '') return yield* changeAuth(line, { verb: 'user-add', name: word, password: flag })
+function* userAdd(cmd: Invocation): RunningCommand {
+  const word = requireNameArg(cmd, 'user add')
+  if (cmd.boolFlag('no-password'))
+    return yield* runAuthChange(cmd, { verb: 'user-add', name: word, password: '', noPassword: true })
+  const flag = cmd.stringFlag('new-user-password')
+  if (flag !== '') return yield* runAuthChange(cmd, { verb: 'user-add', name: word, password: flag })
   const colon = word.indexOf(':')
-  if (colon === 0) line.badArgs('empty user name is not allowed')
+  if (colon === 0) cmd.badArgs('empty user name is not allowed')
   const name = colon < 0 ? word : word.slice(0, colon)
-  const password = colon < 0 ? yield* newPassword(line, name) : word.slice(colon + 1)
-  return yield* changeAuth(line, { verb: 'user-add', name, password })
+  const password = colon < 0 ? yield* readNewPassword(cmd, name) : word.slice(colon + 1)
+  return yield* runAuthChange(cmd, { verb: 'user-add', name, password })
 }
 
-function* userPasswd(line: Invocation): Program {
-  const name = nameOf(line, 'user passwd')
-  const password = yield* newPassword(line, name)
-  return yield* changeAuth(line, { verb: 'user-passwd', name, password })
+function* userPasswd(cmd: Invocation): RunningCommand {
+  const name = requireNameArg(cmd, 'user passwd')
+  const password = yield* readNewPassword(cmd, name)
+  return yield* runAuthChange(cmd, { verb: 'user-passwd', name, password })
 }
 
-function* userDelete(line: Invocation): Program {
-  return yield* changeAuth(line, { verb: 'user-delete', name: nameOf(line, 'user delete') })
+function* userDelete(cmd: Invocation): RunningCommand {
+  return yield* runAuthChange(cmd, { verb: 'user-delete', name: requireNameArg(cmd, 'user delete') })
 }
 
-function* userGrantRole(line: Invocation): Program {
-  const [name = '', role = ''] = line.args
-  if (line.args.length !== 2)
-    line.badArgs('user grant command requires user name and role name as its argument')
-  return yield* changeAuth(line, { verb: 'user-grant-role', name, role })
+function* userGrantRole(cmd: Invocation): RunningCommand {
+  const [name = '', role = ''] = cmd.args
+  if (cmd.args.length !== 2)
+    cmd.badArgs('user grant command requires user name and role name as its argument')
+  return yield* runAuthChange(cmd, { verb: 'user-grant-role', name, role })
 }
 
-function* userRevokeRole(line: Invocation): Program {
-  const [name = '', role = ''] = line.args
-  if (line.args.length !== 2)
-    line.badArgs('user revoke-role requires user name and role name as its argument')
-  return yield* changeAuth(line, { verb: 'user-revoke-role', name, role })
+function* userRevokeRole(cmd: Invocation): RunningCommand {
+  const [name = '', role = ''] = cmd.args
+  if (cmd.args.length !== 2) cmd.badArgs('user revoke-role requires user name and role name as its argument')
+  return yield* runAuthChange(cmd, { verb: 'user-revoke-role', name, role })
 }
 
-function* userList(line: Invocation): Program {
-  if (line.args.length > 0) line.badArgs('user list command requires no arguments')
-  line.print(yield* askAuth(line, { verb: 'user-list' }))
+function* userList(cmd: Invocation): RunningCommand {
+  if (cmd.args.length > 0) cmd.badArgs('user list command requires no arguments')
+  cmd.print(yield* sendAuthRequest(cmd, { verb: 'user-list' }))
   return 0
 }
 
-function* userGet(line: Invocation): Program {
-  const name = nameOf(line, 'user get')
-  const user = yield* askAuth(line, { verb: 'user-get', name })
-  if (!line.on('detail')) {
-    line.print(user, { subject: name })
+function* userGet(cmd: Invocation): RunningCommand {
+  const name = requireNameArg(cmd, 'user get')
+  const user = yield* sendAuthRequest(cmd, { verb: 'user-get', name })
+  if (!cmd.boolFlag('detail')) {
+    cmd.print(user, { subject: name })
     return 0
   }
-  line.shell.out(`User: ${name}\n`)
+  cmd.shell.out(`User: ${name}\n`)
   for (const role of user.kind === 'user-get' ? user.roles : []) {
-    line.shell.out('\n')
-    line.print(yield* askAuth(line, { verb: 'role-get', name: role }), { subject: role })
+    cmd.shell.out('\n')
+    cmd.print(yield* sendAuthRequest(cmd, { verb: 'role-get', name: role }), { subject: role })
   }
   return 0
 }
 
-/** Asked twice at a terminal; `--interactive=false` reads one word. */
-function* newPassword(line: Invocation, name: string): Generator<Effect, string, Resumed> {
-  if (line.flags.has('interactive') && !line.on('interactive')) {
-    const [word = ''] = ((yield* readLine()) ?? '').trim().split(/\s+/)
+/** Prompts twice for a new password. With `--interactive=false`, reads one word from stdin instead. */
+function* readNewPassword(cmd: Invocation, name: string): Generator<CommandEffect, string, EffectResult> {
+  if (cmd.flags.has('interactive') && !cmd.boolFlag('interactive')) {
+    const [word = ''] = ((yield* readStdinLine()) ?? '').trim().split(/\s+/)
     return word
   }
-  const password = yield* askPassword(line.shell, `Password of ${name}: `)
-  if (password === '') line.badArgs('empty password')
-  const again = yield* askPassword(line.shell, `Type password of ${name} again for confirmation: `)
-  return password === again ? password : line.badArgs('given passwords are different')
+  const password = yield* promptPassword(cmd.shell, `Password of ${name}: `)
+  if (password === '') cmd.badArgs('empty password')
+  const confirmation = yield* promptPassword(cmd.shell, `Type password of ${name} again for confirmation: `)
+  return password === confirmation ? password : cmd.badArgs('given passwords are different')
 }

@@ -5,29 +5,29 @@ import {
   type WatchEvent,
   type WatchResponse,
 } from '../../model/pb/rpcpb.ts'
-import { ofRelease } from '../../model/releases/releases.ts'
+import { valueForRelease } from '../../model/releases/releases.ts'
 import { argify } from './argify.ts'
-import { quoted, quotedText } from '../../base/go-quoted.ts'
-import { flagsOf, type CommandSpec } from './command-spec.ts'
-import { execute } from './execute.ts'
+import { goQuoteBytes, goQuote } from '../../base/go-quote.ts'
+import { flagsForRelease, type CommandSpec } from './command-spec.ts'
+import { simulateExec } from './execute.ts'
 import { Invocation } from './invocation.ts'
-import { firstKey } from './kv-command.ts'
+import { rangeStartKey } from './kv-command.ts'
 import { parseFlags } from './pflag.ts'
-import { canceledLine } from './print-simple.ts'
+import { formatWatchCanceled } from './print-simple.ts'
 import {
   callOne,
   EXIT_BAD_ARGS,
   EXIT_INTERRUPTED,
   EXIT_INVALID_INPUT,
   ExitError,
-  listen,
-  open,
-  type Effect,
-  type Program,
-  type Resumed,
+  waitForEvent,
+  openStream,
+  type CommandEffect,
+  type RunningCommand,
+  type EffectResult,
 } from './program.ts'
 
-export const WATCH: CommandSpec = {
+export const WATCH_COMMAND: CommandSpec = {
   use: 'watch [options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
   short: 'Watches events stream on keys or prefixes',
   group: 'Key-value commands',
@@ -41,116 +41,124 @@ export const WATCH: CommandSpec = {
       help: 'get periodic watch progress notification from server',
       since: '3.5',
     },
-    { name: 'rev', type: 'int', zero: '0', help: 'Revision to start watching' },
+    { name: 'rev', type: 'int', defaultValue: '0', help: 'Revision to start watching' },
   ],
   run: watch,
 }
 
-/** One watch that was opened, and the command that is run at each of its events. */
-interface Watching {
+/** An open watch stream and the command to execute for each of its events. */
+interface OpenWatch {
   readonly stream: number
   readonly command: readonly string[]
 }
 
-function* watch(line: Invocation): Program {
-  if (line.on('interactive')) return yield* interactive(line)
-  const { keys, command } = argsOf(line.args, line.dash)
-  const watching = yield* begin(line, keys, command)
+function* watch(cmd: Invocation): RunningCommand {
+  if (cmd.boolFlag('interactive')) return yield* watchInteractive(cmd)
+  const { keys, command } = splitWatchArgs(cmd.args, cmd.argsLenAtDash)
+  const watching = yield* openWatch(cmd, keys, command)
   for (;;) {
-    const heard = yield* listen(false)
-    if (heard.kind === 'item') tell(line, heard.response, [watching], heard.stream)
-    if (heard.kind !== 'end') continue
-    tellEnd(line, heard.error)
+    const event = yield* waitForEvent(false)
+    if (event.kind === 'item') printWatchResponse(cmd, event.response, [watching], event.stream)
+    if (event.kind !== 'end') continue
+    printStreamEnd(cmd, event.error)
     throw new ExitError(EXIT_INTERRUPTED, 'watch is canceled by the server')
   }
 }
 
-/** Lines of stdin open more watches; the end of the input ends it. */
-function* interactive(line: Invocation): Program {
-  yield* line.connect()
-  const watching: Watching[] = []
+/** Runs `watch --interactive`: each line of stdin opens another watch, and end of input exits. */
+function* watchInteractive(cmd: Invocation): RunningCommand {
+  yield* cmd.connect()
+  const watching: OpenWatch[] = []
   for (;;) {
-    const heard = yield* listen(true)
-    if (heard.kind === 'item') tell(line, heard.response, watching, heard.stream)
-    if (heard.kind === 'end') tellEnd(line, heard.error)
-    if (heard.kind !== 'line') continue
-    if (heard.text === null) {
-      const word = ofRelease({ '3.4': 'Error', '3.5': 'error' }, line.shell.release)
+    const event = yield* waitForEvent(true)
+    if (event.kind === 'item') printWatchResponse(cmd, event.response, watching, event.stream)
+    if (event.kind === 'end') printStreamEnd(cmd, event.error)
+    if (event.kind !== 'line') continue
+    if (event.text === null) {
+      const word = valueForRelease({ '3.4': 'Error', '3.5': 'error' }, cmd.shell.release)
       throw new ExitError(EXIT_INVALID_INPUT, `${word} reading watch request line: EOF`)
     }
-    const words = argify(heard.text.replace(/\n$/, ''), line.shell.release)
+    const words = argify(event.text.replace(/\n$/, ''), cmd.shell.release)
     if (words.length < 1)
-      line.shell.err(`Invalid command: ${heard.text.replace(/\n$/, '')} (watch and progress supported)\n`)
+      cmd.shell.err(`Invalid command: ${event.text.replace(/\n$/, '')} (watch and progress supported)\n`)
     else if (words[0] === 'progress') {
-      yield* progress(line, watching)
+      yield* requestProgress(cmd, watching)
     } else {
-      const opened = yield* requested(line, words)
+      const opened = yield* openWatchFromLine(cmd, words)
       if (opened !== null) watching.push(opened)
     }
   }
 }
 
-/** Every open watch is told of it, unless one is still behind. */
-function* progress(line: Invocation, watching: readonly Watching[]): Generator<Effect, void, Resumed> {
+/**
+ * Requests a progress notification and prints it for every open watch. The server sends none while a watch is unsynced.
+ */
+function* requestProgress(
+  cmd: Invocation,
+  watching: readonly OpenWatch[],
+): Generator<CommandEffect, void, EffectResult> {
   if (watching.length === 0) return
-  const reply = yield* callOne(line.callOf({ verb: 'watch-progress' }))
+  const reply = yield* callOne(cmd.buildCall({ verb: 'watch-progress' }))
   if (!reply.ok || reply.response.kind !== 'watch' || reply.response.header.revision === 0) return
-  for (const { stream } of watching) tell(line, reply.response, [], stream)
+  for (const { stream } of watching) printWatchResponse(cmd, reply.response, [], stream)
 }
 
-/** `watch [options] key [end] [-- command …]`, typed in interactive mode. */
-function* requested(line: Invocation, words: readonly string[]): Generator<Effect, Watching | null, Resumed> {
+/** Opens a watch from an interactive line of the form `watch [options] key [end] [-- command …]`. */
+function* openWatchFromLine(
+  cmd: Invocation,
+  words: readonly string[],
+): Generator<CommandEffect, OpenWatch | null, EffectResult> {
   const [verb = '', ...rest] = words
-  const say = (why: string): null => {
-    line.shell.err(`Invalid command ${words.join(' ')} (${why})\n`)
+  const reject = (why: string): null => {
+    cmd.shell.err(`Invalid command ${words.join(' ')} (${why})\n`)
     return null
   }
-  if (verb !== 'watch') return say('only support watch')
-  if (rest.length === 0) return say('command type or key is not provided')
-  const parsed = parseFlags(rest, flagsOf(WATCH.flags ?? [], line.shell.release))
+  if (verb !== 'watch') return reject('only support watch')
+  if (rest.length === 0) return reject('command type or key is not provided')
+  const parsed = parseFlags(rest, flagsForRelease(WATCH_COMMAND.flags ?? [], cmd.shell.release))
   if (!parsed.ok) throw new ExitError(EXIT_BAD_ARGS, parsed.error)
   const inner = new Invocation(
     parsed.args,
-    parsed.dash,
-    new Map([...line.flags, ...parsed.flags]),
-    line.shell,
+    parsed.argsLenAtDash,
+    new Map([...cmd.flags, ...parsed.flags]),
+    cmd.shell,
   )
-  const { keys, command } = argsOf(parsed.args, parsed.dash)
+  const { keys, command } = splitWatchArgs(parsed.args, parsed.argsLenAtDash)
   try {
-    return yield* begin(inner, keys, command)
+    return yield* openWatch(inner, keys, command)
   } catch (error) {
-    if (error instanceof ExitError) return say(error.message)
+    if (error instanceof ExitError) return reject(error.message)
     throw error
   }
 }
 
-function argsOf(
+function splitWatchArgs(
   args: readonly string[],
-  dash: number,
+  argsLenAtDash: number,
 ): { readonly keys: readonly string[]; readonly command: readonly string[] } {
   const bad = (why = ''): never => {
     throw new ExitError(EXIT_BAD_ARGS, `bad number of arguments${why}`)
   }
-  const keys = dash < 0 ? args : args.slice(0, dash)
-  const command = dash < 0 ? [] : args.slice(dash)
+  const keys = argsLenAtDash < 0 ? args : args.slice(0, argsLenAtDash)
+  const command = argsLenAtDash < 0 ? [] : args.slice(argsLenAtDash)
   if (keys.length === 0) return bad()
-  if (dash >= 0 && command.length === 0) return bad(' (found separator --, but no commands)')
+  if (argsLenAtDash >= 0 && command.length === 0) return bad(' (found separator --, but no commands)')
   return { keys, command }
 }
 
-function* begin(
-  line: Invocation,
+function* openWatch(
+  cmd: Invocation,
   keys: readonly string[],
   command: readonly string[],
-): Generator<Effect, Watching, Resumed> {
-  line.checkFormat()
-  const stream = yield* open(line.callOf(requestOf(line, keys)))
+): Generator<CommandEffect, OpenWatch, EffectResult> {
+  cmd.checkClientConfig()
+  const stream = yield* openStream(cmd.buildCall(buildWatchRequest(cmd, keys)))
   return { stream, command }
 }
 
-function requestOf(line: Invocation, [key = '', end]: readonly string[]): WatchRequest {
-  const prefix = line.on('prefix')
-  if (end !== undefined && prefix) line.badArgs('`range_end` and `--prefix` are mutually exclusive')
+function buildWatchRequest(cmd: Invocation, [key = '', end]: readonly string[]): WatchRequest {
+  const prefix = cmd.boolFlag('prefix')
+  if (end !== undefined && prefix) cmd.badArgs('`range_end` and `--prefix` are mutually exclusive')
   const span: KeySpan | null = prefix
     ? key === ''
       ? { kind: 'from-key' }
@@ -160,18 +168,18 @@ function requestOf(line: Invocation, [key = '', end]: readonly string[]): WatchR
       : { kind: 'to', end }
   return {
     verb: 'watch',
-    key: firstKey(key, span),
+    key: rangeStartKey(key, span),
     ...(span === null ? {} : { span }),
-    revision: line.int('rev'),
-    prevKv: line.on('prev-kv'),
+    revision: cmd.intFlag('rev'),
+    prevKv: cmd.boolFlag('prev-kv'),
     filters: [],
-    progressNotify: line.on('progress-notify'),
+    progressNotify: cmd.boolFlag('progress-notify'),
     requireLeader: true,
   }
 }
 
-/** Of a watch that was never opened the client's library makes up an answer. */
-const REFUSED: WatchResponse = {
+/** The response that clientv3 synthesizes for a watch that could not be created. */
+const CANCELED_RESPONSE: WatchResponse = {
   kind: 'watch',
   header: revisionHeader(0),
   created: false,
@@ -181,28 +189,34 @@ const REFUSED: WatchResponse = {
   events: [],
 }
 
-function tell(line: Invocation, response: ApiResponse, watching: readonly Watching[], stream: number): void {
+function printWatchResponse(
+  cmd: Invocation,
+  response: ApiResponse,
+  watching: readonly OpenWatch[],
+  stream: number,
+): void {
   if (response.kind !== 'watch' || (response.created && !response.canceled)) return
   const { canceled, events, created } = response
-  if (canceled) line.shell.err(canceledLine(response))
-  if (!canceled && events.length === 0) line.shell.out(`progress notify: ${response.header.revision}\n`)
-  line.print(created ? REFUSED : response)
+  if (canceled) cmd.shell.err(formatWatchCanceled(response))
+  if (!canceled && events.length === 0) cmd.shell.out(`progress notify: ${response.header.revision}\n`)
+  cmd.print(created ? CANCELED_RESPONSE : response)
   const command = watching.find((one) => one.stream === stream)?.command ?? []
   if (command.length === 0) return
-  for (const event of events) line.shell.out(execute(command, environment(response, event)))
+  for (const event of events) cmd.shell.out(simulateExec(command, eventEnvironment(response, event)))
 }
 
-/** The member ended the stream itself: the client's library makes up the last answer. */
-function tellEnd(line: Invocation, error: string | null): void {
-  if (error !== null) tell(line, { ...REFUSED, created: true, cancelReason: error }, [], 0)
+/** Prints the final response that clientv3 synthesizes when the server closes the stream with an error. */
+function printStreamEnd(cmd: Invocation, error: string | null): void {
+  if (error !== null)
+    printWatchResponse(cmd, { ...CANCELED_RESPONSE, created: true, cancelReason: error }, [], 0)
 }
 
-/** What a command that is run at an event finds in its environment, in the order of the alphabet. */
-function environment(response: WatchResponse, { type, kv }: WatchEvent): ReadonlyMap<string, string> {
+/** Returns the environment variables for the command executed on a watch event, in alphabetical order. */
+function eventEnvironment(response: WatchResponse, { type, kv }: WatchEvent): ReadonlyMap<string, string> {
   return new Map([
-    ['ETCD_WATCH_EVENT_TYPE', quotedText(type)],
-    ['ETCD_WATCH_KEY', quoted(kv.key)],
+    ['ETCD_WATCH_EVENT_TYPE', goQuote(type)],
+    ['ETCD_WATCH_KEY', goQuoteBytes(kv.key)],
     ['ETCD_WATCH_REVISION', String(response.header.revision)],
-    ['ETCD_WATCH_VALUE', quoted(kv.value)],
+    ['ETCD_WATCH_VALUE', goQuoteBytes(kv.value)],
   ])
 }

@@ -5,15 +5,15 @@ import { Lessor, remainingSeconds } from './lessor.ts'
 const SECOND = 1_000_000
 const [a, b] = [id64(0xa), id64(0xb)]
 
-function granted(): Lessor {
+function lessorWithTwoLeases(): Lessor {
   const lessor = new Lessor(2)
   lessor.grant(a, 10, 0)
   lessor.grant(b, 1, 0)
   return lessor
 }
 
-test('a lease is granted once, not under 0, not too long, and never shorter than the least', () => {
-  const lessor = granted()
+test('grant rejects a duplicate ID, ID 0 and an excessive TTL, and raises a short TTL to the minimum', () => {
+  const lessor = lessorWithTwoLeases()
   expect(lessor.lookup(a)?.ttl).toBe(10)
   expect(lessor.lookup(b)?.ttl).toBe(2)
   expect(lessor.grant(a, 5, 0)).toBe('ErrLeaseExists')
@@ -21,24 +21,24 @@ test('a lease is granted once, not under 0, not too long, and never shorter than
   expect(lessor.grant(id64(1), 9_000_000_001, 0)).toBe('ErrLeaseTTLTooLarge')
 })
 
-test('a key hangs on one lease, and goes with it in the order of the keys', () => {
-  const lessor = granted()
+test("a key is attached to at most one lease, and revoke returns the lease's keys in order", () => {
+  const lessor = lessorWithTwoLeases()
   for (const key of ['k2', 'k1', 'k3']) lessor.attach(key, a)
   lessor.attach('k3', b)
   lessor.attach('k2', ID_NONE)
-  expect(lessor.ownerOf('k3')).toBe(b)
+  expect(lessor.leaseOfKey('k3')).toBe(b)
   lessor.attach('k0', a)
   expect(lessor.revoke(a)).toEqual(['k0', 'k1'])
   expect(lessor.revoke(a)).toBeNull()
-  expect(lessor.ownerOf('k1')).toBe(ID_NONE)
+  expect(lessor.leaseOfKey('k1')).toBe(ID_NONE)
   expect(lessor.revoke(b)).toEqual(['k3'])
 })
 
-const expired = (lessor: Lessor, now: number, most: number): readonly Id64[] =>
-  lessor.takeExpired(now, most, 3 * SECOND).map(({ lease }) => lease.id)
+const expired = (lessor: Lessor, now: number, limit: number): readonly Id64[] =>
+  lessor.takeExpired(now, limit, 3 * SECOND).map(({ lease }) => lease.id)
 
-test('time runs on the leader alone, and anew with every leader', () => {
-  const lessor = granted()
+test('leases expire only on the leader, and their TTLs restart with each promotion', () => {
+  const lessor = lessorWithTwoLeases()
   expect(expired(lessor, 100 * SECOND, 9)).toEqual([])
   lessor.promote(100 * SECOND, SECOND)
   expect(expired(lessor, 102.9 * SECOND, 9)).toEqual([])
@@ -50,8 +50,8 @@ test('time runs on the leader alone, and anew with every leader', () => {
   expect(expired(lessor, 211 * SECOND, 9)).toEqual([a, b].toReversed())
 })
 
-test('an expired lease is named again only after three seconds, soonest first and no more than asked for', () => {
-  const lessor = granted()
+test('expired leases are returned earliest first, up to the limit, and again only after three seconds', () => {
+  const lessor = lessorWithTwoLeases()
   lessor.promote(0, 0)
   expect(expired(lessor, 20 * SECOND, 1)).toEqual([b])
   expect(expired(lessor, 21 * SECOND, 9)).toEqual([a])
@@ -59,21 +59,21 @@ test('an expired lease is named again only after three seconds, soonest first an
   expect(expired(lessor, 23 * SECOND, 9)).toEqual([b])
 })
 
-test('a lease that is named again is known as such, until it is renewed or another leads', () => {
-  const lessor = granted()
+test('a repeated expiry is flagged as a retry until the lease is renewed or the leader changes', () => {
+  const lessor = lessorWithTwoLeases()
   lessor.promote(0, 0)
-  const again = (seconds: number): readonly boolean[] =>
-    lessor.takeExpired(seconds * SECOND, 1, 3 * SECOND).map((one) => one.again)
-  expect([again(5), again(8)]).toEqual([[false], [true]])
+  const retryFlags = (seconds: number): readonly boolean[] =>
+    lessor.takeExpired(seconds * SECOND, 1, 3 * SECOND).map((one) => one.isRetry)
+  expect([retryFlags(5), retryFlags(8)]).toEqual([[false], [true]])
   lessor.renew(b, 9 * SECOND)
-  expect(again(20)).toEqual([false])
+  expect(retryFlags(20)).toEqual([false])
   lessor.demote()
   lessor.promote(20 * SECOND, 0)
-  expect(again(30)).toEqual([false])
+  expect(retryFlags(30)).toEqual([false])
 })
 
-test('a renewed lease lives its whole time again', () => {
-  const lessor = granted()
+test('renewing a lease restores its full TTL', () => {
+  const lessor = lessorWithTwoLeases()
   lessor.promote(0, 0)
   expect(lessor.renew(a, 9 * SECOND)).toBe(10)
   const lease = lessor.lookup(a)
@@ -81,8 +81,8 @@ test('a renewed lease lives its whole time again', () => {
   expect(lessor.renew(id64(7), 0)).toBeNull()
 })
 
-test('a clone and its origin go their own ways', () => {
-  const lessor = granted()
+test('a clone is independent of the original', () => {
+  const lessor = lessorWithTwoLeases()
   const copy = lessor.clone()
   lessor.attach('k', a)
   copy.revoke(b)

@@ -1,51 +1,51 @@
 import { defined } from '../../base/assert.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 
-/** Virtual time in microseconds, as the host counts it. */
+/** Simulated time in microseconds, from the host's clock. */
 type Micros = number
 
 export interface Lease {
   readonly id: Id64
-  /** Seconds, as granted. */
+  /** The granted TTL in seconds. */
   readonly ttl: number
-  /** null: not counted here; only the leader's leases run out. */
+  /** When the lease expires, or null if this member is not the primary. Leases expire only on the leader. */
   readonly expiry: Micros | null
-  /** Keys that go with it, one UTF-16 unit a byte. */
+  /** The attached keys, as byte strings with one UTF-16 code unit per byte. */
   readonly keys: ReadonlySet<string>
 }
 
-/** One that ran out; `again`: its revocation was proposed before, in vain so far. */
-export interface Expired {
+/** An expired lease. `isRetry` is true if its revocation was already proposed but has not been applied. */
+export interface ExpiredLease {
   readonly lease: Lease
-  readonly again: boolean
+  readonly isRetry: boolean
 }
 
 export type LeaseError = 'ErrLeaseNotFound' | 'ErrLeaseExists' | 'ErrLeaseTTLTooLarge'
 
 const MAX_TTL_SECONDS = 9_000_000_000
-/** Leases that one turn of the loop revokes at most: etcd's rate is a thousand a second. */
-const A_TURN = 500
-/** Above so many leases a new leader spreads their ends: no more than 750 a second. */
-const SMOOTH_FROM = 1000
+/** Maximum leases to revoke per pass of the expiry loop. etcd's limit is 1000 per second. */
+const MAX_REVOKES_PER_PASS = 500
+/** With this many leases or more, a new leader spreads their expiry times to at most 750 per second. */
+const SMOOTHING_THRESHOLD = 1000
 const SMOOTH_RATE = 750
 
 /**
- * A member's leases (etcd lease `lessor`). All members hold them with their keys, by the log; time runs for them on the
- * leader alone, which proposes the revocation of those that ran out. No checkpoints: 3.4 has them switched off.
- * Invariant: a key is attached to one lease at most.
+ * A member's leases (etcd's `lessor`). Every member tracks leases and their keys through the log, but only the leader
+ * tracks expiry and proposes revocations. Lease checkpoints are not modeled; 3.4 disables them.
+ * Invariant: a key is attached to at most one lease.
  */
 export class Lessor {
-  /** Another map with every change. */
+  /** Leases by ID. Every change replaces the map instead of mutating it. */
   leases: ReadonlyMap<Id64, Lease> = new Map()
   private owners: ReadonlyMap<string, Id64> = new Map()
-  /** When the revocation of a lease was last proposed. */
+  /** When each lease's revocation was last proposed. */
   private revoking: ReadonlyMap<Id64, Micros> = new Map()
   private primary = false
 
-  /** `minTtl` in seconds: shorter leases are lengthened to it. */
+  /** `minTtl` is in seconds. Shorter TTLs are raised to it. */
   constructor(private readonly minTtl: number) {}
 
-  /** Shares everything: nothing in it is changed in place. */
+  /** Returns a copy that shares all its maps, which is safe because they are never mutated. */
   clone(): Lessor {
     const copy = new Lessor(this.minTtl)
     copy.leases = this.leases
@@ -63,7 +63,7 @@ export class Lessor {
     return this.primary
   }
 
-  /** By id. */
+  /** All leases, sorted by ID. */
   get all(): readonly Lease[] {
     return [...this.leases.values()].sort((a, b) => (a.id < b.id ? -1 : 1))
   }
@@ -72,18 +72,18 @@ export class Lessor {
     return this.leases.get(id)
   }
 
-  /** It is there, and its time is over: its revocation is under way. */
-  hasRunOut(id: Id64, now: Micros): boolean {
+  /** Checks whether a lease has expired but has not been revoked yet. */
+  isExpired(id: Id64, now: Micros): boolean {
     const expiry = this.leases.get(id)?.expiry ?? null
     return expiry !== null && expiry <= now
   }
 
-  /** Whose the key is; ID_NONE for nobody's. */
-  ownerOf(key: string): Id64 {
+  /** Returns the ID of the lease that a key is attached to, or ID_NONE. */
+  leaseOfKey(key: string): Id64 {
     return this.owners.get(key) ?? ID_NONE
   }
 
-  /** Leases and the keys that hang on them, as a backend has them; what was here before is forgotten. */
+  /** Replaces all state with the leases and key attachments from a backend. */
   restore(
     leases: readonly { readonly id: Id64; readonly ttl: number }[],
     owners: Iterable<readonly [key: string, owner: Id64]>,
@@ -116,7 +116,7 @@ export class Lessor {
     return lease
   }
 
-  /** Forgets the lease; its keys, in order, are the caller's to delete. null: there is none. */
+  /** Removes a lease and returns its keys, sorted, for the caller to delete. Returns null if there is no such lease. */
   revoke(id: Id64): readonly string[] | null {
     const lease = this.leases.get(id)
     if (lease === undefined) return null
@@ -128,12 +128,12 @@ export class Lessor {
     return [...lease.keys].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
   }
 
-  /** The key is the lease's from now on, and no other's; ID_NONE frees it. */
+  /** Attaches a key to a lease, detaching it from any other. ID_NONE only detaches it. */
   attach(key: string, id: Id64): void {
-    const before = this.ownerOf(key)
+    const before = this.leaseOfKey(key)
     if (before === id) return
     if (before !== ID_NONE) {
-      const lease = defined(this.leases.get(before), 'an owner is a lease')
+      const lease = defined(this.leases.get(before), 'an attached key’s lease exists')
       this.leases = new Map(this.leases).set(before, { ...lease, keys: withoutKey(lease.keys, key) })
       this.owners = without(this.owners, key)
     }
@@ -143,7 +143,10 @@ export class Lessor {
     this.owners = new Map(this.owners).set(key, id)
   }
 
-  /** The lease lives for its whole time again; its seconds, or null for no such lease. Only the primary may. */
+  /**
+   * Resets a lease to its full TTL and returns that in seconds, or null if there is no such lease. Call it only on the
+   * primary.
+   */
   renew(id: Id64, now: Micros): number | null {
     const lease = this.leases.get(id)
     if (lease === undefined) return null
@@ -152,13 +155,16 @@ export class Lessor {
     return lease.ttl
   }
 
-  /** Time begins to run here: every lease gets its whole time, and `extend` for what the old leader knew. */
+  /**
+   * Makes this lessor the primary. Every lease gets its full TTL plus `extend`, which covers renewals that only the old
+   * leader saw.
+   */
   promote(now: Micros, extend: Micros): void {
     this.primary = true
     const leases = new Map<Id64, Lease>()
     const byTtl = this.all.toSorted((a, b) => a.ttl - b.ttl)
-    // Not exactly etcd's smoothing, which works by windows of a second, but its rate.
-    const spread = byTtl.length >= SMOOTH_FROM ? Math.floor(1_000_000 / SMOOTH_RATE) : 0
+    // This matches the rate of etcd's smoothing, but not its one-second windows.
+    const spread = byTtl.length >= SMOOTHING_THRESHOLD ? Math.floor(1_000_000 / SMOOTH_RATE) : 0
     for (const [i, lease] of byTtl.entries()) {
       leases.set(lease.id, { ...lease, expiry: now + extend + lease.ttl * 1_000_000 + i * spread })
     }
@@ -171,17 +177,20 @@ export class Lessor {
     this.leases = new Map([...this.leases].map(([id, lease]) => [id, { ...lease, expiry: null }]))
   }
 
-  /** Those to revoke now, soonest first; they are not named again before `retry` has passed. */
-  takeExpired(now: Micros, most: number, retry: Micros): readonly Expired[] {
-    if (!this.primary || most <= 0) return []
+  /**
+   * Returns up to `limit` expired leases to revoke, earliest first. A lease is not returned again until `retry` has
+   * passed.
+   */
+  takeExpired(now: Micros, limit: number, retry: Micros): readonly ExpiredLease[] {
+    if (!this.primary || limit <= 0) return []
     const expired = this.all
       .filter(({ id, expiry }) => {
         const again = (this.revoking.get(id) ?? -retry) + retry
         return expiry !== null && expiry <= now && again <= now
       })
       .sort((a, b) => (a.expiry ?? 0) - (b.expiry ?? 0))
-      .slice(0, Math.min(most, A_TURN))
-      .map((lease) => ({ lease, again: this.revoking.has(lease.id) }))
+      .slice(0, Math.min(limit, MAX_REVOKES_PER_PASS))
+      .map((lease) => ({ lease, isRetry: this.revoking.has(lease.id) }))
     const revoking = new Map(this.revoking)
     for (const { lease } of expired) revoking.set(lease.id, now)
     if (expired.length > 0) this.revoking = revoking
@@ -189,7 +198,7 @@ export class Lessor {
   }
 }
 
-/** Whole seconds that are left, as etcd tells them. */
+/** Returns a lease's remaining TTL in whole seconds, as etcd reports it. */
 export function remainingSeconds(lease: Lease, now: Micros): number {
   return lease.expiry === null ? lease.ttl : Math.trunc((lease.expiry - now) / 1_000_000)
 }

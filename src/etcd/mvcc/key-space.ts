@@ -1,10 +1,10 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
-import { rangeOf } from './key-range.ts'
+import { toKeyRange } from './key-range.ts'
 import type { Revision } from './revision.ts'
 import type { KeyRange } from './tree-index.ts'
 
-/** Texts in `MVCC_ERRORS`. */
+/** The name of an etcd MVCC error. `MVCC_ERRORS` has the messages. */
 export type MvccError = 'ErrCompacted' | 'ErrFutureRev'
 
 export const MVCC_ERRORS: Readonly<Record<MvccError, string>> = {
@@ -14,9 +14,9 @@ export const MVCC_ERRORS: Readonly<Record<MvccError, string>> = {
 
 export interface RangeResult {
   readonly kvs: readonly KeyValue[]
-  /** Keys in the range, also those beyond the limit. */
+  /** Total number of keys in the range, including those beyond the limit. */
   readonly count: number
-  /** The store's revision, whatever revision was asked for. */
+  /** The store's current revision, regardless of the revision requested. */
   readonly revision: number
   readonly error: MvccError | null
 }
@@ -29,63 +29,65 @@ export interface PutResult {
 export interface DeleteResult {
   readonly revision: number
   readonly deleted: number
-  /** The deleted keys as they were, in key order. */
-  readonly prevs: readonly KeyValue[]
+  /** The previous key-values of the deleted keys, in key order. */
+  readonly prevKvs: readonly KeyValue[]
 }
 
-/** A write transaction: all its changes share one main revision. Valid only inside `KeySpace.write`. */
+/** An MVCC write transaction, whose changes all share one main revision. Valid only inside `KeySpace.write`. */
 export interface WriteTxn {
   put(key: Uint8Array, value: Uint8Array, lease?: Id64): PutResult
   deleteRange(key: Uint8Array, rangeEnd: Uint8Array | null): DeleteResult
-  /** Sees the transaction's own changes. */
+  /** Reads a key range, including the transaction's own changes. */
   range(key: Uint8Array, rangeEnd: Uint8Array | null, atRevision?: number, limit?: number): RangeResult
 }
 
-/** What lives in a range: at most as many keys as asked for, and how many there are. */
-export interface RangeFound {
+/** The live key-values in a range, up to the limit, and their total count. */
+export interface RangeMatches {
   readonly kvs: readonly KeyValue[]
   readonly count: number
 }
 
 /**
- * Keys and values that requests are applied to, wherever the rows are. Starts at revision 1; a write transaction that changes something
- * makes the next one, one that changes nothing makes none.
+ * Base class for MVCC key-value stores, independent of where rows are stored. It starts at revision 1, and each write
+ * transaction that changes something increments the revision.
  */
 export abstract class KeySpace {
-  /** Main revision of the last write transaction. */
+  /** Main revision of the latest write transaction. */
   rev = 1
-  /** Reads below it are refused; -1 before the first compaction. */
+  /** The compaction revision, below which reads fail with ErrCompacted. -1 before the first compaction. */
   compactRev = -1
 
-  /** Of the keys that lived when `main` was the newest revision. */
-  protected abstract kvsAt(range: KeyRange, main: number, limit: number): RangeFound
-  /** The key as it was before. */
+  /** Returns the key-values in a range that were live at revision `main`. */
+  protected abstract kvsAt(range: KeyRange, main: number, limit: number): RangeMatches
+  /** Stores a put at `revision`. Returns the previous key-value, or null if the key is new. */
   protected abstract putAt(
     key: Uint8Array,
     value: Uint8Array,
     lease: Id64,
     revision: Revision,
   ): KeyValue | null
-  /** The key lives. */
+  /** Stores a tombstone at `revision`. The key must be live. */
   protected abstract deleteAt(key: Uint8Array, revision: Revision): void
-  /** What no read at `revision` or later needs may go. */
+  /** Discards, now or later, the rows that no read at `revision` or above needs. */
   protected abstract compactTo(revision: number): void
 
   put(key: Uint8Array, value: Uint8Array, lease: Id64 = ID_NONE): PutResult {
     return this.write((txn) => txn.put(key, value, lease))
   }
 
-  /** `rangeEnd` null or empty: the one key; `\0`: every key from `key` on. */
+  /** Deletes a key range. A null or empty `rangeEnd` means the single key, and `\0` means all keys from `key` on. */
   deleteRange(key: Uint8Array, rangeEnd: Uint8Array | null = null): DeleteResult {
     return this.write((txn) => txn.deleteRange(key, rangeEnd))
   }
 
-  /** As of `atRevision`; 0 or less is the present. `limit` 0 is none. */
+  /**
+   * Reads a key range as of `atRevision`, or the current revision if that is 0 or less. A `limit` of 0 means no limit.
+   */
   range(key: Uint8Array, rangeEnd: Uint8Array | null = null, atRevision = 0, limit = 0): RangeResult {
     return this.rangeAt(key, rangeEnd, atRevision, limit, this.rev)
   }
 
-  /** Runs `body` as one transaction; the revisions in its results are those after the transaction. */
+  /** Runs `body` as one write transaction. Results after its first change carry the new revision. */
   write<T>(body: (txn: WriteTxn) => T): T {
     const main = this.rev + 1
     let changes = 0
@@ -98,7 +100,7 @@ export abstract class KeySpace {
       deleteRange: (key, rangeEnd) => {
         const { kvs } = this.rangeAt(key, rangeEnd, 0, 0, now())
         for (const kv of kvs) this.deleteAt(kv.key, { main, sub: changes++ })
-        return { revision: now(), deleted: kvs.length, prevs: kvs }
+        return { revision: now(), deleted: kvs.length, prevKvs: kvs }
       },
       range: (key, rangeEnd, atRevision = 0, limit = 0) =>
         this.rangeAt(key, rangeEnd, atRevision, limit, now()),
@@ -107,7 +109,7 @@ export abstract class KeySpace {
     return result
   }
 
-  /** Reads below `revision` are refused from now on. */
+  /** Schedules a compaction. Reads below `revision` fail from now on. */
   scheduleCompaction(revision: number): MvccError | null {
     if (revision <= this.compactRev) return 'ErrCompacted'
     if (revision > this.rev) return 'ErrFutureRev'
@@ -121,11 +123,12 @@ export abstract class KeySpace {
     rangeEnd: Uint8Array | null,
     atRevision: number,
     limit: number,
-    newest: number,
+    currentRevision: number,
   ): RangeResult {
-    if (atRevision > newest) return { kvs: [], count: 0, revision: newest, error: 'ErrFutureRev' }
-    const main = atRevision <= 0 ? newest : atRevision
-    if (main < this.compactRev) return { kvs: [], count: 0, revision: newest, error: 'ErrCompacted' }
-    return { ...this.kvsAt(rangeOf(key, rangeEnd), main, limit), revision: newest, error: null }
+    if (atRevision > currentRevision)
+      return { kvs: [], count: 0, revision: currentRevision, error: 'ErrFutureRev' }
+    const main = atRevision <= 0 ? currentRevision : atRevision
+    if (main < this.compactRev) return { kvs: [], count: 0, revision: currentRevision, error: 'ErrCompacted' }
+    return { ...this.kvsAt(toKeyRange(key, rangeEnd), main, limit), revision: currentRevision, error: null }
   }
 }

@@ -2,45 +2,45 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { encodeKvStore } from '../../../tests/support/encode-kv-store.ts'
 import { ByteWriter } from '../../base/byte-writer.ts'
-import { compareBytes, textOf, utf8 } from '../../base/bytes.ts'
+import { compareBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import { KvStore } from './kv-store.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
-const k = (text: string): Uint8Array => utf8(text)
+const k = (text: string): Uint8Array => encodeUtf8(text)
 
-function shown({ key, value, createRevision, modRevision, version }: KeyValue): string {
-  return `${textOf(key)}=${textOf(value)} c${createRevision} m${modRevision} v${version}`
+function formatKv({ key, value, createRevision, modRevision, version }: KeyValue): string {
+  return `${decodeUtf8(key)}=${decodeUtf8(value)} c${createRevision} m${modRevision} v${version}`
 }
 
 function all(store: KvStore, at = 0): string[] {
-  return store.range(k('\0'), k('\0'), at).kvs.map(shown)
+  return store.range(k('\0'), k('\0'), at).kvs.map(formatKv)
 }
 
 describe('revisions', () => {
-  test('a store starts at 1 and its first put is 2', () => {
+  test('a new store is at revision 1, and its first put creates revision 2', () => {
     const store = new KvStore()
     expect(store.rev).toBe(1)
     expect(store.put(k('a'), k('1'))).toEqual({ revision: 2, prev: null })
     expect(all(store)).toEqual(['a=1 c2 m2 v1'])
   })
 
-  test('a put on a living key keeps its creation and counts its version', () => {
+  test('a put on a live key keeps its create revision and increments its version', () => {
     const store = new KvStore()
     store.put(k('a'), k('1'))
     const { prev } = store.put(k('a'), k('2'))
-    expect(shown(prev!)).toBe('a=1 c2 m2 v1')
+    expect(formatKv(prev!)).toBe('a=1 c2 m2 v1')
     expect(all(store)).toEqual(['a=2 c2 m3 v2'])
   })
 
-  test('a delete that finds nothing makes no revision', () => {
+  test('a delete that matches no key creates no revision', () => {
     const store = new KvStore()
     store.put(k('a'), k('1'))
-    expect(store.deleteRange(k('b'))).toEqual({ revision: 2, deleted: 0, prevs: [] })
+    expect(store.deleteRange(k('b'))).toEqual({ revision: 2, deleted: 0, prevKvs: [] })
     expect(store.rev).toBe(2)
   })
 
-  test('a key that was deleted begins anew', () => {
+  test('a put after a delete starts a new generation at version 1', () => {
     const store = new KvStore()
     store.put(k('a'), k('1'))
     expect(store.deleteRange(k('a')).revision).toBe(3)
@@ -48,14 +48,14 @@ describe('revisions', () => {
     expect(all(store)).toEqual(['a=2 c4 m4 v1'])
   })
 
-  test('the changes of one transaction share its revision, and it sees them', () => {
+  test('all changes in a transaction share one revision and are visible inside it', () => {
     const store = new KvStore()
     store.put(k('a'), k('1'))
     const seen = store.write((txn) => {
       txn.put(k('b'), k('2'))
       txn.deleteRange(k('a'), null)
       txn.put(k('a'), k('3'))
-      return txn.range(k('\0'), k('\0')).kvs.map(shown)
+      return txn.range(k('\0'), k('\0')).kvs.map(formatKv)
     })
     expect(seen).toEqual(['a=3 c3 m3 v1', 'b=2 c3 m3 v1'])
     expect(store.rev).toBe(3)
@@ -66,7 +66,7 @@ describe('revisions', () => {
     ])
   })
 
-  test('a transaction that only reads makes no revision', () => {
+  test('a read-only transaction creates no revision', () => {
     const store = new KvStore()
     expect(store.write((txn) => txn.range(k('a'), null).revision)).toBe(1)
     expect(store.rev).toBe(1)
@@ -77,9 +77,9 @@ describe('ranges', () => {
   const store = new KvStore()
   for (const key of ['a', 'ab', 'b', 'é', 'c']) store.put(k(key), k(key))
 
-  test('no end is one key, \\0 is all keys from there on, in the order of the bytes', () => {
+  test('an empty range end means one key, and \\\\0 means all following keys in byte order', () => {
     const keys = (start: string, end: string | null): string[] =>
-      store.range(k(start), end === null ? null : k(end)).kvs.map(({ key }) => textOf(key))
+      store.range(k(start), end === null ? null : k(end)).kvs.map(({ key }) => decodeUtf8(key))
     expect(keys('a', null)).toEqual(['a'])
     expect(keys('a', '')).toEqual(['a'])
     expect(keys('a', 'b')).toEqual(['a', 'ab'])
@@ -87,11 +87,11 @@ describe('ranges', () => {
     expect(keys('x', 'a')).toEqual([])
   })
 
-  test('a limit shortens the answer and not the count', () => {
+  test('a limit truncates the results but not the count', () => {
     expect(store.range(k('a'), k('\0'), 0, 2)).toMatchObject({ count: 5, kvs: { length: 2 } })
   })
 
-  test('the past is read as it was, the future is refused', () => {
+  test('a past revision returns the old values, and a future revision fails', () => {
     expect(all(store, 3)).toEqual(['a=a c2 m2 v1', 'ab=ab c3 m3 v1'])
     expect(store.range(k('a'), null, store.rev + 1)).toMatchObject({ error: 'ErrFutureRev', kvs: [] })
     expect(store.range(k('a'), null, store.rev).error).toBeNull()
@@ -108,8 +108,8 @@ const op: fc.Arbitrary<Op> = fc.oneof(
   fc.record({ kind: fc.constant('delete'), key: keys, end: fc.option(fc.oneof(keys, fc.constant('\0'))) }),
 )
 
-/** The dumb twin: one whole map per revision. */
-class Twin {
+/** Reference model: a full copy of the key space for every revision. */
+class ReferenceStore {
   readonly states: ReadonlyMap<string, string>[] = [new Map(), new Map()]
   private readonly versions = new Map<string, { readonly created: number; readonly version: number }>()
 
@@ -145,26 +145,26 @@ function inRange(key: string, start: string, end: string | null): boolean {
   return compareBytes(k(key), k(start)) >= 0 && (end === '\0' || compareBytes(k(key), k(end)) < 0)
 }
 
-test('every revision reads as in a list of whole maps, also in clones that went other ways', () => {
+test('every revision matches the reference model, including in clones that diverged', () => {
   const plan = fc.array(fc.tuple(fc.nat(5), fc.array(op, { minLength: 1, maxLength: 4 })), { maxLength: 20 })
   fc.assert(
     fc.property(plan, fc.nat(19), (txns, cloneAt) => {
-      const pairs: { store: KvStore; twin: Twin; own: (readonly Op[])[] }[] = [
-        { store: new KvStore(), twin: new Twin(), own: [] },
+      const pairs: { store: KvStore; model: ReferenceStore; history: (readonly Op[])[] }[] = [
+        { store: new KvStore(), model: new ReferenceStore(), history: [] },
       ]
       for (const [i, [pick, ops]] of txns.entries()) {
         if (i === cloneAt) pairs.push(cloned(pairs[0]!))
-        const { store, twin, own } = pairs[pick % pairs.length]!
+        const { store, model, history } = pairs[pick % pairs.length]!
         apply(store, ops)
-        twin.write(ops)
-        own.push(ops)
+        model.write(ops)
+        history.push(ops)
       }
-      for (const { store, twin } of pairs) {
-        expect(store.rev).toBe(twin.states.length - 1)
+      for (const { store, model } of pairs) {
+        expect(store.rev).toBe(model.states.length - 1)
         for (let revision = 1; revision <= store.rev; revision++) {
-          expect(all(store, revision)).toEqual(twin.at(revision))
+          expect(all(store, revision)).toEqual(model.at(revision))
         }
-        expect(store.count()).toBe(twin.at(store.rev).length)
+        expect(store.count()).toBe(model.at(store.rev).length)
       }
     }),
     { numRuns: 60 * FUZZ_SCALE },
@@ -180,21 +180,21 @@ function apply(store: KvStore, ops: readonly Op[]): void {
   })
 }
 
-function cloned({ store, own }: { store: KvStore; own: (readonly Op[])[] }) {
-  const twin = new Twin()
-  for (const ops of own) twin.write(ops)
-  return { store: store.clone(), twin, own: own.slice() }
+function cloned({ store, history }: { store: KvStore; history: (readonly Op[])[] }) {
+  const model = new ReferenceStore()
+  for (const ops of history) model.write(ops)
+  return { store: store.clone(), model, history: history.slice() }
 }
 
-test('a compaction changes no read at its revision or later, and refuses every earlier one', () => {
+test('compaction preserves reads at or above its revision and rejects earlier ones', () => {
   const txns = fc.array(fc.array(op, { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 20 })
   fc.assert(
     fc.property(txns, fc.array(fc.nat(30), { minLength: 1, maxLength: 3 }), (plan, picks) => {
       const store = new KvStore()
-      const twin = new Twin()
+      const model = new ReferenceStore()
       for (const [i, ops] of plan.entries()) {
         apply(store, ops)
-        twin.write(ops)
+        model.write(ops)
         const pick = picks[i % picks.length]!
         if (pick > store.compactRev && pick <= store.rev && pick > 0) {
           const before = store.clone()
@@ -205,14 +205,14 @@ test('a compaction changes no read at its revision or later, and refuses every e
       for (let revision = 1; revision <= store.rev; revision++) {
         const { error } = store.range(k('a'), null, revision)
         expect(error).toBe(revision < store.compactRev ? 'ErrCompacted' : null)
-        if (error === null) expect(all(store, revision)).toEqual(twin.at(revision))
+        if (error === null) expect(all(store, revision)).toEqual(model.at(revision))
       }
     }),
     { numRuns: 60 * FUZZ_SCALE },
   )
 })
 
-test('a compaction of the future or of the compacted past is refused', () => {
+test('compacting a future or already compacted revision fails', () => {
   const store = new KvStore()
   store.put(k('a'), k('1'))
   store.put(k('a'), k('2'))
@@ -223,7 +223,7 @@ test('a compaction of the future or of the compacted past is refused', () => {
   expect([...store.changes(0)].length).toBe(1)
 })
 
-test('a tombstone of exactly the compacted revision goes, and the key with it', () => {
+test('a tombstone at exactly the compaction revision is removed along with its key', () => {
   const store = new KvStore()
   store.put(k('a'), k('1'))
   store.deleteRange(k('a'))
@@ -233,39 +233,39 @@ test('a tombstone of exactly the compacted revision goes, and the key with it', 
   expect(all(store)).toEqual(['a=2 c4 m4 v1'])
 })
 
-test('newer releases keep such a tombstone until the next compaction; members hash alike whether they keep it or not', () => {
+test('newer releases keep such a tombstone until the next compaction, and the hash is the same either way', () => {
   const newer = { keepsLastTombstones: true, hashesCompactions: true }
-  const [old, young] = [new KvStore(), new KvStore()]
+  const [old, current] = [new KvStore(), new KvStore()]
   const hashes: number[] = []
-  for (const store of [old, young]) {
+  for (const store of [old, current]) {
     store.put(k('a'), k('1'))
     store.deleteRange(k('a'))
     store.put(k('b'), k('1'))
     hashes.push(store.hashKv(3))
     store.scheduleCompaction(3)
-    store.compactSome(Infinity, store === young ? newer : undefined)
+    store.compactBatch(Infinity, store === current ? newer : undefined)
   }
   expect([...old.changes(0)].length).toBe(1)
-  expect([...young.changes(0)].length).toBe(2)
-  expect(young.hashKv()).toBe(old.hashKv())
+  expect([...current.changes(0)].length).toBe(2)
+  expect(current.hashKv()).toBe(old.hashKv())
   expect(old.hashes).toEqual([])
-  expect(young.hashes).toEqual([{ hash: hashes[0], revision: 3, compactRevision: -1 }])
-  young.scheduleCompaction(4)
-  young.compactSome(Infinity, newer)
-  expect([...young.changes(0)].length).toBe(1)
+  expect(current.hashes).toEqual([{ hash: hashes[0], revision: 3, compactRevision: -1 }])
+  current.scheduleCompaction(4)
+  current.compactBatch(Infinity, newer)
+  expect([...current.changes(0)].length).toBe(1)
 })
 
-test('a compaction that another one waits for is hashed; what waited is not', () => {
+test('a compaction that was queued behind another one is not hashed', () => {
   const facts = { keepsLastTombstones: true, hashesCompactions: true }
   const store = new KvStore()
   for (const value of ['1', '2', '3']) store.put(k('a'), k(value))
   store.scheduleCompaction(2)
   store.scheduleCompaction(4)
-  while (store.isCompacting) store.compactSome(1, facts)
+  while (store.isCompacting) store.compactBatch(1, facts)
   expect(store.hashes.map(({ revision }) => revision)).toEqual([2])
 })
 
-test('equal stores have equal encodings, different ones do not', () => {
+test('equal stores have equal encodings, and different stores have different ones', () => {
   const encoded = (...values: string[]): string => {
     const store = new KvStore()
     for (const value of values) store.put(k('a'), k(value))

@@ -3,82 +3,88 @@ import type { Id64 } from '../../base/id64.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { KeyIndex } from './key-index.ts'
 import { keyText } from './key-range.ts'
-import { type RangeFound, KeySpace, type MvccError } from './key-space.ts'
-import { hashOf, type KvHash } from './kv-hash.ts'
+import { type RangeMatches, KeySpace, type MvccError } from './key-space.ts'
+import { computeKvHash, type KvHash } from './kv-hash.ts'
 import { OrderedMap } from './ordered-map.ts'
-import { compareRevisions, type Revision, revisionText } from './revision.ts'
+import { compareRevisions, type Revision, revisionToString } from './revision.ts'
 import type { RevisionRow } from './row.ts'
 import { type KeyRange, type KeyText, TreeIndex } from './tree-index.ts'
 
-/** A row that a compaction took. */
+/** A row of the `key` bucket that compaction removed. */
 export interface DroppedRow {
   readonly revision: Revision
   readonly tombstone: boolean
 }
 
-/** Compactions whose hashes a member remembers. */
-const HASHES = 10
+/** Number of recent compaction hashes that a member keeps. */
+const MAX_STORED_HASHES = 10
 
-/** What compactions do otherwise from release to release. */
-export interface CompactionFacts {
-  /** A tombstone of exactly the compaction's revision stays until the next one. */
+/** Compaction behavior that differs between etcd releases. */
+export interface CompactionBehavior {
+  /** True if a tombstone at exactly the compaction revision is kept until the next compaction. */
   readonly keepsLastTombstones: boolean
-  /** The hash of what is compacted is remembered, and told when somebody asks for that revision. */
+  /** True if the hash of the compacted range is stored and returned for HashKV requests at that revision. */
   readonly hashesCompactions: boolean
-  /** That a compaction is finished is noted a turn after its last rows went. */
-  readonly notesEndLater?: boolean
+  /** True if a compaction is marked as finished one batch after its last rows are deleted. */
+  readonly finishesInNextBatch?: boolean
 }
 
-const FIRST = { keepsLastTombstones: false, hashesCompactions: false }
+const BEHAVIOR_3_4 = { keepsLastTombstones: false, hashesCompactions: false }
 
-/** `keep` null: not begun; else what stays, and where to go on. */
+/**
+ * A scheduled compaction. `keep` holds the surviving revisions, or null before it starts; `next` is where it resumes.
+ */
 interface Compaction {
   readonly revision: number
-  /** It was scheduled when the one before was done, in this life of the member. */
-  readonly isWhole: boolean
+  /**
+   * True if the previous compaction had finished when this one was scheduled, with no restart since. Only then is it
+   * hashed.
+   */
+  readonly isHashable: boolean
   readonly keep: ReadonlySet<string> | null
   readonly next: Revision
 }
 
-/** A member's key space with its whole history, in memory (etcd mvcc `store`). */
+/** A member's key space with its full revision history, held in memory (etcd's mvcc `store`). */
 export class KvStore extends KeySpace {
-  /** The newest compaction whose rows are all gone; -1 before the first. */
+  /** Revision of the last finished compaction, or -1 if there is none. */
   finishedCompactRev = -1
-  /** Of the last compactions, by revision. */
+  /** Hashes of the most recent compactions, in revision order. */
   hashes: readonly KvHash[] = []
   private compactions: readonly Compaction[] = []
   private dropped: readonly DroppedRow[] = []
   private index = TreeIndex.empty()
-  private living = 0
+  private liveKeyCount = 0
   private rows = new OrderedMap<Revision, RevisionRow>(compareRevisions)
 
   /**
-   * From the rows of a backend, in order (etcd `restore`). `compactRev`: of the last compaction that was finished, -1 for none. A
-   * later one that was `scheduled` goes on; its revision was there, though its row may be gone, unless the store `forgets` that.
+   * Rebuilds the store from a backend's rows in revision order (etcd's `restore`). `compactRev` is the last finished
+   * compaction, or -1. A later `scheduled` compaction resumes, and the current revision is raised to it even if its row
+   * is gone, unless `ignoresScheduledRev` is set.
    */
   static restored(
     rows: Iterable<readonly [Revision, RevisionRow]>,
     compactRev: number,
     scheduled = compactRev,
-    forgets = false,
+    ignoresScheduledRev = false,
   ): KvStore {
     const store = new KvStore()
     store.compactRev = compactRev
     store.finishedCompactRev = compactRev
-    store.rev = Math.max(store.rev, compactRev, forgets ? 0 : scheduled)
+    store.rev = Math.max(store.rev, compactRev, ignoresScheduledRev ? 0 : scheduled)
     for (const [revision, row] of rows) {
       if (row.kind === 'put') store.index.restore(keyText(row.kv.key), revision, row.kv)
       else store.index.restore(keyText(row.key), revision, null)
       store.add(revision, row)
       store.rev = Math.max(store.rev, revision.main)
     }
-    for (const [, index] of store.index.entries()) if (index.open !== null) store.living++
+    for (const [, index] of store.index.entries()) if (index.open !== null) store.liveKeyCount++
     if (scheduled > compactRev) store.scheduleCompaction(scheduled)
-    store.compactions = store.compactions.map((compaction) => ({ ...compaction, isWhole: false }))
+    store.compactions = store.compactions.map((compaction) => ({ ...compaction, isHashable: false }))
     return store
   }
 
-  /** Shares everything until one side writes. */
+  /** Returns a copy-on-write clone. */
   clone(): KvStore {
     const copy = new KvStore()
     copy.rev = this.rev
@@ -88,12 +94,12 @@ export class KvStore extends KeySpace {
     copy.compactions = this.compactions
     copy.dropped = this.dropped
     copy.index = this.index.clone()
-    copy.living = this.living
+    copy.liveKeyCount = this.liveKeyCount
     copy.rows = this.rows.clone()
     return copy
   }
 
-  /** The changes of the revisions from `first` to `last`, in order. */
+  /** Iterates over the changes in revisions `first` through `last`, in order. */
   *changes(first: number, last = this.rev): Iterable<readonly [Revision, RevisionRow]> {
     for (const entry of this.rows.entries({ main: first, sub: 0 })) {
       if (entry[0].main > last) return
@@ -101,45 +107,48 @@ export class KvStore extends KeySpace {
     }
   }
 
-  /** Forgets what no read at `revision` or later needs, all at once. Makes no revision. */
-  compact(revision: number, facts: CompactionFacts = FIRST): MvccError | null {
+  /** Compacts the store at `revision` in one go. Creates no new revision. */
+  compact(revision: number, behavior: CompactionBehavior = BEHAVIOR_3_4): MvccError | null {
     const error = this.scheduleCompaction(revision)
-    while (error === null && this.isCompacting) this.compactSome(Infinity, facts)
+    while (error === null && this.isCompacting) this.compactBatch(Infinity, behavior)
     return error
   }
 
-  /** The rows go by `compactSome`. */
+  /** Queues the compaction. `compactBatch` deletes the rows. */
   protected compactTo(revision: number): void {
-    const isWhole = !this.isCompacting
-    this.compactions = [...this.compactions, { revision, isWhole, keep: null, next: { main: 0, sub: 0 } }]
+    const isHashable = !this.isCompacting
+    this.compactions = [...this.compactions, { revision, isHashable, keep: null, next: { main: 0, sub: 0 } }]
   }
 
-  /** Rows of a scheduled compaction are still there. */
+  /** True while a scheduled compaction has not finished. */
   get isCompacting(): boolean {
     return this.compactions.length > 0
   }
 
-  /** Looks at the next `limit` rows of the oldest compaction. Its revision, when that was the end of it. */
-  compactSome(limit = Infinity, facts: CompactionFacts = FIRST): number | null {
+  /**
+   * Processes the next `limit` rows of the oldest pending compaction. Returns its revision if it finished, otherwise
+   * null.
+   */
+  compactBatch(limit = Infinity, behavior: CompactionBehavior = BEHAVIOR_3_4): number | null {
     const [compaction, ...later] = this.compactions
     if (compaction === undefined) return null
     const { revision } = compaction
-    const keep = compaction.keep ?? this.beginCompaction(compaction, facts)
-    const gone: DroppedRow[] = []
+    const keep = compaction.keep ?? this.beginCompaction(compaction, behavior)
+    const removed: DroppedRow[] = []
     let seen = 0
     for (const [at, row] of this.rows.clone().entries(compaction.next)) {
       if (at.main > revision) break
       if (++seen > limit) {
         this.compactions = [{ ...compaction, keep, next: at }, ...later]
-        this.dropped = [...this.dropped, ...gone]
+        this.dropped = [...this.dropped, ...removed]
         return null
       }
-      if (keep.has(revisionText(at))) continue
+      if (keep.has(revisionToString(at))) continue
       this.rows.delete(at)
-      gone.push({ revision: at, tombstone: row.kind === 'delete' })
+      removed.push({ revision: at, tombstone: row.kind === 'delete' })
     }
-    this.dropped = [...this.dropped, ...gone]
-    if (facts.notesEndLater === true && gone.length > 0) {
+    this.dropped = [...this.dropped, ...removed]
+    if (behavior.finishesInNextBatch === true && removed.length > 0) {
       this.compactions = [{ ...compaction, keep, next: { main: revision + 1, sub: 0 } }, ...later]
       return null
     }
@@ -148,68 +157,79 @@ export class KvStore extends KeySpace {
     return revision
   }
 
-  /** The rows that stay. */
-  private beginCompaction({ revision, isWhole }: Compaction, facts: CompactionFacts): ReadonlySet<string> {
-    const { keepsLastTombstones, hashesCompactions } = facts
+  /** Compacts the index and returns the revisions of the rows to keep. */
+  private beginCompaction(
+    { revision, isHashable }: Compaction,
+    behavior: CompactionBehavior,
+  ): ReadonlySet<string> {
+    const { keepsLastTombstones, hashesCompactions } = behavior
     this.index.compact(revision, keepsLastTombstones)
     const keep = new Set(this.index.keep(revision))
     if (keepsLastTombstones) {
       for (const [at, row] of this.changes(revision, revision)) {
-        if (row.kind === 'delete') keep.add(revisionText(at))
+        if (row.kind === 'delete') keep.add(revisionToString(at))
       }
     }
-    if (hashesCompactions && isWhole) {
-      // DIFF(etcd): reads them as it deletes them, and remembers the hash at the end.
-      const about = { revision, compactRevision: this.finishedCompactRev }
-      this.hashes = [...this.hashes, hashOf(this.changes(0, revision), about, keep)].slice(-HASHES)
+    if (hashesCompactions && isHashable) {
+      // DIFF(etcd): etcd hashes the rows as it deletes them, and stores the hash at the end.
+      const revisions = { revision, compactRevision: this.finishedCompactRev }
+      this.hashes = [...this.hashes, computeKvHash(this.changes(0, revision), revisions, keep)].slice(
+        -MAX_STORED_HASHES,
+      )
     }
     return keep
   }
 
-  /** Rows that compactions took since the last call: the backend's to delete. */
+  /** Returns and clears the rows compacted since the last call, for the backend to delete. */
   takeDropped(): readonly DroppedRow[] {
     const { dropped } = this
     this.dropped = []
     return dropped
   }
 
-  /** What `etcdctl endpoint hashkv` prints: of a compaction what it remembers, though more was compacted since. */
-  hashTold(atRevision: number): KvHash {
+  /**
+   * Returns the hash that `etcdctl endpoint hashkv` reports: the stored compaction hash for that revision if there is
+   * one, otherwise a fresh one.
+   */
+  hashByRev(atRevision: number): KvHash {
     return this.hashes.find(({ revision }) => revision === atRevision) ?? this.hashAt(atRevision)
   }
 
-  /** `atRevision` 0: at the present one. */
+  /** Computes the KV hash at a revision. 0 means the current revision. */
   hashAt(atRevision = 0): KvHash {
     const revision = atRevision === 0 ? this.rev : atRevision
-    const about = { revision, compactRevision: this.compactRev }
-    return hashOf(this.changes(0, revision), about, this.index.keep(revision))
+    const revisions = { revision, compactRevision: this.compactRev }
+    return computeKvHash(this.changes(0, revision), revisions, this.index.keep(revision))
   }
 
   hashKv(atRevision = 0): number {
     return this.hashAt(atRevision).hash
   }
 
-  /** Every key of the index with its lives, in key order, from `from` on; also those that are deleted and not compacted. */
-  lives(from: KeyText = ''): Iterable<[KeyText, KeyIndex]> {
+  /**
+   * Iterates over the key indexes in key order, starting at `from`. Includes keys that are deleted but not yet
+   * compacted.
+   */
+  keyIndexes(from: KeyText = ''): Iterable<[KeyText, KeyIndex]> {
     return this.index.entries(from)
   }
 
-  /** Keys of the index, also those that are deleted. */
+  /** Number of keys in the index, including deleted ones. */
   get keys(): number {
     return this.index.size
   }
 
-  /** The change that was made then; undefined when there was none or a compaction took it. */
+  /** Returns the change made at a revision, or undefined if there was none or it was compacted. */
   rowAt(revision: Revision): RevisionRow | undefined {
     return this.rows.get(revision)
   }
 
-  /** Keys that live now. */
+  /** Returns the number of live keys. */
   count(): number {
-    return this.living
+    return this.liveKeyCount
   }
 
-  protected kvsAt(range: KeyRange, main: number, limit: number): RangeFound {
+  protected kvsAt(range: KeyRange, main: number, limit: number): RangeMatches {
     const kvs: KeyValue[] = []
     let count = 0
     for (const [, { modified }] of this.index.range(range, main)) {
@@ -221,7 +241,7 @@ export class KvStore extends KeySpace {
 
   private keyValue(modified: Revision): KeyValue {
     const row = defined(this.rows.get(modified), 'a revision in the index has its row')
-    assert(row.kind === 'put', 'a living key was put')
+    assert(row.kind === 'put', 'a live key’s row is a put')
     return row.kv
   }
 
@@ -236,14 +256,14 @@ export class KvStore extends KeySpace {
       version: before === null ? 1 : before.version + 1,
       lease,
     }
-    if (before === null) this.living++
+    if (before === null) this.liveKeyCount++
     this.index.put(text, revision)
     this.add(revision, { kind: 'put', kv })
     return before === null ? null : this.keyValue(before.modified)
   }
 
   protected deleteAt(key: Uint8Array, revision: Revision): void {
-    this.living--
+    this.liveKeyCount--
     this.index.tombstone(keyText(key), revision)
     this.add(revision, { kind: 'delete', key, modRevision: revision.main })
   }

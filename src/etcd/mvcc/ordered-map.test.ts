@@ -9,25 +9,25 @@ const act = fc.record({
   kind: fc.constantFrom('set', 'set', 'delete', 'clone'),
 })
 
-it('does what a map with sorted keys does, and a copy stays as it was', () => {
+it('behaves like a Map with sorted keys, and a clone is unaffected by later changes', () => {
   fc.assert(
     fc.property(fc.array(act, { maxLength: 200, size: 'max' }), fc.nat(61), (acts, from) => {
       const map = new OrderedMap<number, number>((a, b) => a - b)
-      const twin = new Map<number, number>()
+      const model = new Map<number, number>()
       const copies: [OrderedMap<number, number>, [number, number][]][] = []
-      const sorted = (): [number, number][] => [...twin].sort(([a], [b]) => a - b)
+      const sorted = (): [number, number][] => [...model].sort(([a], [b]) => a - b)
       for (const { key, value, kind } of acts) {
         if (kind === 'clone') copies.push([map.clone(), sorted()])
         else if (kind === 'delete') {
           map.delete(key)
-          twin.delete(key)
+          model.delete(key)
         } else {
           map.set(key, value)
-          twin.set(key, value)
+          model.set(key, value)
         }
-        expect(map.get(key)).toBe(twin.get(key))
+        expect(map.get(key)).toBe(model.get(key))
       }
-      expect(map.size).toBe(twin.size)
+      expect(map.size).toBe(model.size)
       expect([...map.entries()]).toEqual(sorted())
       expect([...map.entries(from)]).toEqual(sorted().filter(([key]) => key >= from))
       expect([...map.values()]).toEqual(sorted().map(([, value]) => value))
@@ -36,7 +36,7 @@ it('does what a map with sorted keys does, and a copy stays as it was', () => {
   )
 })
 
-it('stays shallow however its keys come', () => {
+it('stays balanced in any insertion order', () => {
   for (const key of [(i: number) => i, (i: number) => -i, (i: number) => (i * 7919) % 10_007]) {
     const map = new OrderedMap<number, number>((a, b) => a - b)
     let compared = 0

@@ -1,11 +1,9 @@
-/**
- * A map in key order: an AVL tree whose nodes are never changed, so a copy shares everything and costs nothing.
- */
+/** A sorted map backed by a persistent AVL tree. Nodes are immutable, so cloning is O(1). */
 export class OrderedMap<K, V> {
   private root: Node<K, V> | null = null
   private count = 0
 
-  /** Below 0 when `a` comes before `b`, 0 for the same key. */
+  /** `compare` returns a negative number if `a` sorts before `b`, and 0 if they are equal. */
   constructor(private readonly compare: (a: K, b: K) => number) {}
 
   get size(): number {
@@ -30,15 +28,15 @@ export class OrderedMap<K, V> {
   }
 
   set(key: K, value: V): void {
-    this.root = this.with(this.root, key, value)
+    this.root = this.insert(this.root, key, value)
   }
 
-  /** Nothing when the key is not there. */
+  /** Removes a key if it is present. */
   delete(key: K): void {
-    this.root = this.without(this.root, key)
+    this.root = this.remove(this.root, key)
   }
 
-  /** In order, from the first key that is not before `from`. What is set or deleted meanwhile is not seen. */
+  /** Iterates in key order, starting at the first key >= `from`. Changes made during iteration are not visible. */
   *entries(from?: K): Generator<[K, V]> {
     const path: Node<K, V>[] = []
     let node = this.root
@@ -59,7 +57,7 @@ export class OrderedMap<K, V> {
     for (const [, value] of this.entries()) yield value
   }
 
-  private with(node: Node<K, V> | null, key: K, value: V): Node<K, V> {
+  private insert(node: Node<K, V> | null, key: K, value: V): Node<K, V> {
     if (node === null) {
       this.count++
       return { key, value, left: null, right: null, height: 1 }
@@ -67,23 +65,23 @@ export class OrderedMap<K, V> {
     const side = this.compare(key, node.key)
     if (side === 0) return { ...node, key, value }
     return side < 0
-      ? balanced(node, this.with(node.left, key, value), node.right)
-      : balanced(node, node.left, this.with(node.right, key, value))
+      ? rebalance(node, this.insert(node.left, key, value), node.right)
+      : rebalance(node, node.left, this.insert(node.right, key, value))
   }
 
-  private without(node: Node<K, V> | null, key: K): Node<K, V> | null {
+  private remove(node: Node<K, V> | null, key: K): Node<K, V> | null {
     if (node === null) return null
     const side = this.compare(key, node.key)
-    if (side < 0) return balanced(node, this.without(node.left, key), node.right)
-    if (side > 0) return balanced(node, node.left, this.without(node.right, key))
+    if (side < 0) return rebalance(node, this.remove(node.left, key), node.right)
+    if (side > 0) return rebalance(node, node.left, this.remove(node.right, key))
     this.count--
     if (node.left === null || node.right === null) return node.left ?? node.right
-    const next = firstOf(node.right)
-    return balanced(next, node.left, withoutFirst(node.right))
+    const next = minNode(node.right)
+    return rebalance(next, node.left, removeMin(node.right))
   }
 }
 
-/** Invariant: the heights of both sides differ by one at most. */
+/** An AVL tree node. Invariant: the heights of its subtrees differ by at most one. */
 interface Node<K, V> {
   readonly key: K
   readonly value: V
@@ -96,33 +94,33 @@ function heightOf(node: Node<unknown, unknown> | null): number {
   return node?.height ?? 0
 }
 
-function joined<K, V>(of: Node<K, V>, left: Node<K, V> | null, right: Node<K, V> | null): Node<K, V> {
+function makeNode<K, V>(pivot: Node<K, V>, left: Node<K, V> | null, right: Node<K, V> | null): Node<K, V> {
   const height = Math.max(heightOf(left), heightOf(right)) + 1
-  return { key: of.key, value: of.value, left, right, height }
+  return { key: pivot.key, value: pivot.value, left, right, height }
 }
 
-/** `of` between two trees whose heights differ by two at most. */
-function balanced<K, V>(of: Node<K, V>, left: Node<K, V> | null, right: Node<K, V> | null): Node<K, V> {
+/** Builds a balanced tree from `pivot` and two subtrees whose heights differ by at most two. */
+function rebalance<K, V>(pivot: Node<K, V>, left: Node<K, V> | null, right: Node<K, V> | null): Node<K, V> {
   const lean = heightOf(left) - heightOf(right)
   if (lean > 1 && left !== null) {
     const { left: outer, right: inner } = left
     return inner !== null && heightOf(inner) > heightOf(outer)
-      ? joined(inner, joined(left, outer, inner.left), joined(of, inner.right, right))
-      : joined(left, outer, joined(of, inner, right))
+      ? makeNode(inner, makeNode(left, outer, inner.left), makeNode(pivot, inner.right, right))
+      : makeNode(left, outer, makeNode(pivot, inner, right))
   }
   if (lean < -1 && right !== null) {
     const { left: inner, right: outer } = right
     return inner !== null && heightOf(inner) > heightOf(outer)
-      ? joined(inner, joined(of, left, inner.left), joined(right, inner.right, outer))
-      : joined(right, joined(of, left, inner), outer)
+      ? makeNode(inner, makeNode(pivot, left, inner.left), makeNode(right, inner.right, outer))
+      : makeNode(right, makeNode(pivot, left, inner), outer)
   }
-  return joined(of, left, right)
+  return makeNode(pivot, left, right)
 }
 
-function firstOf<K, V>(node: Node<K, V>): Node<K, V> {
-  return node.left === null ? node : firstOf(node.left)
+function minNode<K, V>(node: Node<K, V>): Node<K, V> {
+  return node.left === null ? node : minNode(node.left)
 }
 
-function withoutFirst<K, V>(node: Node<K, V>): Node<K, V> | null {
-  return node.left === null ? node.right : balanced(node, withoutFirst(node.left), node.right)
+function removeMin<K, V>(node: Node<K, V>): Node<K, V> | null {
+  return node.left === null ? node.right : rebalance(node, removeMin(node.left), node.right)
 }

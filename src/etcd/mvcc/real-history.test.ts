@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest'
-import { readDatadir, readExpected } from '../../../tests/datadir.ts'
-import { textOf } from '../../base/bytes.ts'
+import { readDataDirFixture, readExpectedDataDir } from '../../../tests/datadir.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
 import type { Result } from '../../base/result.ts'
-import { decodePayload } from '../../model/pb/etcdserverpb-codec.ts'
+import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import type { Compare, InternalRaftRequest, RequestOp } from '../../model/pb/etcdserverpb.ts'
 import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
 import { scanSegment } from '../wal/scan.ts'
 import type { WriteTxn } from './key-space.ts'
 import { KvStore } from './kv-store.ts'
 
-/** The entries of real logs, applied here, must end in the key space that etcd 3.4.23 had: same keys, same hash. */
+/** Replaying real WALs must produce the same keys and hash that etcd 3.4.23 had. */
 test.each(['a-single', 'b-three', 'c-snapshots', 'c2-two-segments'])(
-  '%s: its log gives the keys and the hash that the server had',
+  'replaying the WAL of %s yields the keys and hash that the real server had',
   (name) => {
-    for (const [member, requests] of requestsOf(name)) {
-      const { db } = readExpected(name).dirs[member]!
+    for (const [member, requests] of readRequests(name)) {
+      const { db } = readExpectedDataDir(name).dirs[member]!
       const store = new KvStore()
       for (const request of requests) apply(store, request)
       expect(store.rev).toBe(db.current_revision)
       const { kvs } = store.range(Uint8Array.of(0), Uint8Array.of(0))
       expect(
         kvs.map(({ key, value, createRevision, modRevision, version }) => ({
-          key: shown(key),
-          value: shown(value),
+          key: formatBytes(key),
+          value: formatBytes(value),
           create_revision: createRevision,
           mod_revision: modRevision,
           version,
@@ -41,10 +41,12 @@ test.each(['a-single', 'b-three', 'c-snapshots', 'c2-two-segments'])(
   },
 )
 
-/** Member → its v3 requests in log order. The fixtures have no overwritten entry, and all are committed. */
-function requestsOf(name: string): Map<string, InternalRaftRequest[]> {
+/**
+ * Returns each member's v3 requests in log order. In these fixtures every entry is committed and none is overwritten.
+ */
+function readRequests(name: string): Map<string, InternalRaftRequest[]> {
   const members = new Map<string, InternalRaftRequest[]>()
-  const files = [...readDatadir(name)]
+  const files = [...readDataDirFixture(name)]
     .filter(([path]) => path.endsWith('.wal'))
     .sort(([a], [b]) => (a < b ? -1 : 1))
   for (const [path, bytes] of files) {
@@ -55,7 +57,7 @@ function requestsOf(name: string): Map<string, InternalRaftRequest[]> {
       if (record.type !== 'entry') continue
       const entry = value(decodeEntry(record.data!))
       if (entry.type !== 'EntryNormal') continue
-      const payload = value(decodePayload(entry.data))
+      const payload = value(decodeEntryPayload(entry.data))
       if (payload.kind === 'v3') requests.push(payload.request)
     }
   }
@@ -68,7 +70,7 @@ function apply(store: KvStore, { put, deleteRange, txn, compaction }: InternalRa
     if (put !== undefined) run(write, { kind: 'put', request: put })
     if (deleteRange !== undefined) run(write, { kind: 'deleteRange', request: deleteRange })
     if (txn === undefined) return
-    const holds = txn.compare.every((compare) => isTrue(write, compare))
+    const holds = txn.compare.every((compare) => evaluateCompare(write, compare))
     for (const op of holds ? txn.success : txn.failure) run(write, op)
   })
 }
@@ -78,18 +80,18 @@ function run(write: WriteTxn, op: RequestOp): void {
   if (op.kind === 'deleteRange') write.deleteRange(op.request.key, op.request.rangeEnd)
 }
 
-/** Only what the fixtures ask: one key, equal or greater. */
-function isTrue(write: WriteTxn, { key, target, result }: Compare): boolean {
+/** Evaluates a txn comparison. Supports only what the fixtures use: a single key, with EQUAL or GREATER. */
+function evaluateCompare(write: WriteTxn, { key, target, result }: Compare): boolean {
   const [kv] = write.range(key, null).kvs
-  if (target.kind === 'VALUE') return kv !== undefined && textOf(kv.value) === textOf(target.value)
+  if (target.kind === 'VALUE') return kv !== undefined && decodeUtf8(kv.value) === decodeUtf8(target.value)
   const numbers = { VERSION: kv?.version, CREATE: kv?.createRevision, MOD: kv?.modRevision, LEASE: kv?.lease }
   const found = numbers[target.kind] ?? 0
   return result === 'GREATER' ? found > target.value : found === target.value
 }
 
-/** As the facts show bytes: text, or hex when there are control characters. */
-function shown(bytes: Uint8Array): string {
-  const text = textOf(bytes)
+/** Formats bytes as the expected JSON does: as text, or as hex if there are control characters. */
+function formatBytes(bytes: Uint8Array): string {
+  const text = decodeUtf8(bytes)
   const printable = Array.from(text).every(
     (character) => character >= ' ' && character !== '\u007f' && character !== '\ufffd',
   )

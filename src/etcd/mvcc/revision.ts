@@ -1,6 +1,6 @@
-import { be64 } from '../../base/be64.ts'
+import { encodeUint64BE } from '../../base/uint64-be.ts'
 
-/** When a key changed: `main` counts write transactions, `sub` the changes within one. */
+/** An MVCC revision: `main` numbers the write transactions, and `sub` the changes within one. */
 export interface Revision {
   readonly main: number
   readonly sub: number
@@ -10,17 +10,20 @@ export function compareRevisions(a: Revision, b: Revision): number {
   return a.main - b.main || a.sub - b.sub
 }
 
-/** A key for sets. */
-export function revisionText({ main, sub }: Revision): string {
+/** Returns a revision as a `main.sub` string, for use as a Set or Map key. */
+export function revisionToString({ main, sub }: Revision): string {
   return `${main}.${sub}`
 }
 
-/** The row's key in etcd's `key` bucket: main, `_` and sub, big-endian; a tombstone's ends in `t`. */
-export function revisionBytes({ main, sub }: Revision, tombstone: boolean): Uint8Array {
+/**
+ * Encodes a revision as a key of etcd's `key` bucket: big-endian main, `_`, big-endian sub, and a trailing `t` for a
+ * tombstone.
+ */
+export function revisionToBytes({ main, sub }: Revision, tombstone: boolean): Uint8Array {
   const bytes = new Uint8Array(tombstone ? 18 : 17)
-  bytes.set(be64(main))
+  bytes.set(encodeUint64BE(main))
   bytes[8] = 0x5f
-  bytes.set(be64(sub), 9)
+  bytes.set(encodeUint64BE(sub), 9)
   if (tombstone) bytes[17] = 0x74
   return bytes
 }

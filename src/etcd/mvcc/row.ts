@@ -1,6 +1,6 @@
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 
-/** One change: a row of etcd's `key` bucket. */
+/** One put or delete, stored as a row of etcd's `key` bucket. */
 export type RevisionRow =
   | { readonly kind: 'put'; readonly kv: KeyValue }
   | { readonly kind: 'delete'; readonly key: Uint8Array; readonly modRevision: number }

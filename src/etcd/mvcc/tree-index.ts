@@ -2,18 +2,20 @@ import { defined } from '../../base/assert.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import { KeyIndex, type KeyVersion } from './key-index.ts'
 import { OrderedMap } from './ordered-map.ts'
-import { type Revision, revisionText } from './revision.ts'
+import { type Revision, revisionToString } from './revision.ts'
 
-/** A key as text of one UTF-16 unit a byte: `<` orders it as etcd orders the bytes, and it is a map's key. */
+/**
+ * A key as a string with one UTF-16 code unit per byte, so that `<` matches etcd's byte order and it can be a Map key.
+ */
 export type KeyText = string
 
-/** The keys from `start` on, up to and without `end`; null is the end of all keys. */
+/** The half-open key range [start, end). A null `end` means no upper bound. */
 export interface KeyRange {
   readonly start: KeyText
   readonly end: KeyText | null
 }
 
-/** Every key that ever was, with its revisions, in key order (etcd mvcc `treeIndex`). */
+/** The in-memory index from each key to its revisions, in key order (etcd's mvcc `treeIndex`). */
 export class TreeIndex {
   private constructor(private readonly tree: OrderedMap<KeyText, KeyIndex>) {}
 
@@ -25,7 +27,7 @@ export class TreeIndex {
     return new TreeIndex(this.tree.clone())
   }
 
-  /** Keys, also those that are deleted. */
+  /** Number of keys, including deleted ones. */
   get size(): number {
     return this.tree.size
   }
@@ -38,7 +40,10 @@ export class TreeIndex {
     this.tree.set(key, defined(this.tree.get(key), 'a deleted key is in the index').tombstone(revision))
   }
 
-  /** A backend's next row of a key, in the order of revisions; a tombstone of a key that does not live says nothing. */
+  /**
+   * Adds a backend row to the index. Rows must come in revision order. A tombstone (null `kv`) for a key that is not
+   * live is ignored.
+   */
   restore(key: KeyText, revision: Revision, kv: KeyValue | null): void {
     const known = this.tree.get(key)
     if (kv === null) {
@@ -52,7 +57,7 @@ export class TreeIndex {
     return this.tree.get(key)?.get(main) ?? null
   }
 
-  /** The keys of the range that lived at revision `main`, in order. */
+  /** Iterates in order over the keys in the range that were live at revision `main`. */
   *range(range: KeyRange, main: number): Iterable<readonly [KeyText, KeyVersion]> {
     for (const [key, index] of this.tree.entries(range.start)) {
       if (range.end !== null && key >= range.end) return
@@ -61,7 +66,10 @@ export class TreeIndex {
     }
   }
 
-  /** Forgets what no read at `main` or later needs; tombstones of exactly `main` stay when they are to. */
+  /**
+   * Drops the revisions that no read at `main` or later needs. With `keepsTombstones`, tombstones at exactly `main`
+   * stay.
+   */
   compact(main: number, keepsTombstones = false): void {
     for (const [key, index] of this.tree.clone().entries()) {
       const left = index.compact(main, keepsTombstones)
@@ -70,12 +78,12 @@ export class TreeIndex {
     }
   }
 
-  /** The rows that a read at `main` finds. */
+  /** Returns the revisions of the rows that are visible at revision `main`. */
   keep(main: number): ReadonlySet<string> {
     const rows = new Set<string>()
     for (const index of this.tree.values()) {
       const version = index.get(main)
-      if (version !== null) rows.add(revisionText(version.modified))
+      if (version !== null) rows.add(revisionToString(version.modified))
     }
     return rows
   }

@@ -1,32 +1,32 @@
-import type { VoteRefusal } from '../../model/pb/raft-state.ts'
+import type { VoteRejectReason } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
-import { equalBytes, utf8 } from '../../base/bytes.ts'
-import { hexOf, type Id64, ID_NONE } from '../../base/id64.ts'
-import { type Message, message } from '../../model/pb/raftpb.ts'
+import { equalBytes, encodeUtf8 } from '../../base/bytes.ts'
+import { idToHex, type Id64, ID_NONE } from '../../base/id64.ts'
+import { type Message, createMessage } from '../../model/pb/raftpb.ts'
 import { jointVoters } from './quorum/joint.ts'
 import type { Raft } from './raft.ts'
 import type { CampaignType } from './raft-event.ts'
 import { becomeCandidate, becomePreCandidate } from './roles.ts'
-import type { Tally } from './tracker/progress-tracker.ts'
+import type { VoteTally } from './tracker/progress-tracker.ts'
 
-/** Elections (§5.2, §5.4.1; pre-vote: thesis §9.6). */
+/** Leader election (Raft paper §5.2 and §5.4.1; pre-vote: thesis §9.6). */
 
-/** Carried by the vote requests of a leader transfer: they are not held up by a lease. */
-const CAMPAIGN_TRANSFER = utf8('CampaignTransfer')
+/** Context of the vote requests in a leadership transfer, which bypass the leader lease check. */
+const CAMPAIGN_TRANSFER = encodeUtf8('CampaignTransfer')
 
-/** The election timeout passed, or someone wants this node to campaign. */
+/** Handles MsgHup: starts a campaign unless the node is the leader, is not promotable or has unapplied conf changes. */
 export function hup(r: Raft, type: CampaignType): void {
   if (r.role === 'leader') {
     r.journal.debug(() => `${r.name} ignoring MsgHup because already leader`)
     return
   }
   if (!r.promotable()) {
-    r.journal.warn(`${r.name} ${r.journal.words.unpromotable}`)
+    r.journal.warn(`${r.name} ${r.journal.logFormat.unpromotable}`)
     return
   }
   const changes = unappliedConfChanges(r)
   if (changes > 0) {
-    const why = r.journal.words.mustApply(changes)
+    const why = r.journal.logFormat.mustApply(changes)
     r.journal.warn(`${r.name} cannot campaign at term ${r.term} since there are ${why}`)
     return
   }
@@ -39,11 +39,14 @@ function unappliedConfChanges(r: Raft): number {
   const committed = Math.min(r.log.committed, r.log.lastIndex())
   if (applied >= committed) return 0
   const entries = r.log.slice(applied + 1, committed + 1, Infinity)
-  assert(typeof entries !== 'string', 'entries that are not applied are not compacted')
+  assert(typeof entries !== 'string', 'unapplied entries are never compacted')
   return entries.filter((entry) => entry.type !== 'EntryNormal').length
 }
 
-/** Asks every voter. Its own vote counts once its new term and vote are durable, by a message to itself. */
+/**
+ * Sends vote or pre-vote requests to all voters. The node votes for itself by message, so its vote counts only once its
+ * term and vote are durable.
+ */
 export function campaign(r: Raft, type: CampaignType): void {
   if (!r.promotable()) r.journal.warn(`${r.name} is unpromotable; campaign() should have been called`)
   const pre = type === 'pre'
@@ -59,30 +62,30 @@ export function campaign(r: Raft, type: CampaignType): void {
   const context = type === 'transfer' ? CAMPAIGN_TRANSFER : null
   for (const to of voters) {
     if (to === r.id) {
-      r.send(message(pre ? 'MsgPreVoteResp' : 'MsgVoteResp', { to, term }))
+      r.send(createMessage(pre ? 'MsgPreVoteResp' : 'MsgVoteResp', { to, term }))
       continue
     }
     r.journal.info(
-      `${r.name} [logterm: ${last.term}, index: ${last.index}] sent ${request} request to ${hexOf(to)} at term ${r.term}`,
+      `${r.name} [logterm: ${last.term}, index: ${last.index}] sent ${request} request to ${idToHex(to)} at term ${r.term}`,
     )
-    r.send(message(request, { to, term, index: last.index, logTerm: last.term, context }))
+    r.send(createMessage(request, { to, term, index: last.index, logTerm: last.term, context }))
   }
 }
 
-/** Counts one answer. */
-export function poll(r: Raft, m: Message): Tally {
+/** Records a vote response and returns the updated tally. */
+export function poll(r: Raft, m: Message): VoteTally {
   const granted = !m.reject
   r.journal.info(
-    `${r.name} received ${m.type}${granted ? '' : ' rejection'} from ${hexOf(m.from)} at term ${r.term}`,
+    `${r.name} received ${m.type}${granted ? '' : ' rejection'} from ${idToHex(m.from)} at term ${r.term}`,
   )
   r.trk.recordVote(m.from, granted)
   const tally = r.trk.tallyVotes()
   const pre = m.type === 'MsgPreVoteResp'
-  const { granted: grants, rejected: refusals } = tally
+  const { granted: grants, rejected: rejections } = tally
   const term = pre ? r.term + 1 : r.term
   const quorum = r.trk.quorum()
-  r.journal.emit({ kind: 'tally', voter: m.from, term, pre, granted, grants, refusals, quorum })
-  r.journal.info(`${r.name} has received ${grants} ${m.type} votes and ${refusals} vote rejections`)
+  r.journal.emit({ kind: 'tally', voter: m.from, term, pre, granted, grants, rejections, quorum })
+  r.journal.info(`${r.name} has received ${grants} ${m.type} votes and ${rejections} vote rejections`)
   if (tally.result !== 'VotePending') {
     const result = tally.result === 'VoteWon' ? 'won' : 'lost'
     const joint = r.trk.config.voters[1].length > 0
@@ -92,8 +95,8 @@ export function poll(r: Raft, m: Message): Tally {
 }
 
 /**
- * A vote request of a later term is ignored altogether while this node has heard of a leader within an election
- * timeout, unless that leader itself hands over (thesis §4.2.3).
+ * Returns true if a higher-term vote request must be ignored because this node heard from a leader within the election
+ * timeout. Leadership transfers are exempt (thesis §4.2.3).
  */
 export function ignoredInLease(r: Raft, m: Message): boolean {
   const { checkQuorum, electionTimeout } = r.settings
@@ -101,48 +104,53 @@ export function ignoredInLease(r: Raft, m: Message): boolean {
   if (!checkQuorum || r.lead === ID_NONE || r.electionElapsed >= electionTimeout) return false
   const ticksLeft = electionTimeout - r.electionElapsed
   r.journal.info(
-    `${voterText(r)} ignored ${requestText(m)} at term ${r.term}: ` +
+    `${describeVoter(r)} ignored ${describeRequest(m)} at term ${r.term}: ` +
       `lease is not expired (remaining ticks: ${ticksLeft})`,
   )
   reportVote(r, m, 'in-lease', ticksLeft)
   return true
 }
 
-/** A vote request of an earlier term gets no answer. */
-export function ignoredEarlierVote(r: Raft, m: Message): void {
+/** Reports that a vote request from an earlier term was ignored. No response is sent. */
+export function ignoreStaleVote(r: Raft, m: Message): void {
   reportVote(r, m, 'lower-term', 0)
 }
 
-/** A pre-vote request of an earlier term: the answer tells this node's own, so that the asker catches up. */
-export function rejectEarlierPreVote(r: Raft, m: Message): void {
-  r.journal.info(`${voterText(r)} rejected ${requestText(m)} at term ${r.term}`)
+/**
+ * Rejects a pre-vote request from an earlier term. The response carries this node's term so that the sender catches up.
+ */
+export function rejectStalePreVote(r: Raft, m: Message): void {
+  r.journal.info(`${describeVoter(r)} rejected ${describeRequest(m)} at term ${r.term}`)
   reportVote(r, m, 'lower-term', 0)
-  r.send(message('MsgPreVoteResp', { to: m.from, term: r.term, reject: true }))
+  r.send(createMessage('MsgPreVoteResp', { to: m.from, term: r.term, reject: true }))
 }
 
-/** Grants or refuses. Learners may vote: the asker may know of a configuration in which they are voters. */
-export function answerVoteRequest(r: Raft, m: Message): void {
+/**
+ * Grants or rejects a vote or pre-vote request. Learners may vote, since the candidate may know a configuration in
+ * which they are voters.
+ */
+export function handleVoteRequest(r: Raft, m: Message): void {
   const response = m.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp'
-  const refusal = refusalOf(r, m)
-  const decision = refusal === null ? `cast ${requestText(m, 'for')}` : `rejected ${requestText(m)}`
-  r.journal.info(`${voterText(r)} ${decision} at term ${r.term}`)
-  reportVote(r, m, refusal, 0)
-  if (refusal !== null) {
-    r.send(message(response, { to: m.from, term: r.term, reject: true }))
+  const rejection = voteRejectionReason(r, m)
+  const decision = rejection === null ? `cast ${describeRequest(m, 'for')}` : `rejected ${describeRequest(m)}`
+  r.journal.info(`${describeVoter(r)} ${decision} at term ${r.term}`)
+  reportVote(r, m, rejection, 0)
+  if (rejection !== null) {
+    r.send(createMessage(response, { to: m.from, term: r.term, reject: true }))
     return
   }
-  // The answer carries the term that was asked for: a pre-candidate has not raised its own.
-  r.send(message(response, { to: m.from, term: m.term }))
+  // Respond with the request's term, because a pre-candidate has not incremented its own yet.
+  r.send(createMessage(response, { to: m.from, term: m.term }))
   if (m.type === 'MsgVote') {
     r.electionElapsed = 0
     r.vote = m.from
   }
 }
 
-function refusalOf(r: Raft, m: Message): VoteRefusal | null {
-  const again = r.vote === m.from
-  const ofFutureTerm = m.type === 'MsgPreVote' && m.term > r.term
-  if (!again && !ofFutureTerm) {
+function voteRejectionReason(r: Raft, m: Message): VoteRejectReason | null {
+  const isRepeat = r.vote === m.from
+  const isFutureTerm = m.type === 'MsgPreVote' && m.term > r.term
+  if (!isRepeat && !isFutureTerm) {
     if (r.vote !== ID_NONE) return 'already-voted'
     if (r.lead !== ID_NONE) return 'has-leader'
   }
@@ -150,8 +158,8 @@ function refusalOf(r: Raft, m: Message): VoteRefusal | null {
   return r.log.isUpToDate({ term: m.logTerm, index: m.index }) ? null : 'stale-log'
 }
 
-/** Must run before the vote is cast: the event tells the vote that stood. */
-function reportVote(r: Raft, m: Message, reason: VoteRefusal | null, leaseTicksLeft: number): void {
+/** Emits the vote event. Call it before casting the vote, since the event records the previous one. */
+function reportVote(r: Raft, m: Message, reason: VoteRejectReason | null, leaseTicksLeft: number): void {
   r.journal.emit({
     kind: 'vote',
     candidate: m.from,
@@ -172,11 +180,11 @@ function noneToNull(id: Id64): Id64 | null {
   return id === ID_NONE ? null : id
 }
 
-function voterText(r: Raft): string {
+function describeVoter(r: Raft): string {
   const last = r.log.last()
-  return `${r.name} [logterm: ${last.term}, index: ${last.index}, vote: ${hexOf(r.vote)}]`
+  return `${r.name} [logterm: ${last.term}, index: ${last.index}, vote: ${idToHex(r.vote)}]`
 }
 
-function requestText(m: Message, preposition: 'for' | 'from' = 'from'): string {
-  return `${m.type} ${preposition} ${hexOf(m.from)} [logterm: ${m.logTerm}, index: ${m.index}]`
+function describeRequest(m: Message, preposition: 'for' | 'from' = 'from'): string {
+  return `${m.type} ${preposition} ${idToHex(m.from)} [logterm: ${m.logTerm}, index: ${m.index}]`
 }

@@ -3,23 +3,26 @@ import type { Rng } from '../../base/rng.ts'
 import type { RaftRelease } from './release.ts'
 import type { MemoryStorage } from './storage.ts'
 
-/** What a raft node is started with. Sizes are bytes of encoded entries; `Infinity` is no limit. */
+/**
+ * Parameters for starting a Raft node (`raft.Config`). Sizes are in bytes of encoded entries, and `Infinity` means no
+ * limit.
+ */
 export interface RaftConfig {
   readonly id: Id64
   readonly electionTick: number
   readonly heartbeatTick: number
-  /** The node takes it over: it is cloned with the node, and read back as `node.storage`. */
+  /** The node takes ownership of this storage. It is cloned with the node and exposed as `node.storage`. */
   readonly storage: MemoryStorage
-  /** Last index that the state machine has already applied; 0 when it is new. */
+  /** The last index that the state machine has already applied, or 0 for a new node. */
   readonly applied: number
   readonly asyncStorageWrites: boolean
   readonly maxSizePerMsg: number
-  /** 0 means: as `maxSizePerMsg`. */
+  /** Limit on the committed entries in one Ready. 0 means the same as `maxSizePerMsg`. */
   readonly maxCommittedSizePerReady: number
-  /** 0 means: no limit. */
+  /** Limit on the total size of a leader's uncommitted entries. 0 means no limit. */
   readonly maxUncommittedEntriesSize: number
   readonly maxInflightMsgs: number
-  /** 0 means: no limit. */
+  /** Limit on the bytes in flight to one follower. 0 means no limit. */
   readonly maxInflightBytes: number
   readonly checkQuorum: boolean
   readonly preVote: boolean
@@ -27,13 +30,16 @@ export interface RaftConfig {
   readonly disableProposalForwarding: boolean
   readonly disableConfChangeValidation: boolean
   readonly stepDownOnRemoval: boolean
-  /** Names of run/config's rules that this node does without; unknown names are no concern of raft's. */
+  /** Names of the safety rules (see run/config) to disable on this node. Unknown names are ignored. */
   readonly rulesOff: readonly string[]
-  /** Draws the election timeouts: electionTick + below(electionTick). */
+  /** Source of randomized election timeouts, which lie in [electionTick, 2 × electionTick). */
   readonly rng: Rng
   readonly release: RaftRelease
-  /** Log lines of level DEBUG as well. */
+  /** True to emit DEBUG log lines too. */
   readonly debugLines: boolean
-  /** A panic is told as an event, for a driver that can end the process; without it everything halts. */
+  /**
+   * True to report a panic as an event, so the driver can end the simulated process. Otherwise a panic halts the
+   * simulation.
+   */
   readonly reportsPanics: boolean
 }

@@ -6,16 +6,16 @@ import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
-/** A sequence and the plain array that it must equal. */
-interface Twin {
+/** An `EntrySeq` paired with the plain array that it must match. */
+interface SeqWithModel {
   readonly seq: EntrySeq
   model: Entry[]
   first: number
 }
 
-const contents = ({ seq }: Twin): Entry[] => seq.slice(seq.first, seq.end)
+const contents = ({ seq }: SeqWithModel): Entry[] => seq.slice(seq.first, seq.end)
 
-it('behaves as an array does, and a clone never sees what the other does', () => {
+it('behaves like an array, and clones are independent', () => {
   const action = fc.record({
     what: fc.constantFrom('push', 'push', 'push', 'truncate', 'drop', 'clone'),
     which: fc.nat(),
@@ -23,30 +23,30 @@ it('behaves as an array does, and a clone never sees what the other does', () =>
   })
   fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
-      const twins: Twin[] = [{ seq: EntrySeq.startingAt(1), model: [], first: 1 }]
+      const pairs: SeqWithModel[] = [{ seq: EntrySeq.startingAt(1), model: [], first: 1 }]
       actions.forEach(({ what, which, amount }, round) => {
-        const twin = twins[which % twins.length]!
-        const part = twin.model.length === 0 ? 0 : amount % (twin.model.length + 1)
+        const pair = pairs[which % pairs.length]!
+        const part = pair.model.length === 0 ? 0 : amount % (pair.model.length + 1)
         if (what === 'push') {
           for (let i = 0; i < amount; i++) {
-            const next = entry(twin.first + twin.model.length, round)
-            twin.seq.push(next)
-            twin.model.push(next)
+            const next = entry(pair.first + pair.model.length, round)
+            pair.seq.push(next)
+            pair.model.push(next)
           }
         } else if (what === 'truncate') {
-          twin.seq.truncate(twin.first + part)
-          twin.model = twin.model.slice(0, part)
+          pair.seq.truncate(pair.first + part)
+          pair.model = pair.model.slice(0, part)
         } else if (what === 'drop') {
-          twin.seq.dropBefore(twin.first + part)
-          twin.model = twin.model.slice(part)
-          twin.first += part
-        } else if (twins.length < 4) {
-          twins.push({ seq: twin.seq.clone(), model: twin.model.slice(), first: twin.first })
+          pair.seq.dropBefore(pair.first + part)
+          pair.model = pair.model.slice(part)
+          pair.first += part
+        } else if (pairs.length < 4) {
+          pairs.push({ seq: pair.seq.clone(), model: pair.model.slice(), first: pair.first })
         }
       })
-      for (const twin of twins) {
-        expect(twin.seq.first).toBe(twin.first)
-        expect(contents(twin)).toEqual(twin.model)
+      for (const pair of pairs) {
+        expect(pair.seq.first).toBe(pair.first)
+        expect(contents(pair)).toEqual(pair.model)
       }
     }),
     { numRuns: 100 * FUZZ_SCALE },

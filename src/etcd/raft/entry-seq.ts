@@ -4,16 +4,16 @@ import type { Entry } from '../../model/pb/raftpb.ts'
 const CHUNK_LENGTH = 256
 
 /**
- * A run of entries with contiguous indexes from `first`, growing at the end, shrinking at both. Appending is
- * amortised O(1); a clone copies one pointer for every 256 entries and shares the rest.
+ * A sequence of log entries with contiguous indexes, which can grow at the end and shrink at both ends. Appending is
+ * amortized O(1), and cloning copies one pointer per 256 entries.
  *
- * A chunk array is shared between clones, each reading only its own length of it. Whoever is at the end of a shared
- * array may push in place, since nobody else looks there; whoever is not copies that one chunk first.
+ * Clones share chunk arrays, each reading only up to its own length. A clone that ends at the end of a shared array
+ * pushes in place; any other copies that chunk first.
  */
 export class EntrySeq {
   private constructor(
     private chunks: Entry[][],
-    /** Position of `first` in the first chunk. */
+    /** Offset of the first entry within the first chunk. */
     private skip: number,
     private firstIndex: number,
     private count: number,
@@ -27,12 +27,12 @@ export class EntrySeq {
     return new EntrySeq(this.chunks.slice(), this.skip, this.firstIndex, this.count)
   }
 
-  /** Index of the first entry, or of the one that would be first. */
+  /** Index of the first entry, or of the next one to be appended if the sequence is empty. */
   get first(): number {
     return this.firstIndex
   }
 
-  /** Index after the last entry. */
+  /** One past the index of the last entry. */
   get end(): number {
     return this.firstIndex + this.count
   }
@@ -69,27 +69,27 @@ export class EntrySeq {
     for (const entry of entries) this.push(entry)
   }
 
-  /** Keeps the entries below `end`. */
+  /** Removes the entries at index `end` and above. */
   truncate(end: number): void {
-    assert(end >= this.firstIndex && end <= this.end, 'the cut is inside the sequence')
+    assert(end >= this.firstIndex && end <= this.end, 'the index is inside the sequence')
     this.count = end - this.firstIndex
     this.chunks.length = Math.ceil((this.skip + this.count) / CHUNK_LENGTH)
   }
 
-  /** Keeps the entries from `first` on. */
+  /** Removes the entries below index `first`. */
   dropBefore(first: number): void {
-    assert(first >= this.firstIndex && first <= this.end, 'the cut is inside the sequence')
+    assert(first >= this.firstIndex && first <= this.end, 'the index is inside the sequence')
     this.skip += first - this.firstIndex
     this.count -= first - this.firstIndex
     this.firstIndex = first
-    const whole = Math.floor(this.skip / CHUNK_LENGTH)
-    if (whole > 0) {
-      this.chunks.splice(0, whole)
-      this.skip -= whole * CHUNK_LENGTH
+    const emptiedChunks = Math.floor(this.skip / CHUNK_LENGTH)
+    if (emptiedChunks > 0) {
+      this.chunks.splice(0, emptiedChunks)
+      this.skip -= emptiedChunks * CHUNK_LENGTH
     }
   }
 
-  /** The entries of [low, high), copied. */
+  /** Returns a copy of the entries in [low, high). */
   slice(low: number, high: number): Entry[] {
     assert(low >= this.firstIndex && low <= high && high <= this.end, 'the slice is inside the sequence')
     const out: Entry[] = []

@@ -1,34 +1,37 @@
-import { hexOf } from '../../base/id64.ts'
-import { type Message, message } from '../../model/pb/raftpb.ts'
-import { restore } from './configuration.ts'
+import { idToHex } from '../../base/id64.ts'
+import { type Message, createMessage } from '../../model/pb/raftpb.ts'
+import { restoreSnapshot } from './configuration.ts'
 import type { Raft } from './raft.ts'
 
-/** What a follower does with its leader's messages. */
+/** A follower's handlers for the leader's MsgApp, MsgHeartbeat and MsgSnap. */
 
-/** Appends, or refuses with a hint where the two logs could still agree (§5.3). */
+/**
+ * Handles AppendEntries (MsgApp): appends the entries, or rejects them with a hint of where the logs may still match
+ * (Raft paper §5.3).
+ */
 export function handleAppendEntries(r: Raft, m: Message): void {
   if (m.index < r.log.committed) {
-    r.send(message('MsgAppResp', { to: m.from, index: r.log.committed }))
+    r.send(createMessage('MsgAppResp', { to: m.from, index: r.log.committed }))
     return
   }
   const prev = { term: m.logTerm, index: m.index }
   const checkPrev = !r.settings.off.logMatchingCheck
   const last = r.log.maybeAppend(prev, m.entries, m.commit, checkPrev)
   if (last !== null) {
-    r.send(message('MsgAppResp', { to: m.from, index: last }))
+    r.send(createMessage('MsgAppResp', { to: m.from, index: last }))
     return
   }
   const ownTerm = r.log.termOrZero(m.index)
   r.journal.debug(
     () =>
       `${r.name} [logterm: ${ownTerm}, index: ${m.index}] rejected MsgApp ` +
-      `[logterm: ${m.logTerm}, index: ${m.index}] from ${hexOf(m.from)}`,
+      `[logterm: ${m.logTerm}, index: ${m.index}] from ${idToHex(m.from)}`,
   )
-  // Of the entries at or before `prev` only one of a term not above prev's can be the same on both sides.
+  // Only an entry at or before `prev`, with a term no higher than prev's, can match the leader's log.
   const hint = r.log.findConflictByTerm(Math.min(m.index, r.log.lastIndex()), m.logTerm)
   r.journal.emit({ kind: 'append-refused', leader: m.from, prev, ownTerm, hint })
   r.send(
-    message('MsgAppResp', {
+    createMessage('MsgAppResp', {
       to: m.from,
       index: m.index,
       reject: true,
@@ -40,16 +43,16 @@ export function handleAppendEntries(r: Raft, m: Message): void {
 
 export function handleHeartbeat(r: Raft, m: Message): void {
   r.log.commitTo(m.commit)
-  r.send(message('MsgHeartbeatResp', { to: m.from, context: m.context }))
+  r.send(createMessage('MsgHeartbeatResp', { to: m.from, context: m.context }))
 }
 
 export function handleSnapshot(r: Raft, m: Message): void {
-  const restored = m.snapshot !== null && restore(r, m.snapshot)
+  const restored = m.snapshot !== null && restoreSnapshot(r, m.snapshot)
   const index = m.snapshot?.metadata.index ?? 0
   const term = m.snapshot?.metadata.term ?? 0
   r.journal.info(
     `${r.name} [commit: ${r.log.committed}] ${restored ? 'restored' : 'ignored'} snapshot ` +
       `[index: ${index}, term: ${term}]`,
   )
-  r.send(message('MsgAppResp', { to: m.from, index: restored ? r.log.lastIndex() : r.log.committed }))
+  r.send(createMessage('MsgAppResp', { to: m.from, index: restored ? r.log.lastIndex() : r.log.committed }))
 }

@@ -1,25 +1,30 @@
 import { assert } from '../../base/assert.ts'
-import { LOG_WORDS, type LogWords } from './log-words.ts'
+import { RAFT_LOG_LINE_FORMATS, type RaftLogLineFormat } from './log-format.ts'
 import type { LogLevel, RaftEvent } from './raft-event.ts'
 
-/** Where one node's parts report what happened, until the driver drains it. */
-export class Journal {
+/** Buffers the events and log lines of one Raft node until the driver drains them. */
+export class RaftJournal {
   private events: RaftEvent[] = []
 
   constructor(
     readonly debugLines: boolean,
     /**
-     * With a rule switched off the library's own invariants break in time. etcd would panic; this node goes on, so
-     * that the harm is seen. DIFF(etcd): only then.
+     * True if a safety rule is disabled, which eventually violates the library's own invariants. DIFF(etcd): etcd would
+     * panic, but the node then keeps running so that the user can see the damage.
      */
-    private readonly tolerant: boolean,
-    /** Tells a panic to the driver, whose process it ends, instead of halting everything. */
+    private readonly toleratesViolations: boolean,
+    /** True to report a panic to the driver as an event, which ends that process, instead of halting the simulation. */
     private readonly reportsPanics = false,
-    readonly words: LogWords = LOG_WORDS['3.7'],
+    readonly logFormat: RaftLogLineFormat = RAFT_LOG_LINE_FORMATS['3.7'],
   ) {}
 
-  clone(): Journal {
-    const copy = new Journal(this.debugLines, this.tolerant, this.reportsPanics, this.words)
+  clone(): RaftJournal {
+    const copy = new RaftJournal(
+      this.debugLines,
+      this.toleratesViolations,
+      this.reportsPanics,
+      this.logFormat,
+    )
     copy.events = this.events.slice()
     return copy
   }
@@ -28,7 +33,7 @@ export class Journal {
     this.events.push(event)
   }
 
-  /** The text is only made when someone wants to read it. */
+  /** Logs at DEBUG level. `text` is evaluated only if debug lines are enabled. */
   debug(text: () => string): void {
     if (this.debugLines) this.line('DEBUG', text())
   }
@@ -51,11 +56,13 @@ export class Journal {
     return drained
   }
 
-  /** `ok`; a panic when it is false and every rule is on. `claim` is etcd's text of it. */
-  holds(ok: boolean, claim: () => string): boolean {
-    if (ok || this.tolerant) return ok
-    if (!this.reportsPanics) assert(false, claim())
-    this.events.push({ kind: 'panic', text: claim() })
+  /**
+   * Checks an invariant and returns `ok`. A violation panics with etcd's `message`, unless a safety rule is disabled.
+   */
+  checkInvariant(ok: boolean, message: () => string): boolean {
+    if (ok || this.toleratesViolations) return ok
+    if (!this.reportsPanics) assert(false, message())
+    this.events.push({ kind: 'panic', text: message() })
     return false
   }
 

@@ -1,11 +1,11 @@
 import { type Id64, ID_NONE } from '../../base/id64.ts'
-import { type HardState, type Message, message } from '../../model/pb/raftpb.ts'
+import { type HardState, type Message, createMessage } from '../../model/pb/raftpb.ts'
 import type { Raft } from './raft.ts'
 import type { Ready, SoftState } from './ready.ts'
 
-/** What a node has for the application to do, put together. Reads only. */
+/** Assembles a node's Ready, the batch of work for the application. Nothing here modifies the node. */
 
-/** With asynchronous writes: who is asked to write, and who to apply. No members. */
+/** Pseudo-IDs of the local append and apply threads, used with asynchronous storage writes. They are not members. */
 export const LOCAL_APPEND_THREAD = 'ffffffffffffffff' as Id64
 export const LOCAL_APPLY_THREAD = 'fffffffffffffffe' as Id64
 
@@ -33,7 +33,7 @@ export function makeReady(r: Raft, context: ReadyContext): Ready {
       entries.length > 0 || hardState.vote !== prevHardState.vote || hardState.term !== prevHardState.term,
   }
   if (!asyncStorageWrites) {
-    // The node's messages to itself are stepped in `advance`.
+    // Messages that the node sends to itself are stepped in `advance`.
     for (const m of r.msgsAfterAppend) if (m.to !== r.id) messages.push(m)
     return rd
   }
@@ -57,7 +57,7 @@ export function hasReady(r: Raft, context: ReadyContext): boolean {
   )
 }
 
-/** What this node steps itself once the Ready is dealt with, in synchronous mode. */
+/** Returns the messages that the node steps on itself in `advance`, when storage writes are synchronous. */
 export function stepsOnAdvance(r: Raft, rd: Ready): Message[] {
   const steps = r.msgsAfterAppend.filter((m) => m.to === r.id)
   const append = storageAppendResponse(r, rd)
@@ -66,14 +66,17 @@ export function stepsOnAdvance(r: Raft, rd: Ready): Message[] {
   return steps
 }
 
-/** What is to be written, with the messages that may leave once it is. */
+/**
+ * Builds the MsgStorageAppend: the state to persist, plus the responses to deliver once it is durable. Returns null if
+ * there is no work.
+ */
 function storageAppendMessage(r: Raft, rd: Ready): Message | null {
-  const nothing =
+  const isEmpty =
     rd.entries.length === 0 && rd.hardState === null && rd.snapshot === null && r.msgsAfterAppend.length === 0
-  if (nothing) return null
-  // The acknowledgement of the entries comes after the messages: one of them may be this leader's own copy.
+  if (isEmpty) return null
+  // The storage acknowledgment goes after the other responses, one of which may be the leader's own MsgAppResp.
   const response = storageAppendResponse(r, rd)
-  return message('MsgStorageAppend', {
+  return createMessage('MsgStorageAppend', {
     to: LOCAL_APPEND_THREAD,
     from: r.id,
     entries: rd.entries,
@@ -84,14 +87,14 @@ function storageAppendMessage(r: Raft, rd: Ready): Message | null {
 }
 
 /**
- * Acknowledges what is unstable now. It carries the term of the write: a later term may have put other entries in
- * their place, and then back, while the write was under way.
+ * Builds the MsgStorageAppendResp that acknowledges the current unstable entries. It carries the current term to avoid
+ * an ABA problem: a later term may replace the entries, and then restore them, during the write.
  */
 function storageAppendResponse(r: Raft, rd: Ready): Message | null {
   const hasEntries = r.log.unstable.length > 0
   if (!hasEntries && rd.snapshot === null) return null
   const last = hasEntries ? r.log.last() : { term: 0, index: 0 }
-  return message('MsgStorageAppendResp', {
+  return createMessage('MsgStorageAppendResp', {
     to: r.id,
     from: LOCAL_APPEND_THREAD,
     term: r.term,
@@ -102,7 +105,7 @@ function storageAppendResponse(r: Raft, rd: Ready): Message | null {
 }
 
 function storageApplyMessage(r: Raft, rd: Ready): Message {
-  return message('MsgStorageApply', {
+  return createMessage('MsgStorageApply', {
     to: LOCAL_APPLY_THREAD,
     from: r.id,
     entries: rd.committedEntries,
@@ -110,9 +113,15 @@ function storageApplyMessage(r: Raft, rd: Ready): Message {
   })
 }
 
-/** Of no term: committed entries are applied whoever leads. */
+/**
+ * Builds the MsgStorageApplyResp. It has no term, because committed entries are applied regardless of who is leader.
+ */
 function storageApplyResponse(r: Raft, rd: Ready): Message {
-  return message('MsgStorageApplyResp', { to: r.id, from: LOCAL_APPLY_THREAD, entries: rd.committedEntries })
+  return createMessage('MsgStorageApplyResp', {
+    to: r.id,
+    from: LOCAL_APPLY_THREAD,
+    entries: rd.committedEntries,
+  })
 }
 
 function sameSoftState(a: SoftState, b: SoftState): boolean {

@@ -5,24 +5,27 @@ import type { ProgressTracker } from './tracker/progress-tracker.ts'
 
 export interface PendingRead {
   readonly req: Message
-  /** The commit index when the read was asked for. */
+  /** The commit index at the time of the request. */
   readonly index: number
 }
 
-/** Reads that wait until a quorum has confirmed the leader, oldest first. */
-export interface ReadOnly {
-  clone(): ReadOnly
-  /** Notes a read at the commit index `index`. The context of the heartbeats that ask for its sake. `self`: the leader answers itself. */
-  ask(index: number, req: Message, self: Id64): Uint8Array
-  /** What every other heartbeat brings; null: nobody waits. */
+/** The leader's queue of ReadIndex requests waiting for a quorum to confirm its leadership, oldest first. */
+export interface ReadOnlyQueue {
+  clone(): ReadOnlyQueue
+  /**
+   * Queues a read at commit index `index` and returns the context for the heartbeats that confirm it. The leader,
+   * `self`, counts as having acknowledged.
+   */
+  addRequest(index: number, req: Message, self: Id64): Uint8Array
+  /** Returns the context for periodic heartbeats, or null if no read is pending. */
   heartbeatContext(): Uint8Array | null
-  /** A member answered the heartbeat with this context. The reads that a quorum has confirmed now. */
-  answered(from: Id64, context: Uint8Array, trk: ProgressTracker): readonly PendingRead[]
-  /** As plain data. */
+  /** Records a member's heartbeat response and returns the reads that a quorum has now confirmed. */
+  recvAck(from: Id64, context: Uint8Array, trk: ProgressTracker): readonly PendingRead[]
+  /** Returns the state as plain data. */
   state(): unknown
 }
 
-export function contextOf(req: Message): Uint8Array {
+export function readRequestContext(req: Message): Uint8Array {
   const data = req.entries[0]?.data
   assert(data !== undefined, 'a read index request carries its context in its first entry')
   return data ?? new Uint8Array(0)

@@ -1,4 +1,10 @@
-import type { DropsProposal, LogPoint, ProgressState, Role, VoteRefusal } from '../../model/pb/raft-state.ts'
+import type {
+  ProposalDropReason,
+  LogPoint,
+  ProgressState,
+  Role,
+  VoteRejectReason,
+} from '../../model/pb/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
 import type { Entry, MessageType } from '../../model/pb/raftpb.ts'
 
@@ -7,11 +13,11 @@ export type LogLevel = 'DEBUG' | 'INFO' | 'WARN' | 'ERROR'
 export type CampaignType = 'pre' | 'election' | 'transfer'
 
 /**
- * What happened inside a node, in order; the facts of run/trace.ts's event of the same name, with ids in place of
- * names. `null` stands for raft's None. Data only: whoever drives the node drains them after every call.
+ * An event inside a Raft node. Each has the same fields as the trace event of that name in run/trace.ts, but with IDs
+ * instead of names and `null` for raft's None. Events are plain data, which the driver drains after every call.
  */
 export type RaftEvent =
-  /** The election timeout passed; `ticks` is the randomised timeout that it took. */
+  /** The election timer fired. `ticks` is the randomized timeout that elapsed. */
   | { readonly kind: 'timer-fired'; readonly term: number; readonly ticks: number }
   | {
       readonly kind: 'role'
@@ -20,7 +26,10 @@ export type RaftEvent =
       readonly term: number
       readonly lead: Id64 | null
     }
-  /** `by` and `message`: whose message carried the higher term; null when the node raised it by itself. */
+  /**
+   * The term changed. `by` and `message` identify the message that carried the higher term, and are null if the node
+   * incremented it itself.
+   */
   | {
       readonly kind: 'term'
       readonly from: number
@@ -28,14 +37,14 @@ export type RaftEvent =
       readonly by: Id64 | null
       readonly message: MessageType | null
     }
-  /** Nobody hears of it: raft takes no such proposal now. `to`: who is to take over. */
+  /** Raft dropped a proposal without notifying the client. `to` is the leadership transferee, if any. */
   | {
       readonly kind: 'proposal-dropped'
-      readonly why: DropsProposal
+      readonly why: ProposalDropReason
       readonly to: Id64 | null
       readonly entries: readonly Entry[]
     }
-  /** The leader begins to wait for `to` to take over, or gives it up and goes on. */
+  /** The leader started or aborted a leadership transfer to `to`. */
   | { readonly kind: 'transfer'; readonly to: Id64; readonly stage: 'begun' | 'aborted' }
   | { readonly kind: 'lead'; readonly lead: Id64 | null; readonly term: number }
   | {
@@ -47,18 +56,21 @@ export type RaftEvent =
       readonly voters: number
       readonly last: LogPoint
     }
-  /** `votedFor`: the vote in `term` before this decision. `leaseTicksLeft`: 0 unless refused in the lease. */
+  /**
+   * The node decided on a vote request. `votedFor` is its previous vote in `term`. `leaseTicksLeft` is 0 unless the
+   * leader lease caused the rejection.
+   */
   | {
       readonly kind: 'vote'
       readonly candidate: Id64
       readonly term: number
       readonly pre: boolean
       readonly granted: boolean
-      readonly reason: VoteRefusal | null
+      readonly reason: VoteRejectReason | null
       readonly own: LogPoint
       readonly theirs: LogPoint
       readonly votedFor: Id64 | null
-      /** The voter's own term when it answered, and whether it leads that. */
+      /** The voter's own term at the time of the decision. `leads` says whether it was that term's leader. */
       readonly ownTerm: number
       readonly leads: boolean
       readonly leaseTicksLeft: number
@@ -70,7 +82,7 @@ export type RaftEvent =
       readonly pre: boolean
       readonly granted: boolean
       readonly grants: number
-      readonly refusals: number
+      readonly rejections: number
       readonly quorum: number
     }
   | {
@@ -89,7 +101,10 @@ export type RaftEvent =
       readonly active: number
       readonly quorum: number
     }
-  /** `own`: appended as leader. `first`..`last` are the indexes of `entries`; `term` is the last one's. */
+  /**
+   * Entries `first`..`last` were appended. `term` is the last one's term, and `own` is true if the node appended them
+   * as leader.
+   */
   | {
       readonly kind: 'appended'
       readonly first: number
@@ -98,7 +113,10 @@ export type RaftEvent =
       readonly own: boolean
       readonly entries: readonly Entry[]
     }
-  /** The entries `from`..`last` of an older term (`oldTerm` is the term at `from`) went for entries of `newTerm`. */
+  /**
+   * Entries `from`..`last` were truncated to make way for entries of `newTerm`. `oldTerm` is the term of the entry at
+   * `from`.
+   */
   | {
       readonly kind: 'truncated'
       readonly from: number
@@ -107,7 +125,7 @@ export type RaftEvent =
       readonly newTerm: number
       readonly entries: readonly Entry[]
     }
-  /** `ownTerm`: the term of the own entry at prev.index, 0 for none. */
+  /** The follower rejected a MsgApp. `ownTerm` is the term of its entry at `prev.index`, or 0 if it has none. */
   | {
       readonly kind: 'append-refused'
       readonly leader: Id64
@@ -118,7 +136,7 @@ export type RaftEvent =
   | {
       readonly kind: 'progress'
       readonly peer: Id64
-      /** The state reported last; null for the first report. */
+      /** The previously reported state, or null in the first report. */
       readonly before: ProgressState | null
       readonly state: ProgressState
       readonly match: number
@@ -127,9 +145,9 @@ export type RaftEvent =
       readonly inflight: number
     }
   /**
-   * The commit index moved: `from` is the first newly committed index, `to` the last; `term` is the node's own. `runs`: of a leader's
-   * commit the terms of the entries, from where each begins on. `stored`: of `voters`, those that it knows to have `to` on disk; a
-   * joint configuration has none of this, since two majorities decide there.
+   * The commit index advanced over `from`..`to`, in the node's current `term`. On a leader, `runs` gives the first
+   * index of each term in that range, and `stored` lists which of the `voters` are known to have persisted `to`. That
+   * is omitted in a joint configuration, where two majorities decide.
    */
   | {
       readonly kind: 'committed'
@@ -142,5 +160,5 @@ export type RaftEvent =
       readonly voters: number
     }
   | { readonly kind: 'log-line'; readonly level: LogLevel; readonly text: string }
-  /** The library panics here, with this text: the node must not be used any more. */
+  /** etcd's raft panics here with this message. The node must not be used afterward. */
   | { readonly kind: 'panic'; readonly text: string }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import { entrySize } from '../../model/pb/raftpb-codec.ts'
 import { entriesSize } from './entry-size.ts'
-import { Journal } from './journal.ts'
+import { RaftJournal } from './journal.ts'
 import { RaftLog } from './raft-log.ts'
 import { MemoryStorage } from './storage.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
@@ -11,14 +11,14 @@ import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
 function emptyLog(): RaftLog {
-  return RaftLog.open(new MemoryStorage(), new Journal(false, false), Infinity, entrySize)
+  return RaftLog.open(new MemoryStorage(), new RaftJournal(false, false), Infinity, entrySize)
 }
 
-/** The writes that were handed out and are under way, done in their order. */
+/** A fake storage thread that queues in-progress writes and completes them in order. */
 class Writer {
   private readonly writes: (readonly Entry[])[] = []
 
-  handOut(log: RaftLog): void {
+  startWrite(log: RaftLog): void {
     this.writes.push(log.nextUnstableEntries())
     log.unstable.acceptInProgress()
   }
@@ -34,24 +34,29 @@ class Writer {
 
 function save(log: RaftLog): void {
   const writer = new Writer()
-  writer.handOut(log)
+  writer.startWrite(log)
   writer.finish(log)
 }
 
 describe('a raft log', () => {
-  it('holds what an array would, whatever is appended, overwritten and written meanwhile', () => {
-    const step = fc.record({ back: fc.nat(3), count: fc.nat(5), handOut: fc.boolean(), finish: fc.boolean() })
+  it('matches an array model under any mix of appends, overwrites and storage writes', () => {
+    const step = fc.record({
+      back: fc.nat(3),
+      count: fc.nat(5),
+      startWrite: fc.boolean(),
+      finish: fc.boolean(),
+    })
     fc.assert(
       fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
         const log = emptyLog()
         const writer = new Writer()
         const model: Entry[] = []
-        steps.forEach(({ back, count, handOut, finish }, i) => {
+        steps.forEach(({ back, count, startWrite, finish }, i) => {
           const from = Math.max(1, model.length + 1 - back)
           const entries = Array.from({ length: count }, (_, k) => entry(from + k, i + 1))
           if (count > 0) model.splice(from - 1, model.length, ...entries)
           log.append(entries, false)
-          if (handOut) writer.handOut(log)
+          if (startWrite) writer.startWrite(log)
           if (finish) writer.finish(log)
         })
         expect(log.lastIndex()).toBe(model.length)
@@ -61,7 +66,7 @@ describe('a raft log', () => {
     )
   })
 
-  it('gives every slice within its size as an array would, across what is stable, unstable and compacted', () => {
+  it('returns size-limited slices correctly across stable, unstable and compacted entries', () => {
     const scene = fc.record({
       stable: fc.array(fc.nat(40), { maxLength: 12 }),
       unstable: fc.array(fc.nat(40), { maxLength: 12 }),
@@ -95,7 +100,7 @@ describe('a raft log', () => {
     )
   })
 
-  it('hands out every committed entry once, in order, in pages of the size that may be applied at a time', () => {
+  it('returns each committed entry once, in order, in batches within the apply size limit', () => {
     const act = fc.record({
       what: fc.constantFrom('append', 'save', 'commit', 'take', 'applied'),
       by: fc.integer({ min: 1, max: 4 }),
@@ -106,7 +111,7 @@ describe('a raft log', () => {
         fc.nat(120),
         fc.boolean(),
         (acts, page, allowUnstable) => {
-          const log = RaftLog.open(new MemoryStorage(), new Journal(false, false), page, entrySize)
+          const log = RaftLog.open(new MemoryStorage(), new RaftJournal(false, false), page, entrySize)
           const writer = new Writer()
           const given: number[] = []
           const waiting: (readonly Entry[])[] = []
@@ -119,7 +124,7 @@ describe('a raft log', () => {
               }))
               log.append(more, false)
             } else if (what === 'save') {
-              writer.handOut(log)
+              writer.startWrite(log)
               writer.finish(log)
             } else if (what === 'commit') log.commitTo(Math.min(last, log.committed + by))
             else if (what === 'take') {
@@ -132,7 +137,7 @@ describe('a raft log', () => {
               log.acceptApplying(top, entriesSize(entries, entrySize), allowUnstable)
               given.push(...entries.map(({ index }) => index))
               waiting.push(entries)
-              // Cut off by the size: the rest waits until something is applied.
+              // The size limit truncated the batch, so the rest waits until something is applied.
               const appliable = allowUnstable
                 ? log.committed
                 : Math.min(log.committed, log.unstable.offset - 1)
@@ -151,7 +156,7 @@ describe('a raft log', () => {
     )
   })
 
-  it('never counts a write as done when other entries have taken its place meanwhile', () => {
+  it('ignores a completed write whose entries were overwritten in the meantime', () => {
     const log = emptyLog()
     log.append([entry(1, 1), entry(2, 1)], false)
     log.unstable.acceptInProgress()
@@ -161,7 +166,7 @@ describe('a raft log', () => {
     expect(log.nextUnstableEntries()).toEqual([entry(2, 2)])
   })
 
-  it('takes no entries behind one that it does not have', () => {
+  it('rejects entries whose preceding entry is missing or has another term', () => {
     const log = emptyLog()
     log.append([entry(1, 1)], false)
     expect(log.maybeAppend({ term: 2, index: 1 }, [entry(2, 2)], 0, true)).toBeNull()
@@ -169,7 +174,7 @@ describe('a raft log', () => {
     expect(log.maybeAppend({ term: 1, index: 1 }, [entry(2, 2)], 0, true)).toBe(2)
   })
 
-  it('skips a whole term at once when it looks for where two logs may agree', () => {
+  it('findConflictByTerm skips a whole term at a time', () => {
     const log = emptyLog()
     log.append(
       [1, 2, 2, 2, 5, 5].map((term, i) => entry(i + 1, term)),
@@ -180,7 +185,7 @@ describe('a raft log', () => {
     expect(log.findConflictByTerm(6, 0)).toEqual({ term: 0, index: 0 })
   })
 
-  it('lets one entry through a size limit that is smaller than it, and no second one', () => {
+  it('returns exactly one entry when the size limit is smaller than that entry', () => {
     const log = emptyLog()
     log.append([entry(1, 1)], false)
     save(log)

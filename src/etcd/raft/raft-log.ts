@@ -1,38 +1,43 @@
 import type { LogPoint } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
-import { entriesSize, type EntrySize, limitSize } from './entry-size.ts'
-import type { Journal } from './journal.ts'
+import { entriesSize, type EntrySizeFn, limitSize } from './entry-size.ts'
+import type { RaftJournal } from './journal.ts'
 import type { ErrCompacted, ErrUnavailable, MemoryStorage } from './storage.ts'
-import { Unstable } from './unstable.ts'
+import { UnstableLog } from './unstable.ts'
 
 /**
- * A node's log: what stable storage holds, with the unstable part laid over it.
- * Invariant: applied ≤ applying ≤ committed ≤ lastIndex(), firstIndex() ≤ committed + 1.
+ * A node's Raft log: the entries in stable storage, overlaid by the unstable entries.
+ * Invariants: applied ≤ applying ≤ committed ≤ lastIndex(), and firstIndex() ≤ committed + 1.
  */
 export class RaftLog {
   private constructor(
     readonly storage: MemoryStorage,
-    private readonly journal: Journal,
-    readonly unstable: Unstable,
-    /** The highest index that this node knows to be on a quorum. */
+    private readonly journal: RaftJournal,
+    readonly unstable: UnstableLog,
+    /** The highest index known to be stored on a quorum. */
     public committed: number,
-    /** The highest index that was handed out to be applied. */
+    /** The highest index given to the application to apply. */
     private applyingIndex: number,
     private appliedIndex: number,
     private readonly maxApplyingSize: number,
     private applyingSize: number,
     private applyingPaused: boolean,
-    private readonly sizeOf: EntrySize,
+    private readonly sizeOf: EntrySizeFn,
   ) {}
 
-  static open(storage: MemoryStorage, journal: Journal, maxApplyingSize: number, sizeOf: EntrySize): RaftLog {
+  static open(
+    storage: MemoryStorage,
+    journal: RaftJournal,
+    maxApplyingSize: number,
+    sizeOf: EntrySizeFn,
+  ): RaftLog {
     const before = storage.firstIndex() - 1
-    const unstable = Unstable.startingAt(journal, storage.lastIndex() + 1)
+    const unstable = UnstableLog.startingAt(journal, storage.lastIndex() + 1)
     return new RaftLog(storage, journal, unstable, before, before, before, maxApplyingSize, 0, false, sizeOf)
   }
 
-  clone(journal: Journal): RaftLog {
+  clone(journal: RaftJournal): RaftLog {
     const { committed, applyingIndex, appliedIndex, maxApplyingSize, applyingSize, applyingPaused } = this
     return new RaftLog(
       this.storage.clone(),
@@ -71,7 +76,7 @@ export class RaftLog {
     return { term, index }
   }
 
-  /** Known for [firstIndex() - 1, lastIndex()]. */
+  /** Returns the term of an entry. Terms are available for [firstIndex() - 1, lastIndex()]. */
   term(index: number): number | ErrCompacted | ErrUnavailable {
     const unstable = this.unstable.term(index)
     if (unstable !== null) return unstable
@@ -80,7 +85,7 @@ export class RaftLog {
     return this.storage.term(index)
   }
 
-  /** 0 where the term is not known. */
+  /** Returns the term of an entry, or 0 if it is compacted or unavailable. */
   termOrZero(index: number): number {
     const term = this.term(index)
     return typeof term === 'number' ? term : 0
@@ -90,15 +95,18 @@ export class RaftLog {
     return this.term(point.index) === point.term
   }
 
-  /** §5.4.1: a candidate's log is at least as up to date when its last term is later, or the same and not shorter. */
+  /**
+   * Checks whether a candidate's log is at least as up to date as this one: a higher last term, or the same term and at
+   * least as long (Raft paper §5.4.1).
+   */
   isUpToDate(theirs: LogPoint): boolean {
     const own = this.last()
     return theirs.term > own.term || (theirs.term === own.term && theirs.index >= own.index)
   }
 
   /**
-   * Appends what follows `prev` as far as it is not there already. Gives the last new index, or null when the log
-   * has no such `prev` (§5.3); `checkPrev` false does without that check.
+   * Appends the entries after `prev` that the log does not already have. Returns the last new index, or null if the log
+   * does not contain `prev` (Raft paper §5.3). With `checkPrev` false, its term is not checked.
    */
   maybeAppend(
     prev: LogPoint,
@@ -111,7 +119,7 @@ export class RaftLog {
     const lastNew = prev.index + entries.length
     const conflict = this.findConflict(entries)
     if (conflict !== null) {
-      this.journal.holds(
+      this.journal.checkInvariant(
         conflict > this.committed,
         () => `entry ${conflict} conflict with committed entry [committed(${this.committed})]`,
       )
@@ -121,20 +129,20 @@ export class RaftLog {
     return lastNew
   }
 
-  /** What is there from the first new index on goes. Gives the last index. */
+  /** Appends entries, truncating any existing ones from the first new index on. Returns the last index. */
   append(entries: readonly Entry[], own: boolean): number {
     const head = entries[0]
     const tail = entries[entries.length - 1]
     if (head === undefined || tail === undefined) return this.lastIndex()
-    this.journal.holds(
+    this.journal.checkInvariant(
       head.index > this.committed,
       () => `after(${head.index - 1}) is out of range [committed(${this.committed})]`,
     )
     const last = this.lastIndex()
     if (head.index <= last) {
       const [from, oldTerm] = [head.index, this.termOrZero(head.index)]
-      const struck = this.slice(from, last + 1, Infinity)
-      const entries = typeof struck === 'string' ? [] : struck
+      const truncated = this.slice(from, last + 1, Infinity)
+      const entries = typeof truncated === 'string' ? [] : truncated
       this.journal.emit({ kind: 'truncated', from, last, oldTerm, newTerm: head.term, entries })
     }
     this.unstable.truncateAndAppend(entries)
@@ -149,7 +157,7 @@ export class RaftLog {
     return tail.index
   }
 
-  /** Index of the first entry that is new or has another term than the one there; null when all are there. */
+  /** Returns the index of the first entry that is new or has a conflicting term, or null if the log has them all. */
   private findConflict(entries: readonly Entry[]): number | null {
     for (const entry of entries) {
       if (this.matchTerm(entry)) continue
@@ -165,8 +173,8 @@ export class RaftLog {
   }
 
   /**
-   * The last entry at or before `index` of a term not above `term`: two logs cannot agree behind it. Term 0 when it
-   * is compacted away or not there.
+   * Returns the last entry at or before `index` whose term is at most `term`. The two logs cannot match after it. Its
+   * term is 0 if it is compacted or missing.
    */
   findConflictByTerm(index: number, term: number): LogPoint {
     for (let at = index; at > 0; at--) {
@@ -177,13 +185,13 @@ export class RaftLog {
     return { term: 0, index: 0 }
   }
 
-  /** Entries from `low` on within `maxSize` bytes, one at least. */
+  /** Returns the entries from `low` on, limited to `maxSize` bytes but always at least one. */
   entries(low: number, maxSize: number): readonly Entry[] | ErrCompacted {
     const last = this.lastIndex()
     return low > last ? [] : this.slice(low, last + 1, maxSize)
   }
 
-  /** The entries of [low, high) within `maxSize` bytes, one at least. */
+  /** Returns the entries in [low, high), limited to `maxSize` bytes but always at least one. */
   slice(low: number, high: number, maxSize: number): readonly Entry[] | ErrCompacted {
     if (low < this.firstIndex()) return 'ErrCompacted'
     assert(low <= high && high <= this.lastIndex() + 1, `slice[${low},${high}) is inside the log`)
@@ -197,12 +205,12 @@ export class RaftLog {
     const size = this.size(stable)
     if (size >= maxSize) return stable
     const rest = limitSize(this.unstable.slice(offset, high), maxSize - size, this.sizeOf)
-    // The limit lets one entry through in any case; behind stable ones it must not.
+    // `limitSize` always returns one entry, but after stable entries it must not exceed the limit.
     if (rest.length === 1 && size + this.size(rest) > maxSize) return stable
     return [...stable, ...rest]
   }
 
-  /** Bytes, as the limits count them. */
+  /** Returns the encoded size of entries in bytes, as the size limits count it. */
   size(entries: readonly Entry[]): number {
     return entriesSize(entries, this.sizeOf)
   }
@@ -215,13 +223,16 @@ export class RaftLog {
     return this.unstable.snapshot !== null
   }
 
-  /** Committed entries that were not handed out yet; none while too many are being applied, or a snapshot is. */
+  /**
+   * Returns the committed entries not yet given to the application. Returns none while too many are being applied or a
+   * snapshot is pending.
+   */
   nextCommittedEntries(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommittedEntries(allowUnstable)) return []
     const maxSize = this.maxApplyingSize - this.applyingSize
     const high = this.maxAppliableIndex(allowUnstable) + 1
     const entries = this.slice(this.applyingIndex + 1, high, maxSize)
-    assert(typeof entries !== 'string', 'committed entries that are not applied are not compacted')
+    assert(typeof entries !== 'string', 'unapplied committed entries are never compacted')
     return entries
   }
 
@@ -230,9 +241,9 @@ export class RaftLog {
     return this.applyingIndex < this.maxAppliableIndex(allowUnstable)
   }
 
-  /** With asynchronous writes only what is stable may be applied. */
+  /** Returns the highest index that may be applied. With asynchronous writes, only stable entries qualify. */
   private maxAppliableIndex(allowUnstable: boolean): number {
-    // Only with a rule switched off may the log end before what was committed.
+    // The log can end before the commit index only if a safety rule is disabled.
     const committed = Math.min(this.committed, this.lastIndex())
     return allowUnstable ? committed : Math.min(committed, this.unstable.offset - 1)
   }
@@ -240,7 +251,7 @@ export class RaftLog {
   commitTo(index: number): void {
     if (index <= this.committed) return
     const last = this.lastIndex()
-    const inRange = this.journal.holds(
+    const inRange = this.journal.checkInvariant(
       index <= last,
       () =>
         `tocommit(${index}) is out of range [lastIndex(${last})]. ` +
@@ -249,7 +260,9 @@ export class RaftLog {
     this.committed = inRange ? index : Math.max(this.committed, last)
   }
 
-  /** Commits `at` when it is new and the entry there has that very term. */
+  /**
+   * Advances the commit index to `at` if that is higher and the entry there has the given term. Returns whether it did.
+   */
   maybeCommit(at: LogPoint, ofThisTermOnly: boolean): boolean {
     if (at.index <= this.committed) return false
     const committable = ofThisTermOnly ? at.term !== 0 && this.matchTerm(at) : at.index <= this.lastIndex()
@@ -258,7 +271,7 @@ export class RaftLog {
   }
 
   appliedTo(index: number, size: number): void {
-    this.journal.holds(
+    this.journal.checkInvariant(
       index <= this.committed && index >= this.appliedIndex,
       () =>
         `applied(${index}) is out of range [prevApplied(${this.appliedIndex}), committed(${this.committed})]`,
@@ -269,35 +282,35 @@ export class RaftLog {
     this.applyingPaused = this.applyingSize >= this.maxApplyingSize
   }
 
-  /** Entries up to `index`, of `size` bytes, were handed out to be applied. */
+  /** Records that the entries up to `index`, totaling `size` bytes, were given to the application to apply. */
   acceptApplying(index: number, size: number, allowUnstable: boolean): void {
-    this.journal.holds(
+    this.journal.checkInvariant(
       index <= this.committed,
       () =>
         `applying(${index}) is out of range [prevApplying(${this.applyingIndex}), committed(${this.committed})]`,
     )
     this.applyingIndex = index
     this.applyingSize += size
-    // Also when the size limit cut entries off: those that follow would overtake the limit.
+    // Also pause if the size limit truncated the batch, since the next entry would exceed the limit.
     this.applyingPaused =
       this.applyingSize >= this.maxApplyingSize || index < this.maxAppliableIndex(allowUnstable)
   }
 
-  /** What a leader would send in place of entries that are gone. */
+  /** Returns the snapshot that a leader sends in place of compacted entries. */
   snapshotToSend(): Snapshot {
     return this.unstable.snapshot ?? this.storage.snapshot()
   }
 
   restore(snapshot: Snapshot): void {
     const { index, term } = snapshot.metadata
-    this.journal.info(`log [${this.text()}] starts to restore snapshot [index: ${index}, term: ${term}]`)
+    this.journal.info(`log [${this.describe()}] starts to restore snapshot [index: ${index}, term: ${term}]`)
     this.committed = index
     this.unstable.restore(snapshot)
   }
 
-  private text(): string {
+  private describe(): string {
     const { committed, applied, applying } = this
     const { offset, offsetInProgress, length } = this.unstable
-    return this.journal.words.log({ committed, applied, applying, offset, offsetInProgress, length })
+    return this.journal.logFormat.log({ committed, applied, applying, offset, offsetInProgress, length })
   }
 }

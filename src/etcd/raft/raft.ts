@@ -1,25 +1,25 @@
 import type { Role } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
-import { hexOf, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Rng } from '../../base/rng.ts'
 import type { Entry, HardState, Message } from '../../model/pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftRelease } from './release.ts'
-import { Journal } from './journal.ts'
-import { LOG_WORDS } from './log-words.ts'
+import { RaftJournal } from './journal.ts'
+import { RAFT_LOG_LINE_FORMATS } from './log-format.ts'
 import { RaftLog } from './raft-log.ts'
-import type { ReadOnly } from './pending-reads.ts'
-import { newReadOnly } from './read-only.ts'
+import type { ReadOnlyQueue } from './pending-reads.ts'
+import { createReadOnlyQueue } from './read-only.ts'
 import type { ReadState, SoftState } from './ready.ts'
-import { ENTRY_SIZES, payloadsSize } from './entry-size.ts'
+import { ENTRY_SIZE_BY_RELEASE, payloadsSize } from './entry-size.ts'
 import { ProgressTracker } from './tracker/progress-tracker.ts'
-import { trackerConfigText } from './tracker/tracker-config.ts'
+import { formatTrackerConfig } from './tracker/tracker-config.ts'
 
-/** A message that nobody has seen yet. */
-type Outgoing = { -readonly [K in keyof Message]: Message[K] }
+/** A message that has not been sent yet and is therefore still mutable. */
+type OutgoingMessage = { -readonly [K in keyof Message]: Message[K] }
 
-/** Rules that this node does without. Each is read in one place. */
-export interface RulesOff {
+/** Flags for the Raft safety rules that are disabled on this node. Each flag is checked in exactly one place. */
+export interface DisabledRules {
   readonly staleLogVoteCheck: boolean
   readonly commitOwnTerm: boolean
   readonly logMatchingCheck: boolean
@@ -27,7 +27,7 @@ export interface RulesOff {
   readonly noOp: boolean
 }
 
-/** What does not change while a node runs. */
+/** A Raft node's settings, which are fixed while it runs. */
 export interface RaftSettings {
   readonly release: RaftRelease
   readonly electionTimeout: number
@@ -40,13 +40,13 @@ export interface RaftSettings {
   readonly disableProposalForwarding: boolean
   readonly disableConfChangeValidation: boolean
   readonly stepDownOnRemoval: boolean
-  readonly off: RulesOff
+  readonly off: DisabledRules
 }
 
 /**
- * The state of one raft node. What it does is in the files beside: `step.ts` takes a message, `step-leader.ts`,
- * `step-follower.ts` and `step-candidate.ts` act in a role, `roles.ts` changes it.
- * Invariant: nothing leaves but through `send`; whatever promises durability waits in `msgsAfterAppend`.
+ * The state of one Raft node. Its behavior is in the neighboring files: `step.ts` dispatches messages,
+ * `step-leader.ts`, `step-follower.ts` and `step-candidate.ts` handle them by role, and `roles.ts` changes the role.
+ * Invariant: all messages leave through `send`, and responses that imply durability wait in `msgsAfterAppend`.
  */
 export class Raft {
   term = 0
@@ -55,19 +55,19 @@ export class Raft {
   role: Role = 'follower'
   isLearner = false
   leadTransferee: Id64 = ID_NONE
-  /** No conf change may be proposed before this index is applied. */
+  /** No conf change may be proposed until this index is applied. */
   pendingConfIndex = 0
   uncommittedSize = 0
   electionElapsed = 0
   heartbeatElapsed = 0
   randomizedElectionTimeout = 0
-  readOnly: ReadOnly
+  readOnly: ReadOnlyQueue
   readStates: ReadState[] = []
-  /** Read requests that came before the first commit of this leader's term. */
+  /** ReadIndex requests that arrived before the leader committed an entry in its term. */
   pendingReadIndexMessages: Message[] = []
   msgs: Message[] = []
   msgsAfterAppend: Message[] = []
-  /** What the last events said, so that only changes are reported. */
+  /** The values in the last emitted events, so that only changes are reported. */
   reportedLead: Id64 = ID_NONE
   reportedCommit = 0
   reportedTransferee: Id64 = ID_NONE
@@ -76,11 +76,11 @@ export class Raft {
     readonly id: Id64,
     readonly settings: RaftSettings,
     readonly rng: Rng,
-    readonly journal: Journal,
+    readonly journal: RaftJournal,
     readonly log: RaftLog,
     public trk: ProgressTracker,
   ) {
-    this.readOnly = newReadOnly(settings.release)
+    this.readOnly = createReadOnlyQueue(settings.release)
   }
 
   static fromConfig(config: RaftConfig): Raft {
@@ -93,9 +93,14 @@ export class Raft {
       'CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased',
     )
     const { debugLines, rulesOff, reportsPanics, release } = config
-    const journal = new Journal(debugLines, rulesOff.length > 0, reportsPanics, LOG_WORDS[release])
+    const journal = new RaftJournal(
+      debugLines,
+      rulesOff.length > 0,
+      reportsPanics,
+      RAFT_LOG_LINE_FORMATS[release],
+    )
     const maxApplyingSize = config.maxCommittedSizePerReady || config.maxSizePerMsg
-    const log = RaftLog.open(config.storage, journal, maxApplyingSize, ENTRY_SIZES[release])
+    const log = RaftLog.open(config.storage, journal, maxApplyingSize, ENTRY_SIZE_BY_RELEASE[release])
     const majorityRule = !rulesOff.includes('majority-quorum')
     const trk = new ProgressTracker(config.maxInflightMsgs, config.maxInflightBytes, majorityRule)
     return new Raft(config.id, settingsOf(config), config.rng, journal, log, trk)
@@ -133,14 +138,14 @@ export class Raft {
     return copy
   }
 
-  /** The id as log lines print it. */
+  /** The node's ID in hex, as log lines print it. */
   get name(): string {
-    return hexOf(this.id)
+    return idToHex(this.id)
   }
 
-  /** The configuration as log lines print it. */
-  configText(): string {
-    return trackerConfigText(this.trk.config, this.journal.words.id)
+  /** Formats the current configuration as log lines print it. */
+  describeConfig(): string {
+    return formatTrackerConfig(this.trk.config, this.journal.logFormat.id)
   }
 
   softState(): SoftState {
@@ -151,7 +156,7 @@ export class Raft {
     return { term: this.term, vote: this.vote, commit: this.log.committed }
   }
 
-  /** It may stand for election: a voter, in its own view, that is not waiting for a snapshot. */
+  /** Checks whether the node may campaign: it is a voter in its own configuration and has no pending snapshot. */
   promotable(): boolean {
     const pr = this.trk.progress.get(this.id)
     return pr !== undefined && !pr.isLearner && !this.log.hasNextOrInProgressSnapshot()
@@ -170,35 +175,41 @@ export class Raft {
     this.leadTransferee = ID_NONE
   }
 
-  /** Queues a new message, taking it over. Votes carry the term that they are about; every other gets this node's. */
-  send(m: Outgoing): void {
+  /**
+   * Queues a message and takes ownership of it. Vote messages keep the term they refer to; others are stamped with this
+   * node's term.
+   */
+  send(m: OutgoingMessage): void {
     const carriesTerm =
       m.type === 'MsgVote' ||
       m.type === 'MsgVoteResp' ||
       m.type === 'MsgPreVote' ||
       m.type === 'MsgPreVoteResp'
-    // A transfer request that was forwarded once brings one; forwarded again it could go round for ever.
+    // A transfer request that was already forwarded has a term. Forwarding it again could loop forever.
     if (!carriesTerm && m.term !== 0) {
-      this.journal.holds(false, () => `term should not be set when sending ${m.type} (was ${m.term})`)
+      this.journal.checkInvariant(
+        false,
+        () => `term should not be set when sending ${m.type} (was ${m.term})`,
+      )
       return
     }
     if (m.from === ID_NONE) m.from = this.id
-    // A forwarded proposal or read is not about the forwarder's term.
+    // Forwarded proposals and reads are local requests, so they carry no term.
     if (!carriesTerm && m.type !== 'MsgProp' && m.type !== 'MsgReadIndex') m.term = this.term
     if (m.type === 'MsgAppResp' || m.type === 'MsgVoteResp' || m.type === 'MsgPreVoteResp') {
       this.msgsAfterAppend.push(m)
       return
     }
     if (m.to === this.id) {
-      this.journal.holds(false, () => `message should not be self-addressed when sending ${m.type}`)
+      this.journal.checkInvariant(false, () => `message should not be self-addressed when sending ${m.type}`)
       return
     }
     this.msgs.push(m)
   }
 
   /**
-   * Counts what a leader has appended and not committed yet. False, and nothing counted, when it would exceed the
-   * limit; the first proposal of any size and empty ones always pass.
+   * Adds entries to the leader's uncommitted size. Returns false, adding nothing, if that would exceed the limit. Empty
+   * entries always pass, and so does any proposal while nothing is uncommitted.
    */
   increaseUncommittedSize(entries: readonly Entry[]): boolean {
     const size = payloadsSize(entries)
@@ -213,7 +224,7 @@ export class Raft {
     return true
   }
 
-  /** Does not fall below 0: entries of former leaders were never counted. */
+  /** Subtracts from the uncommitted size, stopping at 0 because earlier leaders' entries were never counted. */
   reduceUncommittedSize(size: number): void {
     this.uncommittedSize = Math.max(0, this.uncommittedSize - size)
   }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { utf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64, type Id64 } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
-import { type Entry, type Message, message } from '../../model/pb/raftpb.ts'
+import { type Entry, type Message, createMessage } from '../../model/pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
-import { stateOf } from '../../../tests/state-of.ts'
+import { snapshotState } from '../../../tests/state-snapshot.ts'
 import type { RaftEvent } from './raft-event.ts'
 import { RawNode } from './raw-node.ts'
 import { EMPTY_CONF_STATE, MemoryStorage } from './storage.ts'
-import { PLAIN_OPTIONS } from '../../../tests/support/plain-options.ts'
+import { BASE_RAFT_OPTIONS } from '../../../tests/support/plain-options.ts'
 
 const IDS = [1, 2, 3].map(id64)
 
@@ -19,7 +19,7 @@ function config(id: Id64, fields: Partial<RaftConfig> = {}): RaftConfig {
     metadata: { index: 1, term: 1, confState: { ...EMPTY_CONF_STATE, voters: IDS } },
   })
   return {
-    ...PLAIN_OPTIONS,
+    ...BASE_RAFT_OPTIONS,
     id,
     storage,
     applied: 1,
@@ -28,7 +28,7 @@ function config(id: Id64, fields: Partial<RaftConfig> = {}): RaftConfig {
   }
 }
 
-/** Three nodes and the network between them, everything delivered at once. */
+/** Three Raft nodes connected by a network with instant delivery. */
 class Cluster {
   readonly applied: Entry[][] = [[], [], []]
   readonly events: RaftEvent[][] = [[], [], []]
@@ -68,8 +68,8 @@ function cluster(fields: Partial<RaftConfig> = {}): Cluster {
 const data = (entries: readonly Entry[]): string[] =>
   entries.filter((e) => e.data !== null).map((e) => String.fromCharCode(...e.data!))
 
-/** With node 1 the leader. */
-function led(fields: Partial<RaftConfig> = {}): Cluster {
+/** Creates a cluster with node 1 as leader. */
+function clusterWithLeader(fields: Partial<RaftConfig> = {}): Cluster {
   const c = cluster(fields)
   c.nodes[0]!.campaign()
   c.settle()
@@ -80,12 +80,12 @@ const kinds = (events: readonly RaftEvent[]): string[] => events.map((event) => 
 const only = <K extends RaftEvent['kind']>(events: readonly RaftEvent[], kind: K) =>
   events.filter((event): event is Extract<RaftEvent, { readonly kind: K }> => event.kind === kind)
 
-describe('three raft nodes', () => {
-  it('apply what is proposed anywhere, everywhere in the same order', () => {
-    const c = led()
+describe('three Raft nodes', () => {
+  it('apply proposals from any node in the same order everywhere', () => {
+    const c = clusterWithLeader()
     expect(c.nodes.map((node) => node.status().lead)).toEqual([IDS[0], IDS[0], IDS[0]])
-    expect(c.nodes[0]!.propose(utf8('a'))).toBeNull()
-    expect(c.nodes[1]!.propose(utf8('b'))).toBeNull()
+    expect(c.nodes[0]!.propose(encodeUtf8('a'))).toBeNull()
+    expect(c.nodes[1]!.propose(encodeUtf8('b'))).toBeNull()
     c.settle()
     expect(c.applied.map(data)).toEqual([
       ['a', 'b'],
@@ -94,7 +94,7 @@ describe('three raft nodes', () => {
     ])
   })
 
-  it('elect by ticks alone, between one and two election timeouts', () => {
+  it('elect a leader by ticks alone, within one to two election timeouts', () => {
     const c = cluster()
     let ticks = 0
     while (c.nodes.every((node) => node.status().role !== 'leader')) {
@@ -106,44 +106,44 @@ describe('three raft nodes', () => {
     expect(ticks).toBeLessThan(20)
   })
 
-  it('go on independently of their clones', () => {
-    const c = led()
+  it('run independently of their clones', () => {
+    const c = clusterWithLeader()
     const copies = c.nodes.map((node) => node.clone())
-    c.nodes[0]!.propose(utf8('here'))
+    c.nodes[0]!.propose(encodeUtf8('here'))
     c.settle()
     const other = new Cluster(copies)
-    copies[0]!.propose(utf8('there'))
+    copies[0]!.propose(encodeUtf8('there'))
     other.settle()
     expect([data(c.applied[2]!), data(other.applied[2]!)]).toEqual([['here'], ['there']])
     const last = (node: RawNode): unknown => node.storage.entries(3, 4, Infinity)
     expect(last(c.nodes[1]!)).not.toEqual(last(copies[1]!))
   })
 
-  it('are in the same state as their clones, until something happens', () => {
-    const node = led().nodes[0]!
+  it('have the same state as their clones until one of them changes', () => {
+    const node = clusterWithLeader().nodes[0]!
     const copy = node.clone()
-    expect(stateOf(copy)).toEqual(stateOf(node))
+    expect(snapshotState(copy)).toEqual(snapshotState(node))
     copy.tick()
-    expect(stateOf(copy)).not.toEqual(stateOf(node))
+    expect(snapshotState(copy)).not.toEqual(snapshotState(node))
   })
 
-  it('drop a proposal while nobody leads', () => {
-    expect(cluster().nodes[0]!.propose(utf8('a'))).toBe('ErrProposalDropped')
+  it('drop proposals while there is no leader', () => {
+    expect(cluster().nodes[0]!.propose(encodeUtf8('a'))).toBe('ErrProposalDropped')
   })
 
-  it('refuse data beyond the uncommitted limit, but never the first of it', () => {
-    const c = led({ maxUncommittedEntriesSize: 3 })
-    expect(c.nodes[0]!.propose(utf8('longer than three'))).toBeNull()
-    expect(c.nodes[0]!.propose(utf8('b'))).toBe('ErrProposalDropped')
+  it('drop proposals over the uncommitted size limit, but always accept the first', () => {
+    const c = clusterWithLeader({ maxUncommittedEntriesSize: 3 })
+    expect(c.nodes[0]!.propose(encodeUtf8('longer than three'))).toBeNull()
+    expect(c.nodes[0]!.propose(encodeUtf8('b'))).toBe('ErrProposalDropped')
     c.settle()
-    expect(c.nodes[0]!.propose(utf8('b'))).toBeNull()
+    expect(c.nodes[0]!.propose(encodeUtf8('b'))).toBeNull()
   })
 
-  it('drop a proposal at a follower that may not pass it on, whoever leads', () => {
-    const c = led({ disableProposalForwarding: true })
+  it('drop a proposal at a follower when forwarding is disabled', () => {
+    const c = clusterWithLeader({ disableProposalForwarding: true })
     c.events[1]!.length = 0
-    expect(c.nodes[1]!.propose(utf8('b'))).toBe('ErrProposalDropped')
-    expect(c.nodes[0]!.propose(utf8('a'))).toBeNull()
+    expect(c.nodes[1]!.propose(encodeUtf8('b'))).toBe('ErrProposalDropped')
+    expect(c.nodes[0]!.propose(encodeUtf8('a'))).toBeNull()
     c.settle()
     expect(c.applied.map(data)).toEqual([['a'], ['a'], ['a']])
     expect(only(c.events[1]!, 'log-line').map(({ text }) => text)).toContain(
@@ -151,20 +151,20 @@ describe('three raft nodes', () => {
     )
   })
 
-  it('send a follower no more bytes than the inflight limit, however few its messages are', () => {
-    const c = led({ maxInflightBytes: 20, maxSizePerMsg: 1 })
-    for (const text of ['0123456789', 'abcdefghij', 'too much', 'more']) c.nodes[0]!.propose(utf8(text))
+  it('stop sending to a follower at the inflight byte limit, regardless of the message count', () => {
+    const c = clusterWithLeader({ maxInflightBytes: 20, maxSizePerMsg: 1 })
+    for (const text of ['0123456789', 'abcdefghij', 'too much', 'more']) c.nodes[0]!.propose(encodeUtf8(text))
     const sentTo = (id: Id64): number =>
       c.nodes[0]!.ready().messages.filter((m) => m.to === id && m.type === 'MsgApp').length
     const toSecond = sentTo(IDS[1]!)
     const [, second] = c.nodes[0]!.status().progress
     expect(second).toMatchObject({ paused: true, inflight: toSecond })
-    // Ten bytes each: with the second of them the window of twenty is full.
+    // Each entry is 10 bytes, so the second one fills the 20-byte window.
     expect(toSecond).toBe(2)
   })
 
-  it('hand leadership over without waiting for a timeout', () => {
-    const c = led({ checkQuorum: true })
+  it('transfer leadership without waiting for a timeout', () => {
+    const c = clusterWithLeader({ checkQuorum: true })
     c.nodes[0]!.transferLeader(IDS[2]!)
     c.settle()
     expect(c.nodes.map((node) => node.status().role)).toEqual(['follower', 'follower', 'leader'])
@@ -173,10 +173,10 @@ describe('three raft nodes', () => {
     ])
   })
 
-  it('answer a read only after a quorum has confirmed the leader', () => {
-    const c = led()
+  it('serve a read only after a quorum has confirmed the leader', () => {
+    const c = clusterWithLeader()
     const leader = c.nodes[0]!
-    leader.readIndex(utf8('r1'))
+    leader.readIndex(encodeUtf8('r1'))
     c.settle((m) => m.type !== 'MsgHeartbeatResp')
     expect(leader.status().role).toBe('leader')
     leader.tick()
@@ -193,8 +193,8 @@ describe('three raft nodes', () => {
     expect(states).toEqual([2])
   })
 
-  it('step down when the quorum is silent for an election timeout', () => {
-    const c = led({ checkQuorum: true })
+  it('make the leader step down after an election timeout without a quorum', () => {
+    const c = clusterWithLeader({ checkQuorum: true })
     for (let i = 0; i < 20; i++) {
       c.nodes[0]!.tick()
       c.settle(() => false)
@@ -204,9 +204,9 @@ describe('three raft nodes', () => {
   })
 })
 
-describe('the events of an election', () => {
-  it('tell who asked, who granted, and how the votes were counted', () => {
-    const c = led()
+describe('election events', () => {
+  it('report the campaign, each vote and the running tally', () => {
+    const c = clusterWithLeader()
     expect(kinds(c.events[0]!).filter((kind) => kind !== 'log-line' && kind !== 'progress')).toEqual([
       'term',
       'role',
@@ -236,47 +236,55 @@ describe('the events of an election', () => {
       },
     ])
     expect(
-      only(c.events[0]!, 'tally').map(({ grants, refusals, quorum }) => [grants, refusals, quorum]),
+      only(c.events[0]!, 'tally').map(({ grants, rejections, quorum }) => [grants, rejections, quorum]),
     ).toEqual([
       [1, 0, 2],
       [2, 0, 2],
     ])
   })
 
-  /** What member 1 says to this request, with two entries in its log and itself the leader's follower. */
-  function refusal(c: Cluster, fields: Partial<Message>): unknown {
+  /** Sends a vote request to node 2 and returns the vote event it emits. */
+  function voteEventFor(c: Cluster, fields: Partial<Message>): unknown {
     const voter = c.nodes[1]!
     voter.drainEvents()
-    voter.step(message('MsgVote', { from: IDS[2]!, to: IDS[1]!, ...fields }))
+    voter.step(createMessage('MsgVote', { from: IDS[2]!, to: IDS[1]!, ...fields }))
     return only(voter.drainEvents(), 'vote')[0]
   }
 
-  it('give the reason of every refusal', () => {
+  it('include the reason for every rejected vote', () => {
     const last = { logTerm: 1, index: 2 }
-    expect(refusal(led(), { term: 2, logTerm: 1, index: 1 })).toMatchObject({
+    expect(voteEventFor(clusterWithLeader(), { term: 2, logTerm: 1, index: 1 })).toMatchObject({
       reason: 'stale-log',
       own: { term: 1, index: 2 },
       theirs: { term: 1, index: 1 },
     })
-    expect(refusal(led(), { term: 1, ...last })).toMatchObject({ reason: 'already-voted', votedFor: IDS[0] })
-    expect(refusal(led({ checkQuorum: true }), { term: 2, ...last })).toMatchObject({
+    expect(voteEventFor(clusterWithLeader(), { term: 1, ...last })).toMatchObject({
+      reason: 'already-voted',
+      votedFor: IDS[0],
+    })
+    expect(voteEventFor(clusterWithLeader({ checkQuorum: true }), { term: 2, ...last })).toMatchObject({
       reason: 'in-lease',
       ownTerm: 1,
       leads: false,
       leaseTicksLeft: 10,
     })
-    expect(refusal(led({ preVote: true }), { type: 'MsgPreVote', term: 1, ...last })).toMatchObject({
+    expect(
+      voteEventFor(clusterWithLeader({ preVote: true }), { type: 'MsgPreVote', term: 1, ...last }),
+    ).toMatchObject({
       reason: 'already-voted',
     })
-    const heard = cluster()
-    heard.nodes[1]!.step(message('MsgHeartbeat', { from: IDS[0]!, to: IDS[1]!, term: 5 }))
-    expect(refusal(heard, { term: 5, ...last })).toMatchObject({ reason: 'has-leader', votedFor: null })
-    expect(refusal(heard, { term: 4, ...last })).toMatchObject({ reason: 'lower-term' })
+    const withLeader = cluster()
+    withLeader.nodes[1]!.step(createMessage('MsgHeartbeat', { from: IDS[0]!, to: IDS[1]!, term: 5 }))
+    expect(voteEventFor(withLeader, { term: 5, ...last })).toMatchObject({
+      reason: 'has-leader',
+      votedFor: null,
+    })
+    expect(voteEventFor(withLeader, { term: 4, ...last })).toMatchObject({ reason: 'lower-term' })
   })
 
-  it('tell what an overwritten tail was, and why entries were refused', () => {
-    const c = led()
-    c.nodes[0]!.propose(utf8('lost'))
+  it('report truncated entries and rejected appends', () => {
+    const c = clusterWithLeader()
+    c.nodes[0]!.propose(encodeUtf8('lost'))
     c.settle((m) => m.to === IDS[0])
     c.nodes[1]!.campaign()
     c.settle((m) => m.to !== IDS[0] && m.from !== IDS[0])
@@ -294,7 +302,7 @@ describe('the events of an election', () => {
     ])
     c.nodes[2]!.drainEvents()
     c.nodes[2]!.step(
-      message('MsgApp', { from: IDS[1]!, to: IDS[2]!, term: 2, logTerm: 2, index: 9, entries: [] }),
+      createMessage('MsgApp', { from: IDS[1]!, to: IDS[2]!, term: 2, logTerm: 2, index: 9, entries: [] }),
     )
     expect(only(c.nodes[2]!.drainEvents(), 'append-refused')).toEqual([
       {
@@ -308,44 +316,44 @@ describe('the events of an election', () => {
   })
 })
 
-describe('a rule that is switched off', () => {
-  it('stale-log-vote-check: a vote for a log that lacks committed entries', () => {
-    const c = led({ rulesOff: ['stale-log-vote-check'] })
-    c.nodes[1]!.step(message('MsgVote', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 0, index: 0 }))
+describe('a disabled safety rule', () => {
+  it('stale-log-vote-check: a candidate that lacks committed entries gets a vote', () => {
+    const c = clusterWithLeader({ rulesOff: ['stale-log-vote-check'] })
+    c.nodes[1]!.step(createMessage('MsgVote', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 0, index: 0 }))
     expect(c.nodes[1]!.status().vote).toBe(IDS[2])
   })
 
-  it('majority-quorum: one of three leads alone', () => {
+  it('majority-quorum: one node out of three becomes leader alone', () => {
     const c = cluster({ rulesOff: ['majority-quorum'] })
     c.nodes[0]!.campaign()
     c.settle(() => false)
     expect(c.nodes[0]!.status()).toMatchObject({ role: 'leader', quorum: 1 })
   })
 
-  it('no-op: a leader starts with nothing of its own term', () => {
-    const c = led({ rulesOff: ['no-op'] })
+  it('no-op: a new leader appends no entry in its own term', () => {
+    const c = clusterWithLeader({ rulesOff: ['no-op'] })
     expect(c.nodes[0]!.status()).toMatchObject({ role: 'leader', lastIndex: 1 })
   })
 
-  it('read-index-confirmation: a leader that nobody hears answers at once', () => {
-    const c = led({ rulesOff: ['read-index-confirmation'] })
-    c.nodes[0]!.readIndex(utf8('r'))
+  it('read-index-confirmation: a leader serves a read without confirming its leadership', () => {
+    const c = clusterWithLeader({ rulesOff: ['read-index-confirmation'] })
+    c.nodes[0]!.readIndex(encodeUtf8('r'))
     expect(c.nodes[0]!.ready().readStates).toMatchObject([{ index: 2 }])
   })
 
-  it('log-matching-check: entries are taken behind ones of another term', () => {
-    const c = led({ rulesOff: ['log-matching-check'] })
+  it('log-matching-check: a follower appends after an entry with a mismatched term', () => {
+    const c = clusterWithLeader({ rulesOff: ['log-matching-check'] })
     const entries = [{ type: 'EntryNormal', term: 9, index: 3, data: null } as const]
     c.nodes[1]!.step(
-      message('MsgApp', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 8, index: 2, entries }),
+      createMessage('MsgApp', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 8, index: 2, entries }),
     )
     expect(c.nodes[1]!.status()).toMatchObject({ lastIndex: 3, lastTerm: 9 })
   })
 
-  it('commit-own-term: an entry of an earlier term is committed by counting copies', () => {
+  it('commit-own-term: an entry from an earlier term is committed by counting replicas', () => {
     for (const rulesOff of [[], ['commit-own-term']]) {
-      const c = led({ rulesOff: ['no-op', ...rulesOff] })
-      c.nodes[0]!.propose(utf8('old'))
+      const c = clusterWithLeader({ rulesOff: ['no-op', ...rulesOff] })
+      c.nodes[0]!.propose(encodeUtf8('old'))
       c.settle((m) => m.to !== IDS[0])
       c.nodes[1]!.campaign()
       c.settle()

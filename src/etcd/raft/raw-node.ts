@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts'
-import { hexOf, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import {
   type ConfChange,
   type ConfChangeV2,
@@ -7,11 +7,11 @@ import {
   type Entry,
   type HardState,
   type Message,
-  message,
+  createMessage,
   type MessageType,
 } from '../../model/pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
-import { asV2, confChangeEntry } from './confchange/conf-change-v2.ts'
+import { asV2, confChangeToEntry } from './confchange/conf-change-v2.ts'
 import { applyConfChange, restoreConfState } from './configuration.ts'
 import {
   hasReady,
@@ -26,9 +26,9 @@ import { jointVoters } from './quorum/joint.ts'
 import { Raft } from './raft.ts'
 import type { RaftEvent } from './raft-event.ts'
 import type { Ready, SoftState } from './ready.ts'
-import { reportChanges } from './report.ts'
+import { emitStateChanges } from './report.ts'
 import { becomeFollower } from './roles.ts'
-import { type RaftStatus, statusOf } from './status.ts'
+import { type RaftStatus, getRaftStatus } from './status.ts'
 import { step, tick } from './step.ts'
 import type { MemoryStorage } from './storage.ts'
 
@@ -36,12 +36,15 @@ export type { RaftConfig } from './config.ts'
 export type { Ready, ReadState, SoftState } from './ready.ts'
 export type { ProgressStatus, RaftStatus } from './status.ts'
 
-/** `ErrProposalDropped`: no leader known, a transfer under way, or too much is uncommitted; try again later. */
+/**
+ * Null if raft accepted the proposal. `ErrProposalDropped` means no known leader, a transfer in progress or too much
+ * uncommitted data; retry later.
+ */
 export type ProposeResult = null | 'ErrProposalDropped'
 export type StepResult = ProposeResult | 'ErrStepLocalMsg' | 'ErrStepPeerNotFound'
 
-/** Messages that a node only sends itself. */
-const LOCAL: ReadonlySet<MessageType> = new Set([
+/** Message types that never cross the network. */
+const LOCAL_MESSAGE_TYPES: ReadonlySet<MessageType> = new Set([
   'MsgHup',
   'MsgBeat',
   'MsgUnreachable',
@@ -52,8 +55,8 @@ const LOCAL: ReadonlySet<MessageType> = new Set([
   'MsgStorageApply',
   'MsgStorageApplyResp',
 ])
-/** Answers: from a node that is no member they mean nothing. */
-const RESPONSES: ReadonlySet<MessageType> = new Set([
+/** Response message types, which are ignored if they come from a non-member. */
+const RESPONSE_MESSAGE_TYPES: ReadonlySet<MessageType> = new Set([
   'MsgAppResp',
   'MsgVoteResp',
   'MsgHeartbeatResp',
@@ -65,20 +68,20 @@ const RESPONSES: ReadonlySet<MessageType> = new Set([
 ])
 
 /**
- * One raft node without threads, clock or network (etcd's RawNode). The driver ticks it, steps messages into it,
- * and takes a Ready: writes what is in it, sends its messages, applies its committed entries, and advances.
- * Invariant: between `ready` and its `advance` no other Ready is taken, unless storage writes are asynchronous.
+ * A Raft node without threads, clock or network (etcd's `RawNode`). The driver ticks it, steps messages into it and
+ * handles each Ready: persist its state, send its messages, apply its committed entries, then advance.
+ * Invariant: no other Ready is taken between `ready` and its `advance`, unless storage writes are asynchronous.
  */
 export class RawNode {
   private readonly raft: Raft
   private readonly asyncStorageWrites: boolean
   private prevSoftState: SoftState
   private prevHardState: HardState
-  /** The Ready that is being dealt with, in synchronous mode, and what the node steps itself when it is. */
+  /** The Ready being handled in synchronous mode. `steps` holds the self-addressed messages to step when it is done. */
   private accepted: Ready | null = null
   private steps: readonly Message[] = []
 
-  /** Starts or restarts a node from what is in the config's storage; from a node, its clone. */
+  /** Starts or restarts a node from the config's storage. Given a node, clones it. */
   constructor(from: RaftConfig | RawNode) {
     if (from instanceof RawNode) {
       this.raft = from.raft.clone()
@@ -95,7 +98,7 @@ export class RawNode {
     }
   }
 
-  /** Both go on independently; the storage is cloned with it, entries are shared. */
+  /** Returns an independent copy, including its storage. The immutable entries are shared. */
   clone(): RawNode {
     return new RawNode(this)
   }
@@ -110,59 +113,65 @@ export class RawNode {
 
   tick(): void {
     tick(this.raft)
-    reportChanges(this.raft)
+    emitStateChanges(this.raft)
   }
 
   campaign(): void {
-    this.stepLocal(message('MsgHup'))
+    this.stepLocal(createMessage('MsgHup'))
   }
 
   propose(data: Uint8Array): ProposeResult {
     const entries = [{ type: 'EntryNormal', term: 0, index: 0, data } as const]
-    return this.stepLocal(message('MsgProp', { from: this.raft.id, entries }))
+    return this.stepLocal(createMessage('MsgProp', { from: this.raft.id, entries }))
   }
 
   proposeConfChange(change: ConfChange | ConfChangeV2): ProposeResult {
-    return this.stepLocal(message('MsgProp', { entries: [confChangeEntry(change)] }))
+    return this.stepLocal(createMessage('MsgProp', { entries: [confChangeToEntry(change)] }))
   }
 
-  /** To be called for every committed conf change that the application accepts; None as its id makes it do nothing. null: it does not fit. */
+  /**
+   * Applies a committed conf change that the application accepts. A node ID of None makes it a no-op. Returns null if
+   * the change is invalid.
+   */
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState | null {
     const confState = applyConfChange(this.raft, asV2(change))
-    reportChanges(this.raft)
+    emitStateChanges(this.raft)
     return confState
   }
 
-  /** Takes a message from another member. */
+  /** Processes a message from another member. */
   step(m: Message): StepResult {
     const fromThread = m.from === LOCAL_APPEND_THREAD || m.from === LOCAL_APPLY_THREAD
-    if (LOCAL.has(m.type) && !fromThread) return 'ErrStepLocalMsg'
-    if (RESPONSES.has(m.type) && !fromThread && !this.raft.trk.progress.has(m.from))
+    if (LOCAL_MESSAGE_TYPES.has(m.type) && !fromThread) return 'ErrStepLocalMsg'
+    if (RESPONSE_MESSAGE_TYPES.has(m.type) && !fromThread && !this.raft.trk.progress.has(m.from))
       return 'ErrStepPeerNotFound'
     return this.stepLocal(m)
   }
 
-  /** Asks for an index at which a read may be answered; it comes in a Ready's readStates, or never. */
+  /**
+   * Requests a read index for a linearizable read. The result arrives in a later Ready's `readStates`, unless the
+   * request is lost.
+   */
   readIndex(requestCtx: Uint8Array): void {
     const entries = [{ type: 'EntryNormal', term: 0, index: 0, data: requestCtx } as const]
-    this.stepLocal(message('MsgReadIndex', { entries }))
+    this.stepLocal(createMessage('MsgReadIndex', { entries }))
   }
 
   transferLeader(transferee: Id64): void {
-    this.stepLocal(message('MsgTransferLeader', { from: transferee }))
+    this.stepLocal(createMessage('MsgTransferLeader', { from: transferee }))
   }
 
-  /** A follower that knows its leader to be dead need not wait for its lease to end. */
+  /** Makes a follower forget its leader, so that it can vote without waiting for the leader lease to expire. */
   forgetLeader(): void {
-    this.stepLocal(message('MsgForgetLeader'))
+    this.stepLocal(createMessage('MsgForgetLeader'))
   }
 
   reportUnreachable(id: Id64): void {
-    this.stepLocal(message('MsgUnreachable', { from: id }))
+    this.stepLocal(createMessage('MsgUnreachable', { from: id }))
   }
 
   reportSnapshot(id: Id64, ok: boolean): void {
-    this.stepLocal(message('MsgSnapStatus', { from: id, reject: !ok }))
+    this.stepLocal(createMessage('MsgSnapStatus', { from: id, reject: !ok }))
   }
 
   hasReady(): boolean {
@@ -190,22 +199,22 @@ export class RawNode {
     return rd
   }
 
-  /** The last Ready is written and applied, as far as it was not to be done asynchronously. */
+  /** Notifies the node that the last Ready has been persisted and applied. Only for synchronous storage writes. */
   advance(ready: Ready): void {
     assert(!this.asyncStorageWrites, 'Advance must not be called when using AsyncStorageWrites')
-    assert(this.accepted === ready, 'advance ends the Ready that was taken last')
+    assert(this.accepted === ready, 'advance is called with the last Ready')
     this.accepted = null
     const steps = this.steps
     this.steps = []
     for (const m of steps) step(this.raft, m)
-    reportChanges(this.raft)
+    emitStateChanges(this.raft)
   }
 
   status(): RaftStatus {
-    return statusOf(this.raft)
+    return getRaftStatus(this.raft)
   }
 
-  /** Some facts of `status`, which copies all. */
+  /** Cheap accessors for a few fields, since `status` copies everything. */
   get isLeader(): boolean {
     return this.raft.role === 'leader'
   }
@@ -218,37 +227,37 @@ export class RawNode {
     return this.raft.log.committed
   }
 
-  /** The first entry that it has, written or not: a snapshot that is not written yet stands for those before it. */
+  /** The first index in the log, including unstable entries and any snapshot that is not yet persisted. */
   get firstIndex(): number {
     return this.raft.log.firstIndex()
   }
 
-  /** Term of the entry at `index`; 0 where it is compacted or not there yet. */
+  /** Returns the term of the entry at `index`, or 0 if it is compacted or does not exist yet. */
   term(index: number): number {
     const term = this.raft.log.term(index)
     return typeof term === 'number' ? term : 0
   }
 
-  /** The entry at `index`, written or not; undefined where it is compacted or not there yet. */
+  /** Returns the stable or unstable entry at `index`, or undefined if it is compacted or does not exist yet. */
   entry(index: number): Entry | undefined {
     const { log } = this.raft
     const found = index > log.lastIndex() ? [] : log.slice(index, index + 1, Infinity)
     return typeof found === 'string' ? undefined : found[0]
   }
 
-  /** For transcripts and stories, which leave nothing to chance. */
+  /** Overrides the randomized election timeout, for transcripts and stories that must be deterministic. */
   setRandomizedElectionTimeout(ticks: number): void {
     this.raft.randomizedElectionTimeout = ticks
   }
 
-  /** What happened since the last drain, oldest first. */
+  /** Returns and clears the events since the last drain, oldest first. */
   drainEvents(): readonly RaftEvent[] {
     return this.raft.journal.drain()
   }
 
   private stepLocal(m: Message): ProposeResult {
     const result = step(this.raft, m)
-    reportChanges(this.raft)
+    emitStateChanges(this.raft)
     return result
   }
 
@@ -266,7 +275,7 @@ function startRaft(config: RaftConfig): Raft {
   r.reportedCommit = r.log.committed
   becomeFollower(r, r.term, ID_NONE, null)
   const last = r.log.last()
-  const peers = jointVoters(r.trk.config.voters).map(hexOf).join(',')
+  const peers = jointVoters(r.trk.config.voters).map(idToHex).join(',')
   r.journal.info(
     `newRaft ${r.name} [peers: [${peers}], term: ${r.term}, commit: ${r.log.committed}, ` +
       `applied: ${r.log.applied}, lastindex: ${last.index}, lastterm: ${last.term}]`,
@@ -277,7 +286,7 @@ function startRaft(config: RaftConfig): Raft {
 function loadState(r: Raft, state: HardState): void {
   if (isEmptyHardState(state)) return
   const last = r.log.lastIndex()
-  r.journal.holds(
+  r.journal.checkInvariant(
     state.commit >= r.log.committed && state.commit <= last,
     () => `${r.name} state.commit ${state.commit} is out of range [${r.log.committed}, ${last}]`,
   )

@@ -1,18 +1,18 @@
 import { ID_NONE } from '../../base/id64.ts'
-import { type Message, message } from '../../model/pb/raftpb.ts'
+import { type Message, createMessage } from '../../model/pb/raftpb.ts'
 import type { Raft } from './raft.ts'
-import { contextOf } from './pending-reads.ts'
+import { readRequestContext } from './pending-reads.ts'
 import { bcastHeartbeatWithContext, committedEntryInCurrentTerm } from './replicate.ts'
 
-/** Linearizable reads without a log entry (thesis §6.4). */
+/** ReadIndex: linearizable reads without a log entry (Raft thesis §6.4). */
 
-/** A leader is asked at which index a read may be answered. */
+/** Handles a MsgReadIndex on the leader, which determines the index at which the read is safe to serve. */
 export function handleReadIndex(r: Raft, m: Message): void {
   if (r.trk.isSingleton()) {
-    answerRead(r, m, r.log.committed)
+    respondToReadIndex(r, m, r.log.committed)
     return
   }
-  // Before it has committed an entry of its term a leader does not know how far the log is committed.
+  // A leader does not know the true commit index until it has committed an entry in its own term.
   if (!committedEntryInCurrentTerm(r)) {
     r.pendingReadIndexMessages.push(m)
     return
@@ -20,7 +20,7 @@ export function handleReadIndex(r: Raft, m: Message): void {
   startRead(r, m)
 }
 
-/** The leader has committed an entry of its term. */
+/** Starts the reads that were postponed until the leader committed an entry in its term. */
 export function releasePendingReadIndexMessages(r: Raft): void {
   if (r.pendingReadIndexMessages.length === 0) return
   if (!committedEntryInCurrentTerm(r)) {
@@ -33,25 +33,28 @@ export function releasePendingReadIndexMessages(r: Raft): void {
 }
 
 function startRead(r: Raft, m: Message): void {
-  // With a lease the leader trusts its clock; without the rule it trusts itself.
+  // Skip the heartbeat round if reads are lease-based or the confirmation rule is disabled.
   if (r.settings.readOnlyLeaseBased || r.settings.off.readIndexConfirmation) {
-    answerRead(r, m, r.log.committed)
+    respondToReadIndex(r, m, r.log.committed)
     return
   }
-  bcastHeartbeatWithContext(r, r.readOnly.ask(r.log.committed, m, r.id))
+  bcastHeartbeatWithContext(r, r.readOnly.addRequest(r.log.committed, m, r.id))
 }
 
-/** A member has answered the heartbeat of a read. Once a quorum has, this node was the leader when it was asked. */
+/**
+ * Records a heartbeat response for pending reads. A quorum of them proves that this node was still leader when the
+ * reads arrived.
+ */
 export function confirmReads(r: Raft, m: Message): void {
   if (r.settings.readOnlyLeaseBased || m.context === null || m.context.length === 0) return
-  for (const { req, index } of r.readOnly.answered(m.from, m.context, r.trk)) answerRead(r, req, index)
+  for (const { req, index } of r.readOnly.recvAck(m.from, m.context, r.trk)) respondToReadIndex(r, req, index)
 }
 
-/** Here, or to the follower that forwarded it. */
-function answerRead(r: Raft, req: Message, index: number): void {
+/** Delivers a read index, either locally or to the follower that forwarded the request. */
+function respondToReadIndex(r: Raft, req: Message, index: number): void {
   if (req.from === ID_NONE || req.from === r.id) {
-    r.readStates.push({ index, requestCtx: contextOf(req) })
+    r.readStates.push({ index, requestCtx: readRequestContext(req) })
     return
   }
-  r.send(message('MsgReadIndexResp', { to: req.from, index, entries: req.entries }))
+  r.send(createMessage('MsgReadIndexResp', { to: req.from, index, entries: req.entries }))
 }

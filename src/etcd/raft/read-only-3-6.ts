@@ -1,45 +1,46 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
-import { contextOf, type PendingRead, type ReadOnly } from './pending-reads.ts'
+import { readRequestContext, type PendingRead, type ReadOnlyQueue } from './pending-reads.ts'
 import type { ProgressTracker } from './tracker/progress-tracker.ts'
 
-interface Asked extends PendingRead {
+interface ReadIndexStatus extends PendingRead {
   readonly acks: Map<Id64, boolean>
 }
 
 /**
- * Of the library up to 3.6: a read is known by its client's context, and heartbeats bring that. Who asks again in the same context is
- * confirmed by a late answer to the first question, and so is every read that came between (etcd's issue 20418).
+ * The ReadIndex queue of the raft library up to 3.6, which identifies a read by its request context and sends that in
+ * heartbeats. If a context is reused, a late response to the first request confirms the retry and every read in between
+ * (etcd issue 20418).
  */
-export class OlderReadOnly implements ReadOnly {
-  private readonly pending = new Map<string, Asked>()
+export class ContextKeyedReadOnly implements ReadOnlyQueue {
+  private readonly pending = new Map<string, ReadIndexStatus>()
 
-  clone(): ReadOnly {
-    const copy = new OlderReadOnly()
+  clone(): ReadOnlyQueue {
+    const copy = new ContextKeyedReadOnly()
     for (const [key, { req, index, acks }] of this.pending)
       copy.pending.set(key, { req, index, acks: new Map(acks) })
     return copy
   }
 
-  ask(index: number, req: Message, self: Id64): Uint8Array {
-    const context = contextOf(req)
+  addRequest(index: number, req: Message, self: Id64): Uint8Array {
+    const context = readRequestContext(req)
     const key = keyOf(context)
-    const asked = this.pending.get(key) ?? { req, index, acks: new Map<Id64, boolean>() }
-    asked.acks.set(self, true)
-    this.pending.set(key, asked)
+    const status = this.pending.get(key) ?? { req, index, acks: new Map<Id64, boolean>() }
+    status.acks.set(self, true)
+    this.pending.set(key, status)
     return context
   }
 
   heartbeatContext(): Uint8Array | null {
     const last = [...this.pending.values()].at(-1)
-    return last === undefined ? null : contextOf(last.req)
+    return last === undefined ? null : readRequestContext(last.req)
   }
 
-  answered(from: Id64, context: Uint8Array, trk: ProgressTracker): readonly PendingRead[] {
+  recvAck(from: Id64, context: Uint8Array, trk: ProgressTracker): readonly PendingRead[] {
     const upTo = keyOf(context)
-    const asked = this.pending.get(upTo)
-    asked?.acks.set(from, true)
-    if (asked === undefined || trk.voteResult(asked.acks) !== 'VoteWon') return []
+    const status = this.pending.get(upTo)
+    status?.acks.set(from, true)
+    if (status === undefined || trk.voteResult(status.acks) !== 'VoteWon') return []
     const confirmed: PendingRead[] = []
     for (const [key, read] of this.pending) {
       confirmed.push(read)

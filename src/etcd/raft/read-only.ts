@@ -1,49 +1,49 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
-import type { PendingRead, ReadOnly } from './pending-reads.ts'
-import { OlderReadOnly } from './read-only-3-6.ts'
+import type { PendingRead, ReadOnlyQueue } from './pending-reads.ts'
+import { ContextKeyedReadOnly } from './read-only-3-6.ts'
 import type { RaftRelease } from './release.ts'
 import type { ProgressTracker } from './tracker/progress-tracker.ts'
 
-export function newReadOnly(release: RaftRelease): ReadOnly {
-  return release === '3.7' ? new NumberedReads() : new OlderReadOnly()
+export function createReadOnlyQueue(release: RaftRelease): ReadOnlyQueue {
+  return release === '3.7' ? new NumberedReadOnly() : new ContextKeyedReadOnly()
 }
 
 /**
- * Of the library since 3.7.0. Reads are numbered in the order in which they came, and a heartbeat asks for all up to a number: an answer
- * to an older one confirms none that came later, whatever context its client gave it.
+ * The ReadIndex queue of the raft library since 3.7.0. Reads are numbered in arrival order, and a heartbeat covers all
+ * reads up to a number, so a response to an old heartbeat never confirms a later read.
  */
-class NumberedReads implements ReadOnly {
+class NumberedReadOnly implements ReadOnlyQueue {
   private waiting: readonly PendingRead[] = []
   private confirmed = 0
-  /** The highest number that each member has answered. */
+  /** The highest read number that each member has acknowledged. */
   private readonly acks = new Map<Id64, number>()
 
-  clone(): ReadOnly {
-    const copy = new NumberedReads()
+  clone(): ReadOnlyQueue {
+    const copy = new NumberedReadOnly()
     copy.waiting = this.waiting
     copy.confirmed = this.confirmed
     for (const [id, number] of this.acks) copy.acks.set(id, number)
     return copy
   }
 
-  ask(index: number, req: Message, self: Id64): Uint8Array {
+  addRequest(index: number, req: Message, self: Id64): Uint8Array {
     this.waiting = [...this.waiting, { req, index }]
     this.acks.set(self, this.last)
-    return numberBytes(this.last)
+    return encodeReadNumber(this.last)
   }
 
   heartbeatContext(): Uint8Array | null {
-    return this.waiting.length === 0 ? null : numberBytes(this.last)
+    return this.waiting.length === 0 ? null : encodeReadNumber(this.last)
   }
 
-  answered(from: Id64, context: Uint8Array, trk: ProgressTracker): readonly PendingRead[] {
-    this.acks.set(from, Math.max(this.acks.get(from) ?? 0, numberOf(context)))
-    const now = trk.reachedByQuorum((id) => this.acks.get(id)) - this.confirmed
-    if (now <= 0) return []
-    const reads = this.waiting.slice(0, now)
-    this.waiting = this.waiting.slice(now)
-    this.confirmed += now
+  recvAck(from: Id64, context: Uint8Array, trk: ProgressTracker): readonly PendingRead[] {
+    this.acks.set(from, Math.max(this.acks.get(from) ?? 0, decodeReadNumber(context)))
+    const newlyConfirmed = trk.reachedByQuorum((id) => this.acks.get(id)) - this.confirmed
+    if (newlyConfirmed <= 0) return []
+    const reads = this.waiting.slice(0, newlyConfirmed)
+    this.waiting = this.waiting.slice(newlyConfirmed)
+    this.confirmed += newlyConfirmed
     return reads
   }
 
@@ -56,13 +56,13 @@ class NumberedReads implements ReadOnly {
   }
 }
 
-/** Eight bytes, the lowest first. */
-function numberBytes(number: number): Uint8Array {
+/** Encodes a read number as 8 little-endian bytes. */
+function encodeReadNumber(number: number): Uint8Array {
   const view = new DataView(new ArrayBuffer(8))
   view.setBigUint64(0, BigInt(number), true)
   return new Uint8Array(view.buffer)
 }
 
-function numberOf(bytes: Uint8Array): number {
+function decodeReadNumber(bytes: Uint8Array): number {
   return bytes.length < 8 ? 0 : Number(new DataView(bytes.buffer, bytes.byteOffset, 8).getBigUint64(0, true))
 }

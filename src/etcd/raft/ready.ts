@@ -7,29 +7,30 @@ export interface SoftState {
   readonly role: Role
 }
 
-/** A read that was asked for with `requestCtx` may be answered once `index` is applied. */
+/** The result of a ReadIndex request: the read identified by `requestCtx` may be served once `index` is applied. */
 export interface ReadState {
   readonly index: number
   readonly requestCtx: Uint8Array
 }
 
 /**
- * What the application has to do, handed out and marked as accepted at once.
- * Invariant: `entries`, `hardState` and `snapshot` are durable before a *response* in `messages` leaves;
- * a leader's MsgApp, MsgHeartbeat and a candidate's requests do not wait for this node's own entries.
+ * A batch of work from Raft for the application: state to persist, messages to send and entries to apply. Taking it
+ * marks it as accepted.
+ * Invariant: `entries`, `hardState` and `snapshot` must be durable before any *response* in `messages` is sent. A
+ * leader's MsgApp and MsgHeartbeat and a candidate's requests need not wait.
  */
 export interface Ready {
-  /** null: unchanged. */
+  /** The new leader and role, or null if they are unchanged. */
   readonly softState: SoftState | null
-  /** null: unchanged. */
+  /** The new term, vote and commit index to persist, or null if they are unchanged. */
   readonly hardState: HardState | null
   readonly readStates: readonly ReadState[]
-  /** To be written to stable storage, in order. */
+  /** Entries to write to stable storage, in order. */
   readonly entries: readonly Entry[]
   readonly snapshot: Snapshot | null
-  /** To be applied, in order; stable already, or part of this `entries` (synchronous mode only). */
+  /** Entries to apply, in order. Each is already stable or, in synchronous mode only, part of `entries`. */
   readonly committedEntries: readonly Entry[]
   readonly messages: readonly Message[]
-  /** True when `hardState`'s term or vote or any entry must be fsynced. */
+  /** True if the write must be fsynced, because there are new entries or the term or vote changed. */
   readonly mustSync: boolean
 }

@@ -1,5 +1,5 @@
 /**
- * Whose log lines a node prints, as whose entries it weighs its own, and how it confirms reads: a server's of etcd 3.4 to 3.6, or those
- * of the raft library 3.7.0, which judges the transcripts. All other rules are the library's in both.
+ * The raft library variant that determines log wording, entry sizes and ReadIndex confirmation: '3.4' for etcd 3.4 to
+ * 3.6, or '3.7' for raft 3.7.0, the reference for the transcript tests. All other behavior is the same.
  */
 export type RaftRelease = '3.4' | '3.7'

@@ -1,15 +1,18 @@
 import { assert } from '../../base/assert.ts'
-import { hexOf, type Id64 } from '../../base/id64.ts'
-import { type Entry, message } from '../../model/pb/raftpb.ts'
+import { idToHex, type Id64 } from '../../base/id64.ts'
+import { type Entry, createMessage } from '../../model/pb/raftpb.ts'
 import { payloadsSize } from './entry-size.ts'
 import type { Raft } from './raft.ts'
 import type { Progress } from './tracker/progress.ts'
 
-/** What a leader sends: entries, snapshots, heartbeats; and what it commits (§5.3, §5.4). */
+/**
+ * The leader's side of replication: sending entries, snapshots and heartbeats, and advancing the commit index (Raft
+ * paper §5.3, §5.4).
+ */
 
 /**
- * Sends what the member lacks, if it may be sent anything now. An empty message carries the commit index; it is
- * left out unless `sendIfEmpty`. Gives whether a message left.
+ * Sends a follower the entries it lacks, or a snapshot, unless it is paused. An empty MsgApp, which carries the commit
+ * index, is sent only with `sendIfEmpty`. Returns whether a message was sent.
  */
 export function maybeSendAppend(r: Raft, to: Id64, sendIfEmpty: boolean): boolean {
   const pr = progressOf(r, to)
@@ -18,14 +21,15 @@ export function maybeSendAppend(r: Raft, to: Id64, sendIfEmpty: boolean): boolea
   const prevTerm = r.log.term(prevIndex)
   if (typeof prevTerm === 'string') return maybeSendSnapshot(r, to, pr)
 
-  // With full inflights an empty message still goes: if all that filled them was lost, its refusal tells.
-  const mayCarry = pr.state !== 'StateReplicate' || !pr.inflights.full()
-  const entries = mayCarry ? r.log.entries(pr.next, r.settings.maxMsgSize) : []
+  // With a full inflight window, still send an empty MsgApp. If all inflight messages were lost, its rejection reveals
+  // that.
+  const canSendEntries = pr.state !== 'StateReplicate' || !pr.inflights.full()
+  const entries = canSendEntries ? r.log.entries(pr.next, r.settings.maxMsgSize) : []
   if (entries.length === 0 && !sendIfEmpty) return false
   if (typeof entries === 'string') return maybeSendSnapshot(r, to, pr)
 
   const { committed } = r.log
-  r.send(message('MsgApp', { to, index: prevIndex, logTerm: prevTerm, entries, commit: committed }))
+  r.send(createMessage('MsgApp', { to, index: prevIndex, logTerm: prevTerm, entries, commit: committed }))
   pr.sentEntries(entries.length, payloadsSize(entries))
   pr.setSentCommit(committed)
   return true
@@ -35,31 +39,31 @@ export function bcastAppend(r: Raft): void {
   for (const id of r.trk.progress.keys()) if (id !== r.id) maybeSendAppend(r, id, true)
 }
 
-/** The entries that it needs are compacted: it gets the state machine instead. */
+/** Sends a snapshot to a follower whose missing entries are compacted. Returns whether it was sent. */
 function maybeSendSnapshot(r: Raft, to: Id64, pr: Progress): boolean {
   if (!pr.recentActive) {
-    r.journal.debug(() => `ignore sending snapshot to ${hexOf(to)} since it is not recently active`)
+    r.journal.debug(() => `ignore sending snapshot to ${idToHex(to)} since it is not recently active`)
     return false
   }
   const snapshot = r.log.snapshotToSend()
   const { index, term } = snapshot.metadata
-  if (!r.journal.holds(index > 0, () => 'need non-empty snapshot')) return false
+  if (!r.journal.checkInvariant(index > 0, () => 'need non-empty snapshot')) return false
   r.journal.debug(
     () =>
       `${r.name} [firstindex: ${r.log.firstIndex()}, commit: ${r.log.committed}] ` +
-      `sent snapshot[index: ${index}, term: ${term}] to ${hexOf(to)} [${pr.text()}]`,
+      `sent snapshot[index: ${index}, term: ${term}] to ${idToHex(to)} [${pr.describe()}]`,
   )
   pr.becomeSnapshot(index)
-  r.journal.debug(() => `${r.name} paused sending replication messages to ${hexOf(to)} [${pr.text()}]`)
-  r.send(message('MsgSnap', { to, snapshot }))
+  r.journal.debug(() => `${r.name} paused sending replication messages to ${idToHex(to)} [${pr.describe()}]`)
+  r.send(createMessage('MsgSnap', { to, snapshot }))
   return true
 }
 
-/** A heartbeat tells no more of the commit index than the member is known to have. */
+/** Sends a heartbeat, with the commit index capped at the follower's match index. */
 function sendHeartbeat(r: Raft, to: Id64, context: Uint8Array | null): void {
   const pr = progressOf(r, to)
   const commit = Math.min(pr.match, r.log.committed)
-  r.send(message('MsgHeartbeat', { to, commit, context }))
+  r.send(createMessage('MsgHeartbeat', { to, commit, context }))
   pr.setSentCommit(commit)
 }
 
@@ -72,10 +76,13 @@ export function bcastHeartbeatWithContext(r: Raft, context: Uint8Array | null): 
 }
 
 export function sendTimeoutNow(r: Raft, to: Id64): void {
-  r.send(message('MsgTimeoutNow', { to }))
+  r.send(createMessage('MsgTimeoutNow', { to }))
 }
 
-/** §5.4.2: counts copies of an entry of its own term only; what is before it is committed along. */
+/**
+ * Advances the commit index. Only entries from the leader's own term are committed by counting replicas; earlier ones
+ * follow indirectly (Raft paper §5.4.2).
+ */
 export function maybeCommit(r: Raft): boolean {
   const ofThisTermOnly = !r.settings.off.commitOwnTerm
   return r.log.maybeCommit({ term: r.term, index: r.trk.committed() }, ofThisTermOnly)
@@ -86,8 +93,8 @@ export function committedEntryInCurrentTerm(r: Raft): boolean {
 }
 
 /**
- * A leader appends: the entries get its term and the next indexes. False when they would exceed the limit of
- * uncommitted data. The leader counts its own copy once it is durable, by a message to itself.
+ * Appends proposed entries to the leader's log with its term and the next indexes. Returns false if they exceed the
+ * uncommitted size limit. The leader acknowledges its own copy by message once that is durable.
  */
 export function appendEntry(r: Raft, proposed: readonly Entry[]): boolean {
   const last = r.log.lastIndex()
@@ -99,7 +106,7 @@ export function appendEntry(r: Raft, proposed: readonly Entry[]): boolean {
   }
   const entries = proposed.map(({ type, data }, i) => ({ type, term: r.term, index: last + 1 + i, data }))
   const index = r.log.append(entries, true)
-  r.send(message('MsgAppResp', { to: r.id, index }))
+  r.send(createMessage('MsgAppResp', { to: r.id, index }))
   return true
 }
 

@@ -2,8 +2,11 @@ import type { LogPoint } from '../../model/pb/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Raft } from './raft.ts'
 
-/** Reports what a call has changed in the leader known, the commit index and the progress of the members. */
-export function reportChanges(r: Raft): void {
+/**
+ * Emits events for any changes in the known leader, commit index, leadership transfer and follower progress since the
+ * last call.
+ */
+export function emitStateChanges(r: Raft): void {
   if (r.lead !== r.reportedLead) {
     r.reportedLead = r.lead
     r.journal.emit({ kind: 'lead', lead: r.lead === ID_NONE ? null : r.lead, term: r.term })
@@ -20,18 +23,21 @@ export function reportChanges(r: Raft): void {
       term: r.term,
       leads,
       runs: leads ? termRuns(r, from, to) : [],
-      ...(leads ? storedBy(r, to) : NOBODY),
+      ...(leads ? findReplicas(r, to) : NO_REPLICAS),
     })
   }
   if (r.leadTransferee !== r.reportedTransferee) reportTransfer(r)
   if (r.role === 'leader') reportProgress(r)
 }
 
-const NOBODY = { stored: [], voters: 0 } as const
+const NO_REPLICAS = { stored: [], voters: 0 } as const
 
-function storedBy({ trk }: Raft, to: number): { readonly stored: readonly Id64[]; readonly voters: number } {
+function findReplicas(
+  { trk }: Raft,
+  to: number,
+): { readonly stored: readonly Id64[]; readonly voters: number } {
   const [voters, outgoing] = trk.config.voters
-  if (outgoing.length > 0) return NOBODY
+  if (outgoing.length > 0) return NO_REPLICAS
   return { stored: voters.filter((id) => (trk.progress.get(id)?.match ?? 0) >= to), voters: voters.length }
 }
 
@@ -44,7 +50,9 @@ function termRuns({ log }: Raft, from: number, to: number): readonly LogPoint[] 
   return runs
 }
 
-/** A leader that stepped down has handed over, or lost its office otherwise: both are told by others. */
+/**
+ * Emits the start or abort of a leadership transfer. If the leader stepped down, the role change is reported instead.
+ */
 function reportTransfer(r: Raft): void {
   const former = r.reportedTransferee
   r.reportedTransferee = r.leadTransferee

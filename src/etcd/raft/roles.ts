@@ -3,14 +3,17 @@ import { assert } from '../../base/assert.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Entry, Message } from '../../model/pb/raftpb.ts'
 import type { Raft } from './raft.ts'
-import { newReadOnly } from './read-only.ts'
+import { createReadOnlyQueue } from './read-only.ts'
 import { appendEntry } from './replicate.ts'
 
-/** The four roles and the ways between them (§5.1, figure 4). */
+/** Transitions between follower, pre-candidate, candidate and leader (Raft paper §5.1, figure 4). */
 
-/** `by` is the message of a higher term that forced it, null when the node steps back by itself. */
-export function becomeFollower(r: Raft, term: number, lead: Id64, by: Message | null): void {
-  reset(r, term, by)
+/**
+ * Makes the node a follower in `term`. `cause` is the message that forced this, or null if the node steps down on its
+ * own.
+ */
+export function becomeFollower(r: Raft, term: number, lead: Id64, cause: Message | null): void {
+  reset(r, term, cause)
   r.lead = lead
   changeRole(r, 'follower')
   r.journal.info(`${r.name} became follower at term ${r.term}`)
@@ -24,7 +27,7 @@ export function becomeCandidate(r: Raft): void {
   r.journal.info(`${r.name} became candidate at term ${r.term}`)
 }
 
-/** It asks whether it could win: neither its term nor its vote changes. */
+/** Makes the node a pre-candidate, which checks whether it could win without changing its term or vote. */
 export function becomePreCandidate(r: Raft): void {
   assert(r.role !== 'leader', 'invalid transition [leader -> pre-candidate]')
   r.trk.resetVotes()
@@ -42,13 +45,13 @@ export function becomeLeader(r: Raft): void {
   assert(pr !== undefined, 'only a member becomes the leader')
   pr.becomeReplicate()
   pr.recentActive = true
-  // There may be a conf change among the entries that are not applied yet: one behind them all is safe to assume.
+  // The unapplied entries may contain a conf change, so conservatively assume that the last one is.
   r.pendingConfIndex = r.log.lastIndex()
   appendNoOp(r)
   r.journal.info(`${r.name} became leader at term ${r.term}`)
 }
 
-/** An empty entry of the new term: with it everything before can be committed (§8). */
+/** Appends the new leader's empty entry, whose commit also commits all earlier entries (Raft paper §8). */
 function appendNoOp(r: Raft): void {
   if (r.settings.off.noOp) return
   const empty: Entry = { type: 'EntryNormal', term: 0, index: 0, data: null }
@@ -72,7 +75,7 @@ function reset(r: Raft, term: number, by: Message | null): void {
   r.trk.resetProgress(r.id, r.log.lastIndex())
   r.pendingConfIndex = 0
   r.uncommittedSize = 0
-  r.readOnly = newReadOnly(r.settings.release)
+  r.readOnly = createReadOnlyQueue(r.settings.release)
 }
 
 function changeRole(r: Raft, to: Role): void {

@@ -1,13 +1,13 @@
 import type { Role } from '../../model/pb/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
 import type { Raft } from './raft.ts'
-import type { ProgressFacts } from './tracker/progress.ts'
+import type { ProgressInfo } from './tracker/progress.ts'
 
-export interface ProgressStatus extends ProgressFacts {
+export interface ProgressStatus extends ProgressInfo {
   readonly id: Id64
 }
 
-/** What a node knows of itself, copied out. */
+/** A point-in-time copy of a Raft node's state. */
 export interface RaftStatus {
   readonly id: Id64
   readonly role: Role
@@ -23,21 +23,21 @@ export interface RaftStatus {
   readonly randomizedElectionTimeout: number
   readonly electionTimeout: number
   readonly heartbeatElapsed: number
-  /** Votes of the running campaign, in the order in which they arrived. */
+  /** Votes in the current campaign, in order of arrival. */
   readonly votes: readonly (readonly [Id64, boolean])[]
-  /** Of every member by ascending id; a leader's are meaningful, others' are what a reset left. */
+  /** Progress of every member, sorted by ID. It is meaningful only on the leader. */
   readonly progress: readonly ProgressStatus[]
   readonly voters: readonly Id64[]
   readonly votersOutgoing: readonly Id64[]
   readonly learners: readonly Id64[]
   readonly learnersNext: readonly Id64[]
-  /** A joint configuration that raft will leave by itself. */
+  /** True if raft will leave the joint configuration automatically. */
   readonly autoLeave: boolean
-  /** Votes that make a majority of `voters`. */
+  /** Number of votes that make a majority of `voters`. */
   readonly quorum: number
 }
 
-export function statusOf(r: Raft): RaftStatus {
+export function getRaftStatus(r: Raft): RaftStatus {
   const { config } = r.trk
   const last = r.log.last()
   return {
@@ -56,7 +56,7 @@ export function statusOf(r: Raft): RaftStatus {
     electionTimeout: r.settings.electionTimeout,
     heartbeatElapsed: r.heartbeatElapsed,
     votes: [...r.trk.votes],
-    progress: [...r.trk.progress].map(([id, pr]) => ({ id, ...pr.facts() })),
+    progress: [...r.trk.progress].map(([id, pr]) => ({ id, ...pr.toInfo() })),
     voters: config.voters[0],
     votersOutgoing: config.voters[1],
     learners: config.learners,

@@ -3,11 +3,11 @@ import type { Message } from '../../model/pb/raftpb.ts'
 import { campaign, poll } from './campaign.ts'
 import { handleAppendEntries, handleHeartbeat, handleSnapshot } from './handle-append.ts'
 import type { Raft } from './raft.ts'
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import { bcastAppend } from './replicate.ts'
 import { becomeFollower, becomeLeader } from './roles.ts'
 
-/** A candidate or pre-candidate takes a message of its term. */
+/** Handles a current-term message on a candidate or pre-candidate. */
 export function stepCandidate(r: Raft, m: Message): null | 'ErrProposalDropped' {
   switch (m.type) {
     case 'MsgProp':
@@ -27,12 +27,13 @@ export function stepCandidate(r: Raft, m: Message): null | 'ErrProposalDropped' 
       return null
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      // An answer to the other kind of request is a late one.
+      // Ignore stale responses: MsgVoteResp on a pre-candidate, or MsgPreVoteResp on a candidate.
       if ((m.type === 'MsgPreVoteResp') === (r.role === 'pre-candidate')) countVote(r, m)
       return null
     case 'MsgTimeoutNow':
       r.journal.debug(
-        () => `${r.name} [term ${r.term} state ${stateText(r)}] ignored MsgTimeoutNow from ${hexOf(m.from)}`,
+        () =>
+          `${r.name} [term ${r.term} state ${stateText(r)}] ignored MsgTimeoutNow from ${idToHex(m.from)}`,
       )
       return null
     default:
@@ -43,7 +44,7 @@ export function stepCandidate(r: Raft, m: Message): null | 'ErrProposalDropped' 
 function countVote(r: Raft, m: Message): void {
   const { result } = poll(r, m)
   if (result === 'VoteLost') {
-    // It keeps its term: who refused may be behind.
+    // Keep the current term, because the voters that rejected may be behind.
     becomeFollower(r, r.term, ID_NONE, null)
   } else if (result === 'VoteWon') {
     if (r.role === 'pre-candidate') {

@@ -1,24 +1,24 @@
-import { hexOf, ID_NONE } from '../../base/id64.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
 import { hup } from './campaign.ts'
 import { handleAppendEntries, handleHeartbeat, handleSnapshot } from './handle-append.ts'
 import type { Raft } from './raft.ts'
 
-/** A follower takes a message of its term. */
+/** Handles a current-term message on a follower. */
 export function stepFollower(r: Raft, m: Message): null | 'ErrProposalDropped' {
   switch (m.type) {
     case 'MsgProp':
       return forwardProposal(r, m)
     case 'MsgApp':
-      heardOfLeader(r, m)
+      recordLeaderContact(r, m)
       handleAppendEntries(r, m)
       return null
     case 'MsgHeartbeat':
-      heardOfLeader(r, m)
+      recordLeaderContact(r, m)
       handleHeartbeat(r, m)
       return null
     case 'MsgSnap':
-      heardOfLeader(r, m)
+      recordLeaderContact(r, m)
       handleSnapshot(r, m)
       return null
     case 'MsgTransferLeader':
@@ -32,20 +32,20 @@ export function stepFollower(r: Raft, m: Message): null | 'ErrProposalDropped' {
       return null
     case 'MsgTimeoutNow':
       r.journal.info(
-        `${r.name} [term ${r.term}] received MsgTimeoutNow from ${hexOf(m.from)} and starts an election to get leadership.`,
+        `${r.name} [term ${r.term}] received MsgTimeoutNow from ${idToHex(m.from)} and starts an election to get leadership.`,
       )
-      // The leader wants it, so there is nobody to ask beforehand.
+      // A leadership transfer skips pre-vote, because the leader itself requested it.
       hup(r, 'transfer')
       return null
     case 'MsgReadIndexResp':
-      takeReadIndex(r, m)
+      handleReadIndexResp(r, m)
       return null
     default:
       return null
   }
 }
 
-function heardOfLeader(r: Raft, m: Message): void {
+function recordLeaderContact(r: Raft, m: Message): void {
   r.electionElapsed = 0
   r.lead = m.from
 }
@@ -56,16 +56,18 @@ function forwardProposal(r: Raft, m: Message): null | 'ErrProposalDropped' {
     return 'ErrProposalDropped'
   }
   if (r.settings.disableProposalForwarding) {
-    r.journal.info(`${r.name} not forwarding to leader ${hexOf(r.lead)} at term ${r.term}; dropping proposal`)
+    r.journal.info(
+      `${r.name} not forwarding to leader ${idToHex(r.lead)} at term ${r.term}; dropping proposal`,
+    )
     return 'ErrProposalDropped'
   }
   r.send({ ...m, to: r.lead })
   return null
 }
 
-function forwardToLeader(r: Raft, m: Message, what: string): void {
+function forwardToLeader(r: Raft, m: Message, description: string): void {
   if (r.lead === ID_NONE) {
-    r.journal.info(`${r.name} no leader at term ${r.term}; dropping ${what} msg`)
+    r.journal.info(`${r.name} no leader at term ${r.term}; dropping ${description} msg`)
     return
   }
   r.send({ ...m, to: r.lead })
@@ -77,15 +79,15 @@ function forgetLeader(r: Raft): void {
     return
   }
   if (r.lead === ID_NONE) return
-  r.journal.info(`${r.name} forgetting leader ${hexOf(r.lead)} at term ${r.term}`)
+  r.journal.info(`${r.name} forgetting leader ${idToHex(r.lead)} at term ${r.term}`)
   r.lead = ID_NONE
 }
 
-function takeReadIndex(r: Raft, m: Message): void {
+function handleReadIndexResp(r: Raft, m: Message): void {
   const [request] = m.entries
   if (m.entries.length !== 1 || request === undefined) {
     r.journal.error(
-      `${r.name} invalid format of MsgReadIndexResp from ${hexOf(m.from)}, entries count: ${m.entries.length}`,
+      `${r.name} invalid format of MsgReadIndexResp from ${idToHex(m.from)}, entries count: ${m.entries.length}`,
     )
     return
   }

@@ -1,8 +1,8 @@
 import { assert } from '../../base/assert.ts'
-import { hexOf, ID_NONE } from '../../base/id64.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
 import type { Entry, Message } from '../../model/pb/raftpb.ts'
-import { asV2, confChangeIn, type AnyConfChange } from './confchange/conf-change-v2.ts'
-import { REFUSED_DATA } from './entry-size.ts'
+import { asV2, confChangeFromEntry, type AnyConfChange } from './confchange/conf-change-v2.ts'
+import { REJECTED_CONF_CHANGE_DATA } from './entry-size.ts'
 import type { Raft } from './raft.ts'
 import { confirmReads, handleReadIndex, releasePendingReadIndexMessages } from './read-index.ts'
 import {
@@ -16,7 +16,7 @@ import {
 import { becomeFollower } from './roles.ts'
 import type { Progress } from './tracker/progress.ts'
 
-/** A leader takes a message of its term. */
+/** Handles a current-term message on the leader. */
 export function stepLeader(r: Raft, m: Message): null | 'ErrProposalDropped' {
   switch (m.type) {
     case 'MsgBeat':
@@ -34,20 +34,20 @@ export function stepLeader(r: Raft, m: Message): null | 'ErrProposalDropped' {
       return null
     default: {
       const pr = r.trk.progress.get(m.from)
-      if (pr === undefined) r.journal.debug(() => `${r.name} no progress available for ${hexOf(m.from)}`)
-      else stepOfMember(r, m, pr)
+      if (pr === undefined) r.journal.debug(() => `${r.name} no progress available for ${idToHex(m.from)}`)
+      else stepFromMember(r, m, pr)
       return null
     }
   }
 }
 
-function stepOfMember(r: Raft, m: Message, pr: Progress): void {
+function stepFromMember(r: Raft, m: Message, pr: Progress): void {
   switch (m.type) {
     case 'MsgAppResp':
-      // The leader's own copy is acknowledged here as well, when it is durable.
+      // The leader also acknowledges its own entries here, once they are durable.
       pr.recentActive = true
-      if (m.reject) appendRejected(r, m, pr)
-      else appendAccepted(r, m, pr)
+      if (m.reject) handleAppendRejected(r, m, pr)
+      else handleAppendAccepted(r, m, pr)
       return
     case 'MsgHeartbeatResp':
       pr.recentActive = true
@@ -56,13 +56,14 @@ function stepOfMember(r: Raft, m: Message, pr: Progress): void {
       confirmReads(r, m)
       return
     case 'MsgSnapStatus':
-      snapshotReported(r, m, pr)
+      handleSnapshotStatus(r, m, pr)
       return
     case 'MsgUnreachable':
-      // What was sent optimistically is probably lost.
+      // The optimistically sent entries are probably lost, so go back to probing.
       if (pr.state === 'StateReplicate') pr.becomeProbe()
       r.journal.debug(
-        () => `${r.name} failed to send message to ${hexOf(m.from)} because it is unreachable [${pr.text()}]`,
+        () =>
+          `${r.name} failed to send message to ${idToHex(m.from)} because it is unreachable [${pr.describe()}]`,
       )
       return
     case 'MsgTransferLeader':
@@ -72,7 +73,10 @@ function stepOfMember(r: Raft, m: Message, pr: Progress): void {
   }
 }
 
-/** Thesis §6.2: a leader that cannot reach a quorum steps down. Everyone has to show up again until the next check. */
+/**
+ * CheckQuorum: the leader steps down unless a quorum was recently active (Raft thesis §6.2). It then marks all
+ * followers as inactive for the next check.
+ */
 function checkQuorum(r: Raft): void {
   if (!r.trk.quorumActive()) {
     r.journal.warn(`${r.name} stepped down to follower since quorum is not active`)
@@ -86,37 +90,37 @@ function checkQuorum(r: Raft): void {
 
 function propose(r: Raft, m: Message): null | 'ErrProposalDropped' {
   assert(m.entries.length > 0, `${r.name} stepped empty MsgProp`)
-  // Removed from the configuration while it leads.
+  // The leader has been removed from the configuration.
   if (!r.trk.progress.has(r.id)) return 'ErrProposalDropped'
   if (r.leadTransferee !== ID_NONE) {
     r.journal.debug(
       () =>
-        `${r.name} [term ${r.term}] transfer leadership to ${hexOf(r.leadTransferee)} is in progress; dropping proposal`,
+        `${r.name} [term ${r.term}] transfer leadership to ${idToHex(r.leadTransferee)} is in progress; dropping proposal`,
     )
     return 'ErrProposalDropped'
   }
-  const entries = m.entries.map((entry, i) => checkedConfChange(r, entry, i))
+  const entries = m.entries.map((entry, i) => sanitizeConfChange(r, entry, i))
   if (!appendEntry(r, entries)) return 'ErrProposalDropped'
   bcastAppend(r)
   return null
 }
 
-/** A conf change that may not be made now is proposed as an empty entry in its place. */
-function checkedConfChange(r: Raft, entry: Entry, offset: number): Entry {
-  const change = confChangeIn(entry)
+/** Validates a proposed entry. A conf change that is not allowed now is replaced by an empty entry. */
+function sanitizeConfChange(r: Raft, entry: Entry, offset: number): Entry {
+  const change = confChangeFromEntry(entry)
   if (change === null) return entry
-  const failed = failedCheck(r, change)
+  const failed = validateConfChange(r, change)
   if (failed !== null && !r.settings.disableConfChangeValidation) {
     r.journal.info(
-      `${r.name} ignoring conf change ${r.journal.words.change(change)} at config ${r.configText()}: ${failed}`,
+      `${r.name} ignoring conf change ${r.journal.logFormat.change(change)} at config ${r.describeConfig()}: ${failed}`,
     )
-    return { type: 'EntryNormal', term: 0, index: 0, data: REFUSED_DATA[r.settings.release] }
+    return { type: 'EntryNormal', term: 0, index: 0, data: REJECTED_CONF_CHANGE_DATA[r.settings.release] }
   }
   r.pendingConfIndex = r.log.lastIndex() + offset + 1
   return entry
 }
 
-function failedCheck(r: Raft, change: AnyConfChange): string | null {
+function validateConfChange(r: Raft, change: AnyConfChange): string | null {
   const { applied } = r.log
   if (r.pendingConfIndex > applied) {
     return `possible unapplied conf change at index ${r.pendingConfIndex} (applied to ${applied})`
@@ -128,23 +132,23 @@ function failedCheck(r: Raft, change: AnyConfChange): string | null {
   return null
 }
 
-/** The member has no such entry: try where its hint says the logs may agree. */
-function appendRejected(r: Raft, m: Message, pr: Progress): void {
+/** Handles a rejected MsgApp by probing again at the index that the follower's hint suggests. */
+function handleAppendRejected(r: Raft, m: Message, pr: Progress): void {
   r.journal.debug(
     () =>
       `${r.name} received MsgAppResp(rejected, hint: (index ${m.rejectHint}, term ${m.logTerm})) ` +
-      `from ${hexOf(m.from)} for index ${m.index}`,
+      `from ${idToHex(m.from)} for index ${m.index}`,
   )
-  // Its entries behind ours of that term cannot be in our log: skip a whole term at once.
+  // Our entries with a term above the hint's cannot match the follower's log, so skip whole terms at once.
   const nextProbe = m.logTerm > 0 ? r.log.findConflictByTerm(m.rejectHint, m.logTerm).index : m.rejectHint
   if (!pr.maybeDecrTo(m.index, nextProbe)) return
-  r.journal.debug(() => `${r.name} decreased progress of ${hexOf(m.from)} to [${pr.text()}]`)
+  r.journal.debug(() => `${r.name} decreased progress of ${idToHex(m.from)} to [${pr.describe()}]`)
   if (pr.state === 'StateReplicate') pr.becomeProbe()
   maybeSendAppend(r, m.from, true)
 }
 
-function appendAccepted(r: Raft, m: Message, pr: Progress): void {
-  // A probed member that acknowledges what was known before is found nevertheless.
+function handleAppendAccepted(r: Raft, m: Message, pr: Progress): void {
+  // An acknowledgment of the known match index still ends probing.
   if (!pr.maybeUpdate(m.index) && !(pr.match === m.index && pr.state === 'StateProbe')) return
   if (pr.state === 'StateProbe') {
     pr.becomeReplicate()
@@ -153,7 +157,7 @@ function appendAccepted(r: Raft, m: Message, pr: Progress): void {
   } else if (pr.match + 1 >= r.log.firstIndex()) {
     r.journal.debug(
       () =>
-        `${r.name} recovered from needing snapshot, resumed sending replication messages to ${hexOf(m.from)} [${pr.text()}]`,
+        `${r.name} recovered from needing snapshot, resumed sending replication messages to ${idToHex(m.from)} [${pr.describe()}]`,
     )
     pr.becomeProbe()
     pr.becomeReplicate()
@@ -164,31 +168,31 @@ function appendAccepted(r: Raft, m: Message, pr: Progress): void {
   } else if (m.from !== r.id && pr.canBumpCommit(r.log.committed)) {
     maybeSendAppend(r, m.from, true)
   }
-  // The acknowledgement made room: send on in messages of limited size.
+  // The acknowledgment freed inflight capacity, so send as many size-limited messages as fit.
   if (m.from !== r.id) while (maybeSendAppend(r, m.from, false));
   if (m.from === r.leadTransferee && pr.match === r.log.lastIndex()) {
-    r.journal.info(`${r.name} sent MsgTimeoutNow to ${hexOf(m.from)} after received MsgAppResp`)
+    r.journal.info(`${r.name} sent MsgTimeoutNow to ${idToHex(m.from)} after received MsgAppResp`)
     sendTimeoutNow(r, m.from)
   }
 }
 
-function snapshotReported(r: Raft, m: Message, pr: Progress): void {
+function handleSnapshotStatus(r: Raft, m: Message, pr: Progress): void {
   if (pr.state !== 'StateSnapshot') return
-  // A failed one was never there, so probing starts before it.
+  // If the snapshot failed, resume probing from the match index and not from the snapshot.
   if (m.reject) pr.pendingSnapshot = 0
   pr.becomeProbe()
   const outcome = m.reject ? 'failed' : 'succeeded'
   r.journal.debug(
     () =>
-      `${r.name} snapshot ${outcome}, resumed sending replication messages to ${hexOf(m.from)} [${pr.text()}]`,
+      `${r.name} snapshot ${outcome}, resumed sending replication messages to ${idToHex(m.from)} [${pr.describe()}]`,
   )
-  // The next message waits for its answer, or for a heartbeat's.
+  // Pause until the follower responds to the snapshot or to a heartbeat.
   pr.msgAppFlowPaused = true
 }
 
 function transferLeader(r: Raft, m: Message, pr: Progress): void {
   const transferee = m.from
-  const to = hexOf(transferee)
+  const to = idToHex(transferee)
   if (pr.isLearner) {
     r.journal.debug(() => `${r.name} is learner. Ignored transferring leadership`)
     return
@@ -202,14 +206,14 @@ function transferLeader(r: Raft, m: Message, pr: Progress): void {
   }
   if (former !== ID_NONE) {
     r.abortLeaderTransfer()
-    r.journal.info(`${r.name} [term ${r.term}] abort previous transferring leadership to ${hexOf(former)}`)
+    r.journal.info(`${r.name} [term ${r.term}] abort previous transferring leadership to ${idToHex(former)}`)
   }
   if (transferee === r.id) {
     r.journal.debug(() => `${r.name} is already leader. Ignored transferring leadership to self`)
     return
   }
   r.journal.info(`${r.name} [term ${r.term}] starts to transfer leadership to ${to}`)
-  // It has one election timeout from now.
+  // The transfer must finish within one election timeout.
   r.electionElapsed = 0
   r.leadTransferee = transferee
   if (pr.match === r.log.lastIndex()) {

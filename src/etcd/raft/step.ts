@@ -1,13 +1,7 @@
-import { hexOf, ID_NONE } from '../../base/id64.ts'
-import { type Message, message, type Snapshot } from '../../model/pb/raftpb.ts'
-import {
-  answerVoteRequest,
-  hup,
-  ignoredEarlierVote,
-  ignoredInLease,
-  rejectEarlierPreVote,
-} from './campaign.ts'
-import { confChangeEntry } from './confchange/conf-change-v2.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
+import { type Message, createMessage, type Snapshot } from '../../model/pb/raftpb.ts'
+import { handleVoteRequest, hup, ignoreStaleVote, ignoredInLease, rejectStalePreVote } from './campaign.ts'
+import { confChangeToEntry } from './confchange/conf-change-v2.ts'
 import { payloadsSize } from './entry-size.ts'
 import type { Raft } from './raft.ts'
 import { becomeFollower } from './roles.ts'
@@ -15,9 +9,12 @@ import { stepCandidate } from './step-candidate.ts'
 import { stepFollower } from './step-follower.ts'
 import { stepLeader } from './step-leader.ts'
 
-/** Takes one message: first its term against this node's (§5.1), then what every role does alike, then the role. */
+/**
+ * Processes one Raft message: compares its term with the node's (Raft paper §5.1), handles role-independent types, and
+ * dispatches the rest by role.
+ */
 export function step(r: Raft, m: Message): null | 'ErrProposalDropped' {
-  // Term 0 is a message of this node to itself, or of a client.
+  // Term 0 marks a local message or a client request.
   if (m.term > r.term) {
     if (!stepHigherTerm(r, m)) return null
   } else if (m.term !== 0 && m.term < r.term) {
@@ -30,7 +27,7 @@ export function step(r: Raft, m: Message): null | 'ErrProposalDropped' {
       return null
     case 'MsgVote':
     case 'MsgPreVote':
-      answerVoteRequest(r, m)
+      handleVoteRequest(r, m)
       return null
     case 'MsgStorageAppendResp':
       if (m.index !== 0) r.log.unstable.stableTo({ term: m.logTerm, index: m.index })
@@ -65,28 +62,31 @@ function stepInRole(r: Raft, m: Message): null | 'ErrProposalDropped' {
   }
 }
 
-/** False when the message is ignored. */
+/**
+ * Handles a message with a higher term, usually by becoming a follower. Returns false if the message must be ignored.
+ */
 function stepHigherTerm(r: Raft, m: Message): boolean {
   if ((m.type === 'MsgVote' || m.type === 'MsgPreVote') && ignoredInLease(r, m)) return false
-  // A pre-vote is about a term that nobody has yet; a refusal of it tells a real one.
+  // A pre-vote refers to a future term, so it does not change ours. Only a rejection carries a real term.
   if (m.type === 'MsgPreVote' || (m.type === 'MsgPreVoteResp' && !m.reject)) return true
   r.journal.info(
-    `${r.name} [term: ${r.term}] received a ${m.type} message with higher term from ${hexOf(m.from)} [term: ${m.term}]`,
+    `${r.name} [term: ${r.term}] received a ${m.type} message with higher term from ${idToHex(m.from)} [term: ${m.term}]`,
   )
-  const ofLeader = m.type === 'MsgApp' || m.type === 'MsgHeartbeat' || m.type === 'MsgSnap'
-  becomeFollower(r, m.term, ofLeader ? m.from : ID_NONE, m)
+  const isFromLeader = m.type === 'MsgApp' || m.type === 'MsgHeartbeat' || m.type === 'MsgSnap'
+  becomeFollower(r, m.term, isFromLeader ? m.from : ID_NONE, m)
   return true
 }
 
 function stepLowerTerm(r: Raft, m: Message): void {
   const { checkQuorum, preVote } = r.settings
   if ((checkQuorum || preVote) && (m.type === 'MsgHeartbeat' || m.type === 'MsgApp')) {
-    // This node's vote requests may be ignored in the lease; the answer tells the old leader of the later term.
-    r.send(message('MsgAppResp', { to: m.from }))
+    // The leader lease may cause this node's vote requests to be ignored, so respond to inform the stale leader of the
+    // higher term.
+    r.send(createMessage('MsgAppResp', { to: m.from }))
   } else if (m.type === 'MsgPreVote') {
-    rejectEarlierPreVote(r, m)
+    rejectStalePreVote(r, m)
   } else if (m.type === 'MsgStorageAppendResp') {
-    // The entries may have been replaced meanwhile; a snapshot cannot.
+    // The entries may have been overwritten since the write began, but a snapshot stays valid.
     if (m.index !== 0) {
       r.journal.info(
         `${r.name} [term: ${r.term}] ignored entry appends from a ${m.type} message with lower term [term: ${m.term}]`,
@@ -94,9 +94,9 @@ function stepLowerTerm(r: Raft, m: Message): void {
     }
     if (m.snapshot !== null) appliedSnap(r, m.snapshot)
   } else {
-    if (m.type === 'MsgVote') ignoredEarlierVote(r, m)
+    if (m.type === 'MsgVote') ignoreStaleVote(r, m)
     r.journal.info(
-      `${r.name} [term: ${r.term}] ignored a ${m.type} message with lower term from ${hexOf(m.from)} [term: ${m.term}]`,
+      `${r.name} [term: ${r.term}] ignored a ${m.type} message with lower term from ${idToHex(m.from)} [term: ${m.term}]`,
     )
   }
 }
@@ -113,13 +113,16 @@ function appliedSnap(r: Raft, snapshot: Snapshot): void {
   appliedTo(r, snapshot.metadata.index, 0)
 }
 
-/** The state machine has got this far. A leader in a joint configuration that ends by itself proposes its end. */
+/**
+ * Records that the state machine has applied `index`. A leader in an auto-leave joint configuration then proposes to
+ * leave it.
+ */
 function appliedTo(r: Raft, index: number, size: number): void {
   const applied = Math.max(index, r.log.applied)
   r.log.appliedTo(applied, size)
   if (!r.trk.config.autoLeave || applied < r.pendingConfIndex || r.role !== 'leader') return
-  const config = r.configText()
-  const error = step(r, message('MsgProp', { entries: [confChangeEntry(null)] }))
+  const config = r.describeConfig()
+  const error = step(r, createMessage('MsgProp', { entries: [confChangeToEntry(null)] }))
   if (error === null) {
     r.journal.info(`initiating automatic transition out of joint configuration ${config}`)
   } else {
@@ -129,7 +132,7 @@ function appliedTo(r: Raft, index: number, size: number): void {
   }
 }
 
-/** One tick of the clock, of a role's kind. */
+/** Advances the node's logical clock by one tick: the heartbeat timer on a leader, otherwise the election timer. */
 export function tick(r: Raft): void {
   if (r.role === 'leader') tickHeartbeat(r)
   else tickElection(r)
@@ -140,7 +143,7 @@ function tickElection(r: Raft): void {
   if (!r.promotable() || !r.pastElectionTimeout()) return
   r.journal.emit({ kind: 'timer-fired', term: r.term, ticks: r.electionElapsed })
   r.electionElapsed = 0
-  step(r, message('MsgHup', { from: r.id }))
+  step(r, createMessage('MsgHup', { from: r.id }))
 }
 
 function tickHeartbeat(r: Raft): void {
@@ -148,13 +151,13 @@ function tickHeartbeat(r: Raft): void {
   r.electionElapsed++
   if (r.electionElapsed >= r.settings.electionTimeout) {
     r.electionElapsed = 0
-    if (r.settings.checkQuorum) step(r, message('MsgCheckQuorum', { from: r.id }))
-    // A transfer that takes longer has failed.
+    if (r.settings.checkQuorum) step(r, createMessage('MsgCheckQuorum', { from: r.id }))
+    // Abort a leadership transfer that has not finished within an election timeout.
     if (r.role === 'leader') r.abortLeaderTransfer()
   }
   if (r.role !== 'leader') return
   if (r.heartbeatElapsed >= r.settings.heartbeatTimeout) {
     r.heartbeatElapsed = 0
-    step(r, message('MsgBeat', { from: r.id }))
+    step(r, createMessage('MsgBeat', { from: r.id }))
   }
 }

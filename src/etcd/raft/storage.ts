@@ -10,11 +10,11 @@ import { entrySize } from '../../model/pb/raftpb-codec.ts'
 import { EntrySeq } from './entry-seq.ts'
 import { limitSize } from './entry-size.ts'
 
-/** The index is at or before the last compacted one. */
+/** The error for an index that has already been compacted. */
 export type ErrCompacted = 'ErrCompacted'
-/** The index is beyond the last one. */
+/** The error for an index past the end of the log. */
 export type ErrUnavailable = 'ErrUnavailable'
-/** The stored snapshot is as new or newer. */
+/** The error for a snapshot that is not newer than the stored one. */
 export type ErrSnapOutOfDate = 'ErrSnapOutOfDate'
 
 export const EMPTY_CONF_STATE: ConfState = {
@@ -31,16 +31,16 @@ export const EMPTY_SNAPSHOT: Snapshot = {
 }
 
 /**
- * The stable part of a raft log as etcd keeps it in memory beside its WAL: a snapshot, the hard state, and the
- * entries after `firstIndex() - 1`, the last compacted index, whose term is still known.
- * Writes nothing anywhere; a clone shares the entries.
+ * The stable part of a Raft log, which etcd keeps in memory alongside its WAL: a snapshot, the hard state, and the
+ * entries after the last compacted index, `firstIndex() - 1`, whose term is still known. It performs no I/O, and clones
+ * share entries.
  */
 export class MemoryStorage {
   private state: HardState = EMPTY_HARD_STATE
   private stored: Snapshot = EMPTY_SNAPSHOT
   private compactedTerm = 0
   private log = EntrySeq.startingAt(1)
-  /** What a leader sends in place of the stored snapshot: the state machine as it is applied now. */
+  /** A snapshot of the currently applied state, which a leader sends instead of the stored one. Null if none is set. */
   private toSend: Snapshot | null = null
 
   clone(): MemoryStorage {
@@ -57,7 +57,7 @@ export class MemoryStorage {
     return this.state
   }
 
-  /** Of the stored snapshot: where a node starts its configuration from. */
+  /** The stored snapshot's ConfState, from which a starting node takes its configuration. */
   get confState(): ConfState {
     return this.stored.metadata.confState
   }
@@ -66,7 +66,7 @@ export class MemoryStorage {
     return this.stored
   }
 
-  /** A start knows the configuration from elsewhere than from the stored snapshot. */
+  /** Overrides the ConfState, for a restart that gets its configuration from somewhere other than the snapshot. */
   setConfState(confState: ConfState): void {
     this.stored = { ...this.stored, metadata: { ...this.stored.metadata, confState } }
   }
@@ -79,26 +79,26 @@ export class MemoryStorage {
     return this.log.end - 1
   }
 
-  /** Known for [firstIndex() - 1, lastIndex()]. */
+  /** Returns the term of an entry. Terms are available for [firstIndex() - 1, lastIndex()]. */
   term(index: number): number | ErrCompacted | ErrUnavailable {
     if (index < this.log.first - 1) return 'ErrCompacted'
     if (index >= this.log.end) return 'ErrUnavailable'
     return index === this.log.first - 1 ? this.compactedTerm : this.log.at(index).term
   }
 
-  /** The entries of [low, high) within `maxSize` bytes, at least one. */
+  /** Returns the entries in [low, high), limited to `maxSize` bytes but always at least one. */
   entries(low: number, high: number, maxSize: number, sizeOf = entrySize): readonly Entry[] | ErrCompacted {
     if (low < this.log.first) return 'ErrCompacted'
     assert(high <= this.log.end, `entries' hi(${high}) is out of bound lastindex(${this.lastIndex()})`)
     return limitSize(this.log.slice(low, high), maxSize, sizeOf)
   }
 
-  /** What a leader would send now; empty (index 0) while there is none. */
+  /** Returns the snapshot that a leader would send now. It is empty (index 0) if there is none. */
   snapshot(): Snapshot {
     return this.toSend ?? this.stored
   }
 
-  /** From now on a leader sends this one; null goes back to the stored snapshot. */
+  /** Sets the snapshot that a leader sends. Null reverts to the stored snapshot. */
   setSnapshotToSend(snapshot: Snapshot | null): void {
     this.toSend = snapshot
   }
@@ -107,7 +107,7 @@ export class MemoryStorage {
     this.state = state
   }
 
-  /** Replaces what is stored from the first new index on. Entries that were compacted are skipped. */
+  /** Appends entries, overwriting any from the first new index on. Entries that are already compacted are skipped. */
   append(entries: readonly Entry[]): void {
     const head = entries[0]
     if (head === undefined) return
@@ -119,7 +119,7 @@ export class MemoryStorage {
     for (let i = from - head.index; i < entries.length; i++) this.log.push(entries[i] as Entry)
   }
 
-  /** The snapshot becomes everything that is stored. */
+  /** Replaces the stored snapshot and discards all entries. */
   applySnapshot(snapshot: Snapshot): null | ErrSnapOutOfDate {
     const { index, term } = snapshot.metadata
     if (this.stored.metadata.index >= index) return 'ErrSnapOutOfDate'
@@ -129,7 +129,10 @@ export class MemoryStorage {
     return null
   }
 
-  /** Stores a snapshot of the state machine at `index`; `confState` null keeps the former one. Does not compact. */
+  /**
+   * Stores a snapshot of the state machine at `index` without compacting the log. A null `confState` keeps the previous
+   * one.
+   */
   createSnapshot(
     index: number,
     confState: ConfState | null,
@@ -143,7 +146,7 @@ export class MemoryStorage {
     return this.stored
   }
 
-  /** Drops the entries up to and with `index`. */
+  /** Discards the entries up to and including `index`. */
   compact(index: number): null | ErrCompacted {
     if (index < this.log.first) return 'ErrCompacted'
     assert(index <= this.lastIndex(), `compact ${index} is out of bound lastindex(${this.lastIndex()})`)

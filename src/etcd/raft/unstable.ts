@@ -2,28 +2,34 @@ import type { LogPoint } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
 import { EntrySeq } from './entry-seq.ts'
-import type { Journal } from './journal.ts'
+import type { RaftJournal } from './journal.ts'
 
 /**
- * The part of a log that is not known to be on stable storage: maybe a snapshot, then entries from `offset` on.
- * What is below `offsetInProgress` was handed out in a Ready and is being written.
- * An entry here may replace one of the same index in stable storage, until that is written over.
+ * The part of a Raft log that is not yet in stable storage: an optional snapshot, then entries from `offset` on.
+ * Entries below `offsetInProgress` were returned in a Ready and are being written. An entry here shadows a stable entry
+ * with the same index until that is overwritten.
  */
-export class Unstable {
+export class UnstableLog {
   private constructor(
-    private readonly journal: Journal,
+    private readonly journal: RaftJournal,
     private pending: Snapshot | null,
     private entries: EntrySeq,
     private inProgress: number,
     private snapshotInProgress: boolean,
   ) {}
 
-  static startingAt(journal: Journal, offset: number): Unstable {
-    return new Unstable(journal, null, EntrySeq.startingAt(offset), offset, false)
+  static startingAt(journal: RaftJournal, offset: number): UnstableLog {
+    return new UnstableLog(journal, null, EntrySeq.startingAt(offset), offset, false)
   }
 
-  clone(journal: Journal): Unstable {
-    return new Unstable(journal, this.pending, this.entries.clone(), this.inProgress, this.snapshotInProgress)
+  clone(journal: RaftJournal): UnstableLog {
+    return new UnstableLog(
+      journal,
+      this.pending,
+      this.entries.clone(),
+      this.inProgress,
+      this.snapshotInProgress,
+    )
   }
 
   get snapshot(): Snapshot | null {
@@ -60,7 +66,7 @@ export class Unstable {
     return index < this.entries.end ? this.entries.at(index).term : null
   }
 
-  /** Entries that no Ready has handed out yet. */
+  /** Returns the entries that have not been included in a Ready yet. */
   nextEntries(): readonly Entry[] {
     return this.entries.slice(this.inProgress, this.entries.end)
   }
@@ -73,13 +79,13 @@ export class Unstable {
     return this.snapshotInProgress ? null : this.pending
   }
 
-  /** All of it was handed out. */
+  /** Marks all entries and the snapshot as being written. */
   acceptInProgress(): void {
     if (this.entries.length > 0) this.inProgress = this.entries.end
     if (this.pending !== null) this.snapshotInProgress = true
   }
 
-  /** Up to `last` is written; not so when another entry took its place meanwhile. */
+  /** Marks the entries up to `last` as persisted. Does nothing if that entry was overwritten in the meantime. */
   stableTo(last: LogPoint): void {
     const term = this.term(last.index)
     if (term === null) {
@@ -114,7 +120,7 @@ export class Unstable {
     this.snapshotInProgress = false
   }
 
-  /** The entries take the place of everything from the first one's index on. */
+  /** Appends entries, replacing any from the first new index on. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const head = entries[0]
     if (head === undefined) return
@@ -128,7 +134,7 @@ export class Unstable {
         assert(from < this.entries.end, 'no gap between the unstable entries and the new ones')
         this.journal.info(`truncate the unstable entries before index ${from}`)
         this.entries.truncate(from)
-        // What is being written below `from` still stands, what is above must be handed out again.
+        // Writes in progress below `from` remain valid. Entries from there on must be written again.
         this.inProgress = Math.min(this.inProgress, from)
       }
     }

@@ -5,85 +5,91 @@ import type { SimMicros } from '../../model/position.ts'
 import type { Lessor } from '../lease/lessor.ts'
 import { bytesOfKey } from '../mvcc/key-range.ts'
 import type { KeySpace } from '../mvcc/key-space.ts'
-import type { ReleaseFacts } from '../../model/releases/releases.ts'
+import type { ReleaseBehavior } from '../../model/releases/releases.ts'
 import { applyAuth } from './auth/apply-auth.ts'
 import type { AuthStore } from './auth/auth-store.ts'
-import { refusesRequest } from './auth/permits.ts'
-import { type Alarms, applyAlarm } from './rpc/alarms.ts'
-import { ERRORS, leaseError, mvccError } from './rpc/errors.ts'
-import { applyDelete, applyPut, applyTxn, refusesRange } from './rpc/kv-apply.ts'
+import { checkRequestPermission } from './auth/permissions.ts'
+import { type ActiveAlarms, applyAlarm } from './rpc/alarms.ts'
+import { RPC_ERRORS, leaseErrorMessage, mvccErrorMessage } from './rpc/errors.ts'
+import { applyDelete, applyPut, applyTxn, checkRangeRevision } from './rpc/kv-apply.ts'
 import { quotaCost } from './rpc/quota.ts'
-import { rangeResponse } from './rpc/range.ts'
+import { executeRange } from './rpc/range.ts'
 
-/** What requests of the log change: in a server that runs, or in a data dir that is looked at. */
-export interface AppliedState {
+/** The state machine that committed requests modify, whether in a running server or in an inspected data directory. */
+export interface StateMachine {
   readonly kv: KeySpace
   readonly lessor: Lessor
-  alarms: Alarms
+  alarms: ActiveAlarms
   auth: AuthStore
-  readonly etcd: ReleaseFacts
-  /** A client of this member waits for the answer. */
+  readonly etcd: ReleaseBehavior
+  /** True if a client of this member is waiting for the response. */
   readonly isAwaited: boolean
 }
 
-type Header = (revision: number) => ResponseHeader
+type HeaderFactory = (revision: number) => ResponseHeader
 
-/** Every member comes to the same end (etcd's applierV3). The response, or etcd's error. */
+/** Applies a committed request deterministically (etcd's `applierV3`). Returns the response or etcd's error message. */
 export function applyRequest(
-  to: AppliedState,
+  state: StateMachine,
   request: InternalRaftRequest,
-  header: Header,
+  header: HeaderFactory,
   now: SimMicros,
 ): ApiResponse | string {
-  const { kv, lessor } = to
+  const { kv, lessor } = state
   const { put, deleteRange, txn, range, compaction, leaseGrant, leaseRevoke, alarm, auth } = request
   if (alarm !== undefined) {
-    const { alarms, answer } = applyAlarm(to.alarms, alarm)
-    to.alarms = alarms
-    return { kind: 'alarm', header: header(kv.rev), alarms: answer }
+    const { alarms, response } = applyAlarm(state.alarms, alarm)
+    state.alarms = alarms
+    return { kind: 'alarm', header: header(kv.rev), alarms: response }
   }
-  const isRaised = (kind: string): boolean => to.alarms.some((one) => one.alarm === kind)
-  if (isRaised('CORRUPT')) return ERRORS.corrupt
-  if (isRaised('NOSPACE') && quotaCost(request, to.etcd) > 0) return ERRORS.noSpace
-  const refusal = to.auth.enabled ? refusesRequest(to, request) : null
-  if (refusal !== null) return refusal
-  if (put !== undefined) return applyPut(to, put, header)
-  if (deleteRange !== undefined) return applyDelete(to, deleteRange, header)
+  const hasAlarm = (kind: string): boolean => state.alarms.some((one) => one.alarm === kind)
+  if (hasAlarm('CORRUPT')) return RPC_ERRORS.corrupt
+  if (hasAlarm('NOSPACE') && quotaCost(request, state.etcd) > 0) return RPC_ERRORS.noSpace
+  const authError = state.auth.enabled ? checkRequestPermission(state, request) : null
+  if (authError !== null) return authError
+  if (put !== undefined) return applyPut(state, put, header)
+  if (deleteRange !== undefined) return applyDelete(state, deleteRange, header)
   if (txn !== undefined) {
-    const dropsReads = !to.isAwaited && to.etcd.has('drops-reads-of-txn')
-    return applyTxn(to, dropsReads ? withoutReads(txn) : txn, header)
+    const dropsReads = !state.isAwaited && state.etcd.has('drops-reads-of-txn')
+    return applyTxn(state, dropsReads ? withoutReads(txn) : txn, header)
   }
-  if (range !== undefined) return refusesRange(kv, range) ?? rangeResponse(kv, range, header, to.etcd)
+  if (range !== undefined) return checkRangeRevision(kv, range) ?? executeRange(kv, range, header, state.etcd)
   if (compaction !== undefined) {
     const error = kv.scheduleCompaction(compaction.revision)
-    return error === null ? { kind: 'compaction', header: header(kv.rev) } : mvccError(error)
+    return error === null ? { kind: 'compaction', header: header(kv.rev) } : mvccErrorMessage(error)
   }
   if (leaseGrant !== undefined) {
     const lease = lessor.grant(leaseGrant.id, leaseGrant.ttl, now)
-    if (typeof lease === 'string') return leaseError(lease)
+    if (typeof lease === 'string') return leaseErrorMessage(lease)
     return { kind: 'lease-grant', header: header(kv.rev), id: lease.id, ttl: lease.ttl }
   }
-  if (leaseRevoke !== undefined) return revoke(to, leaseRevoke.id, header)
+  if (leaseRevoke !== undefined) return revokeLease(state, leaseRevoke.id, header)
   if (auth !== undefined) {
-    const told = header(kv.rev)
-    const outcome = applyAuth(to.auth, auth, told, `${told.memberId} ${request.header.id}`, to.etcd)
-    to.auth = outcome.auth
-    return outcome.answer
+    const responseHeader = header(kv.rev)
+    const outcome = applyAuth(
+      state.auth,
+      auth,
+      responseHeader,
+      `${responseHeader.memberId} ${request.header.id}`,
+      state.etcd,
+    )
+    state.auth = outcome.auth
+    return outcome.response
   }
   return { kind: 'defragment', header: header(kv.rev) }
 }
 
-/** Only its own reads go, not those of inner transactions. */
+/** Removes a transaction's top-level range operations. Those in nested transactions stay. */
 function withoutReads(txn: TxnRequest): TxnRequest {
   const others = (ops: TxnRequest['success']): TxnRequest['success'] =>
     ops.filter(({ kind }) => kind !== 'range')
   return { ...txn, success: others(txn.success), failure: others(txn.failure) }
 }
 
-/** Its keys go with it, in one revision. */
-function revoke({ kv, lessor }: AppliedState, id: Id64, header: Header): ApiResponse | string {
+/** Revokes a lease and deletes its keys in a single revision. */
+function revokeLease({ kv, lessor }: StateMachine, id: Id64, header: HeaderFactory): ApiResponse | string {
   const keys = lessor.revoke(id)
-  if (keys === null) return ERRORS.leaseNotFound
+  if (keys === null) return RPC_ERRORS.leaseNotFound
   kv.write((txn) => {
     for (const key of keys) txn.deleteRange(bytesOfKey(key), null)
   })

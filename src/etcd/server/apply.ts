@@ -1,35 +1,36 @@
 import { assert } from '../../base/assert.ts'
-import { NO_BYTES } from '../../base/bytes.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import { decodePayload } from '../../model/pb/etcdserverpb-codec.ts'
-import type { DowngradeInfoSetRequest, InternalRaftRequest, Request } from '../../model/pb/etcdserverpb.ts'
+import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
+import type { DowngradeInfoSetRequest, InternalRaftRequest, V2Request } from '../../model/pb/etcdserverpb.ts'
 import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import { decodeAttributes } from '../../model/pb/membership.ts'
 import type { ConfChange, Entry } from '../../model/pb/raftpb.ts'
-import { goDuration } from '../../base/go-duration.ts'
-import type { MemberRefusal } from '../../model/events/member-refusal.ts'
+import { formatGoDuration } from '../../base/go-duration.ts'
+import type { MemberChangeError } from '../../model/events/member-change-error.ts'
 import type { EntryKind } from '../../model/events/trace.ts'
 import { applyV3 } from './apply-v3.ts'
-import { minorOf } from '../../model/releases/releases.ts'
-import { applyJoint, unfitChange } from './membership/joint.ts'
-import { diesOfEntry } from './membership/foreign-entry.ts'
-import { leaderReady } from './leadership.ts'
-import { changedAnswer, refuseChange } from './membership/member-requests.ts'
-import { membersChanged } from './membership/members-changed.ts'
-import { kindOfChange } from './membership/membership.ts'
-import { asksForAlarms, kindOf, memberOfPath } from './payload.ts'
-import { requestTimeoutOf } from '../../model/recording/request-timeout.ts'
-import { mayChangeVersion, MONITOR_VERSION_MICROS } from './publish.ts'
-import { downgradeAnswer } from './rpc/downgrade.ts'
-import { success, type ServerHost } from './server-host.ts'
-import { firstVersionLine, publishedLine } from './server-log.ts'
-import { serveClients } from './rpc/early-requests.ts'
+import { minorNumberOf } from '../../model/releases/releases.ts'
+import { applyConfChangeV2, handleInvalidConfChange } from './membership/joint.ts'
+import { fatalErrorForEntry } from './membership/incompatible-entry.ts'
+import { onLeaderNoOpApplied } from './leadership.ts'
+import { buildMemberChangeResponse, rejectMemberChange } from './membership/member-requests.ts'
+import { onMembershipChanged } from './membership/members-changed.ts'
+import { classifyMemberChange } from './membership/membership.ts'
+import { isAlarmListEntry, classifyPayload, memberIdFromV2Path } from './payload.ts'
+import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
+import { mayChangeClusterVersion, MONITOR_VERSION_MICROS } from './publish.ts'
+import { buildDowngradeResponse } from './rpc/downgrade.ts'
+import { okResponse, type ServerHost } from './server-host.ts'
+import { initialClusterVersionLine, attributesPublishedLine } from './server-log.ts'
+import { startServingClients } from './rpc/early-requests.ts'
 import type { ServerState } from './server-state.ts'
-import { markLayout } from './storage/layout.ts'
+import { updateStorageVersion } from './storage/storage-version.ts'
 
 /**
- * Applies one committed entry, as etcd's apply.go, and answers whoever waits for it here. After a restart entries come again that
- * the backend holds already: they change the members, not the keys, and are not told again.
+ * Applies one committed entry, like etcd's apply.go, and responds to any client waiting on this member. After a
+ * restart, entries that the backend already has are replayed: they update the membership but not the keys, and emit no
+ * applied event.
  */
 export function applyEntry(server: ServerState, entry: Entry, host: ServerHost): void {
   assert(entry.index > server.applied, 'entries are applied once and in order')
@@ -39,12 +40,12 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
   const { consistentIndex } = server
   const isNew = entry.index > consistentIndex
   if (isNew) server.consistentIndex = entry.index
-  // A start that found the members in the backend knows already what such an entry changed.
+  // If the membership was loaded from the backend, it already reflects this replayed conf change.
   if (
     !isNew &&
     entry.type !== 'EntryNormal' &&
     server.options.etcd.members === 'backend' &&
-    !isForgotten(server, entry)
+    !isLostPromotion(server, entry)
   )
     return
   const kind =
@@ -52,46 +53,51 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
       ? applyNormal(server, entry, isNew, host)
       : entry.type === 'EntryConfChange'
         ? applyConfChange(server, entry, host)
-        : applyJoint(server, entry, host)
-  if (!isNew || server.dead) return
-  if (server.options.etcd.has('leaves-index-behind') && asksForAlarms(entry))
+        : applyConfChangeV2(server, entry, host)
+  if (!isNew || server.exited) return
+  if (server.options.etcd.has('leaves-index-behind') && isAlarmListEntry(entry))
     server.consistentIndex = consistentIndex
   host.event({ kind: 'applied', index: entry.index, term: entry.term, entry: kind, revision: server.kv.rev })
 }
 
-/** It promotes a member that the backend still calls a learner, and the release makes up for that. */
-function isForgotten({ options, membership }: ServerState, { type, data }: Entry): boolean {
-  if (!options.etcd.mendsPromotions || type !== 'EntryConfChange') return false
-  const change = decodeConfChange(data ?? NO_BYTES)
+/**
+ * Checks whether the entry promotes a member that the backend still lists as a learner, on a release that repairs this.
+ */
+function isLostPromotion({ options, membership }: ServerState, { type, data }: Entry): boolean {
+  if (!options.etcd.repairsPromotions || type !== 'EntryConfChange') return false
+  const change = decodeConfChange(data ?? EMPTY_BYTES)
   return (
     change.ok &&
-    kindOfChange(change.value) === 'promoted' &&
+    classifyMemberChange(change.value) === 'promoted' &&
     membership.member(change.value.nodeId)?.isLearner === true
   )
 }
 
 function applyConfChange(server: ServerState, entry: Entry, host: ServerHost): EntryKind {
-  const decoded = decodeConfChange(entry.data ?? NO_BYTES)
+  const decoded = decodeConfChange(entry.data ?? EMPTY_BYTES)
   assert(decoded.ok, 'a committed ConfChange decodes')
   const change = decoded.value
-  const refusal = server.membership.refuses(change)
-  const state = server.node.applyConfChange(refusal === null ? change : { ...change, nodeId: ID_NONE })
-  if (state === null) return unfitChange(server, host)
+  const rejection = server.membership.validateChange(change)
+  const state = server.node.applyConfChange(rejection === null ? change : { ...change, nodeId: ID_NONE })
+  if (state === null) return handleInvalidConfChange(server, host)
   server.confState = state
-  if (refusal === null) {
-    const kind = kindOfChange(change)
-    const made = { index: entry.index, kind, id: change.nodeId }
-    server.membership = server.membership.with(change, server.options.etcd.has('update-forgets-learner'))
-    membersChanged(server, entry.index, [made], host)
+  if (rejection === null) {
+    const kind = classifyMemberChange(change)
+    const applied = { index: entry.index, kind, id: change.nodeId }
+    server.membership = server.membership.withChange(
+      change,
+      server.options.etcd.has('update-forgets-learner'),
+    )
+    onMembershipChanged(server, entry.index, [applied], host)
   }
-  answerChange(server, change, refusal, entry.index, host)
+  respondToConfChange(server, change, rejection, entry.index, host)
   return 'conf-change'
 }
 
-function answerChange(
+function respondToConfChange(
   server: ServerState,
   change: ConfChange,
-  refusal: MemberRefusal | null,
+  rejection: MemberChangeError | null,
   index: number,
   host: ServerHost,
 ): void {
@@ -99,19 +105,19 @@ function answerChange(
   if (pending?.kind !== 'client' || pending.member === null) return
   server.pending.delete(change.id)
   const { request, member, via } = pending
-  if (refusal !== null) return refuseChange(server, request, member, refusal, index, host)
-  host.answer(request, changedAnswer(server, member, change.nodeId, via))
+  if (rejection !== null) return rejectMemberChange(server, request, member, rejection, index, host)
+  host.respond(request, buildMemberChangeResponse(server, member, change.nodeId, via))
 }
 
 function applyNormal(server: ServerState, entry: Entry, isNew: boolean, host: ServerHost): EntryKind {
-  const payload = decodePayload(entry.data)
+  const payload = decodeEntryPayload(entry.data)
   assert(payload.ok, 'a committed entry decodes')
-  const end = diesOfEntry(server.options.etcd, payload.value, isNew)
-  if (end !== null) server.die(end, host)
-  if (server.dead) return kindOf(payload.value)
+  const fatal = fatalErrorForEntry(server.options.etcd, payload.value, isNew)
+  if (fatal !== null) server.exitFatally(fatal, host)
+  if (server.exited) return classifyPayload(payload.value)
   switch (payload.value.kind) {
     case 'empty':
-      leaderReady(server, host)
+      onLeaderNoOpApplied(server, host)
       break
     case 'v2':
       applyV2(server, payload.value.request, isNew, host)
@@ -120,7 +126,7 @@ function applyNormal(server: ServerState, entry: Entry, isNew: boolean, host: Se
       applyV3Request(server, payload.value.request, isNew, entry.index, host)
       break
   }
-  return kindOf(payload.value)
+  return classifyPayload(payload.value)
 }
 
 function applyV3Request(
@@ -137,14 +143,15 @@ function applyV3Request(
     downgradeInfoSet === undefined
   ) {
     if (!isNew) return
-    // DIFF(etcd): there the db is saved in between now and then, here always.
-    if (server.options.etcd.has('saves-index-before-rows')) server.backend.forceCommit(server.stored, host)
+    // DIFF(etcd): real etcd only occasionally commits the backend at this point; here it always does.
+    if (server.options.etcd.has('saves-index-before-rows'))
+      server.backend.forceCommit(server.backendState, host)
     applyV3(server, request, host)
-    server.backend.changedBy(index, host)
+    server.backend.markDirtyAt(index, host)
     return
   }
-  const { members, diesOf } = server.options.etcd
-  const isReplayed = members === 'v2-store' && diesOf.newerRequests === null
+  const { members, panicsOn } = server.options.etcd
+  const isReplayed = members === 'v2-store' && panicsOn.newerRequests === null
   if (!isNew && !isReplayed) return
   if (clusterVersionSet !== undefined) setClusterVersion(server, clusterVersionSet.ver, host)
   if (clusterMemberAttrSet !== undefined) {
@@ -152,31 +159,31 @@ function applyV3Request(
     setAttributes(server, memberId, name, clientURLs, host)
   }
   if (downgradeInfoSet !== undefined) setDowngrade(server, downgradeInfoSet, host)
-  answerOwn(server, header.id, host)
+  completeClusterProposal(server, header.id, host)
 }
 
-/** The v2 store's two survivors: a member's name, and the cluster's version. */
-function applyV2(server: ServerState, request: Request, isNew: boolean, host: ServerHost): void {
+/** Applies the two v2 requests that are still in use: member attributes and the cluster version. */
+function applyV2(server: ServerState, request: V2Request, isNew: boolean, host: ServerHost): void {
   const { dropsV2Puts, members } = server.options.etcd
   if (dropsV2Puts || (!isNew && members === 'backend')) return
   if (request.path === '/0/version') setClusterVersion(server, request.val, host)
   else if (request.path.endsWith('/attributes')) {
     const { name, clientURLs } = decodeAttributes(request.val)
-    setAttributes(server, memberOfPath(request.path), name, clientURLs, host)
+    setAttributes(server, memberIdFromV2Path(request.path), name, clientURLs, host)
   }
-  answerOwn(server, request.id, host)
+  completeClusterProposal(server, request.id, host)
 }
 
 function setClusterVersion(server: ServerState, version: string, host: ServerHost): void {
   const { clusterVersion: before } = server
-  if (before === null) host.log(firstVersionLine(version, server.options.clusterId))
+  if (before === null) host.log(initialClusterVersionLine(version, server.options.clusterId))
   server.clusterVersion = version
-  server.backend.changed(host)
-  markLayout(server, host)
-  // An older release must not have to read what this one has written.
-  if (before !== null && minorOf(version) < minorOf(before))
+  server.backend.markDirty(host)
+  updateStorageVersion(server, host)
+  // After a downgrade, force a snapshot so that the older release does not have to read newer entries.
+  if (before !== null && minorNumberOf(version) < minorNumberOf(before))
     server.snapshots = { ...server.snapshots, forced: true }
-  if (!mayChangeVersion(server)) host.unwake('monitor-versions')
+  if (!mayChangeClusterVersion(server)) host.clearTimer('monitor-versions')
 }
 
 function setDowngrade(
@@ -185,8 +192,8 @@ function setDowngrade(
   host: ServerHost,
 ): void {
   server.downgrade = { enabled, target: ver }
-  server.backend.changed(host)
-  if (server.isLeader) host.wake(host.now + MONITOR_VERSION_MICROS, 'monitor-versions')
+  server.backend.markDirty(host)
+  if (server.isLeader) host.setTimer(host.now + MONITOR_VERSION_MICROS, 'monitor-versions')
 }
 
 function setAttributes(
@@ -196,20 +203,29 @@ function setAttributes(
   clientURLs: readonly string[],
   host: ServerHost,
 ): void {
-  server.membership = server.membership.published(id, name, clientURLs)
-  server.backend.changed(host)
+  server.membership = server.membership.withAttributes(id, name, clientURLs)
+  server.backend.markDirty(host)
 }
 
-/** What a member or a leader told the cluster by itself has arrived. */
-function answerOwn(server: ServerState, id: Id64, host: ServerHost): void {
+/** Completes a pending cluster-level proposal, such as publishing the member's attributes or a downgrade request. */
+function completeClusterProposal(server: ServerState, id: Id64, host: ServerHost): void {
   const pending = server.pending.get(id)
   if (pending === undefined) return
   server.pending.delete(id)
-  if (pending.kind === 'client') return host.answer(pending.request, success(server, downgradeAnswer(server)))
+  if (pending.kind === 'client')
+    return host.respond(pending.request, okResponse(server, buildDowngradeResponse(server)))
   if (pending.kind !== 'publish') return
   const { name, clientURLs, clusterId } = server.options
-  host.log(publishedLine(name, clientURLs, clusterId, goDuration(requestTimeoutOf(server.options.config))))
-  host.unwake('publish')
-  if (!server.options.etcd.has('keeps-old-members')) server.backend.dropStrangers(server.stored, host)
-  serveClients(server, host)
+  host.log(
+    attributesPublishedLine(
+      name,
+      clientURLs,
+      clusterId,
+      formatGoDuration(serverRequestTimeout(server.options.config)),
+    ),
+  )
+  host.clearTimer('publish')
+  if (!server.options.etcd.has('keeps-old-members'))
+    server.backend.dropUnknownMembers(server.backendState, host)
+  startServingClients(server, host)
 }

@@ -1,29 +1,29 @@
 import { encodeInternalRaftRequest } from '../../model/pb/etcdserverpb-codec.ts'
 import { internalRaftRequest } from '../../model/pb/etcdserverpb.ts'
-import { hexOf, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import { defined } from '../../base/assert.ts'
-import { goDuration } from '../../base/go-duration.ts'
-import { requestTimeoutOf } from '../../model/recording/request-timeout.ts'
+import { formatGoDuration } from '../../base/go-duration.ts'
+import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import type { KvHash } from '../mvcc/kv-hash.ts'
-import { submit } from './propose.ts'
-import { OWN_READ } from './rpc/read-queue.ts'
+import { submitProposal } from './propose.ts'
+import { CORRUPTION_CHECK_READ } from './rpc/read-queue.ts'
 import type { PeerHash, ServerHost } from './server-host.ts'
-import { info, warn, type ServerLogLine } from './server-log-line.ts'
+import { infoLine, warnLine, type ServerLogLine } from './server-log-line.ts'
 import { logLines } from './server-log.ts'
 import type { ServerState } from './server-state.ts'
 
-/** etcd's corruption checker: do all members have the same keys? Off, unless a flag says otherwise. */
+/** etcd's corruption checker, which compares KV hashes between members. It is disabled unless a flag enables it. */
 
 /**
- * Before the server serves anybody. It asks those whom it knows before it has read its log: without a snapshot releases up to 3.5 know
- * nobody then. Why the process ends; null when nothing speaks against its keys.
+ * Runs the initial corruption check before the server serves clients. Returns the fatal error, or null if it passes. It
+ * asks only the peers known before WAL replay, which up to 3.5 means none unless there is a snapshot.
  */
-export function refusesOwnKeys(server: ServerState, host: ServerHost): string | null {
+export function runInitialCorruptionCheck(server: ServerState, host: ServerHost): string | null {
   const own = server.kv.hashAt()
-  const self = hexOf(server.options.id)
-  const timeout = goDuration(requestTimeoutOf(server.options.config))
+  const self = idToHex(server.options.id)
+  const timeout = formatGoDuration(serverRequestTimeout(server.options.config))
   host.log(
-    info(
+    infoLine(
       `${self} starting initial corruption check with timeout ${timeout}...`,
       'starting initial corruption check',
       [
@@ -32,12 +32,12 @@ export function refusesOwnKeys(server: ServerState, host: ServerHost): string | 
       ],
     ),
   )
-  const differ = host.peerHashes(own.revision).filter(({ hash }) => hash !== own.hash)
-  for (const peer of differ) host.log(differenceLine(self, own, peer))
-  if (differ.some(({ compactRevision }) => compactRevision === own.compactRevision))
+  const mismatched = host.peerHashes(own.revision).filter(({ hash }) => hash !== own.hash)
+  for (const peer of mismatched) host.log(hashMismatchLine(self, own, peer))
+  if (mismatched.some(({ compactRevision }) => compactRevision === own.compactRevision))
     return `discovery failed: ${self} found data inconsistency with peers`
   host.log(
-    info(
+    infoLine(
       `${self} succeeded on initial corruption checking: no corruption`,
       'initial corruption checking passed; no corruption',
       [['local-member-id', self]],
@@ -46,9 +46,11 @@ export function refusesOwnKeys(server: ServerState, host: ServerHost): string | 
   return null
 }
 
-/** Hashes of different compact revisions cannot be compared. */
-function differenceLine(self: string, own: KvHash, peer: PeerHash): ServerLogLine {
-  const id = hexOf(peer.id)
+/**
+ * Builds the log line for a peer with a different hash. Hashes with different compaction revisions are not comparable.
+ */
+function hashMismatchLine(self: string, own: KvHash, peer: PeerHash): ServerLogLine {
+  const id = idToHex(peer.id)
   const fields = [
     ['local-member-id', self],
     ['local-member-revision', own.revision],
@@ -60,78 +62,88 @@ function differenceLine(self: string, own: KvHash, peer: PeerHash): ServerLogLin
     ['remote-peer-hash', peer.hash],
   ] as const
   if (peer.compactRevision !== own.compactRevision)
-    return warn(
+    return warnLine(
       `${self} cannot check hash of peer(${id}): peer has a different compact revision ${peer.compactRevision} (revision:${own.revision})`,
       'found different compact revision values from remote peer',
       fields,
     )
   const plain = `${self}'s hash ${own.hash} != ${id}'s hash ${peer.hash} (revision ${own.revision}, peer revision ${peer.newestRevision}, compact revision ${own.compactRevision})`
   return {
-    ...warn(plain, 'found different hash values from remote peer', fields),
+    ...warnLine(plain, 'found different hash values from remote peer', fields),
     level: 'ERROR',
     jsonLevel: 'WARN',
   }
 }
 
-export function startCorruptionCheck(server: ServerState, host: ServerHost): void {
+export function schedulePeriodicCorruptionCheck(server: ServerState, host: ServerHost): void {
   const { id, config } = server.options
   if (config.checkMicros === 0) return
-  const interval = goDuration(config.checkMicros)
+  const interval = formatGoDuration(config.checkMicros)
   host.log(
-    info(`enabled corruption checking with ${interval} interval`, 'enabled corruption checking', [
-      ['local-member-id', hexOf(id)],
+    infoLine(`enabled corruption checking with ${interval} interval`, 'enabled corruption checking', [
+      ['local-member-id', idToHex(id)],
       ['interval', interval],
     ]),
   )
-  host.wake(host.now + config.checkMicros, 'corruption-check')
+  host.setTimer(host.now + config.checkMicros, 'corruption-check')
 }
 
-/** Every process keeps the time, the leader alone looks; then it waits for a linearizable read. DIFF(etcd): its peers answer at once. */
-export function checkPeers(server: ServerState, host: ServerHost): void {
-  host.wake(host.now + server.options.config.checkMicros, 'corruption-check')
+/**
+ * Starts a periodic corruption check. The timer runs on every member, but only the leader collects hashes and then
+ * waits for a linearizable read. DIFF(etcd): peers respond instantly.
+ */
+export function beginCorruptionCheck(server: ServerState, host: ServerHost): void {
+  host.setTimer(host.now + server.options.config.checkMicros, 'corruption-check')
   if (!server.isLeader || server.corruptionCheck !== null) return
   const own = server.kv.hashAt()
   server.corruptionCheck = { own, peers: host.peerHashes(own.revision) }
-  host.wake(host.now + requestTimeoutOf(server.options.config), 'corruption-check-late')
-  server.reads.add(OWN_READ)
+  host.setTimer(host.now + serverRequestTimeout(server.options.config), 'corruption-check-late')
+  server.reads.add(CORRUPTION_CHECK_READ)
 }
 
-/** The read has failed, so the leader cannot know whether it is behind its peers itself: it judges nobody. */
-export function giveUpCheck(server: ServerState, error: string, host: ServerHost): void {
+/** Abandons the check after its linearizable read failed, since the leader may itself be behind its peers. */
+export function abortCorruptionCheck(server: ServerState, error: string, host: ServerHost): void {
   server.corruptionCheck = null
-  server.reads.cancel(OWN_READ.request)
-  // 3.4 says it only when it is debugged.
-  if (server.options.etcd.logs !== 'plain') host.log(warn('', 'failed to check hash KV', [['error', error]]))
+  server.reads.cancel(CORRUPTION_CHECK_READ.request)
+  // 3.4 logs this only at debug level.
+  if (server.options.etcd.logs !== 'plain')
+    host.log(warnLine('', 'failed to check hash KV', [['error', error]]))
 }
 
-/** The read is done: the leader has applied all that a peer can have applied when it was asked. */
-export function judgePeers(server: ServerState, host: ServerHost): void {
+/**
+ * Finishes the check after its linearizable read, when the leader has applied everything that any peer had. Raises a
+ * CORRUPT alarm on a mismatch.
+ */
+export function finishCorruptionCheck(server: ServerState, host: ServerHost): void {
   const { own, peers } = defined(server.corruptionCheck, 'a check waited for this read')
-  host.unwake('corruption-check-late')
-  if (!server.isLeader) return giveUpCheck(server, 'etcdserver: leader changed', host)
+  host.clearTimer('corruption-check-late')
+  if (!server.isLeader) return abortCorruptionCheck(server, 'etcdserver: leader changed', host)
   server.corruptionCheck = null
   const now = server.kv.hashAt()
-  const wrong = peers.filter((peer) => {
-    const lines = mismatches(peer, own, now)
+  const corrupt = peers.filter((peer) => {
+    const lines = findMismatches(peer, own, now)
     logLines(host, lines)
     return lines.length > 0
   })
-  if (wrong[0] !== undefined) raiseCorrupt(server, wrong[0].id, host)
+  if (corrupt[0] !== undefined) raiseCorruptAlarm(server, corrupt[0].id, host)
   host.log(
-    info('finished peer corruption check', 'finished peer corruption check', [
+    infoLine('finished peer corruption check', 'finished peer corruption check', [
       ['number-of-peers-checked', peers.length],
     ]),
   )
 }
 
-/** What speaks against a peer. `own`: the leader's keys when it asked; `now`: after its read. */
-function mismatches(peer: PeerHash, own: KvHash, now: KvHash): ServerLogLine[] {
-  const id = hexOf(peer.id)
+/**
+ * Returns a warning for each inconsistency with a peer. `own` is the leader's hash when it asked, and `now` its hash
+ * after the read.
+ */
+function findMismatches(peer: PeerHash, own: KvHash, now: KvHash): ServerLogLine[] {
+  const id = idToHex(peer.id)
   const ahead = (what: string, leader: number, follower: number): ServerLogLine[] => {
     if (follower <= leader) return []
     const field = what.replace(' ', '-')
     return [
-      warn(
+      warnLine(
         `${what} ${follower} from member ${id}, expected at most ${leader}`,
         `${what} from follower must be less than or equal to leader's`,
         [
@@ -149,7 +161,7 @@ function mismatches(peer: PeerHash, own: KvHash, now: KvHash): ServerLogLine[] {
   if (peer.compactRevision !== own.compactRevision || peer.hash === own.hash) return lines
   return [
     ...lines,
-    warn(
+    warnLine(
       `hash ${peer.hash} at revision ${own.revision} from member ${id}, expected hash ${own.hash}`,
       'same compact revision then hashes must match',
       [
@@ -163,11 +175,11 @@ function mismatches(peer: PeerHash, own: KvHash, now: KvHash): ServerLogLine[] {
   ]
 }
 
-/** Older releases do not say whose keys differ. */
-function raiseCorrupt(server: ServerState, whose: Id64, host: ServerHost): void {
-  const memberId = server.options.etcd.namesCorrupt ? whose : ID_NONE
+/** Proposes a CORRUPT alarm. Older releases do not name the corrupt member. */
+function raiseCorruptAlarm(server: ServerState, corruptMember: Id64, host: ServerHost): void {
+  const memberId = server.options.etcd.identifiesCorruptMember ? corruptMember : ID_NONE
   const id = server.nextId()
   const alarm = { action: 'ACTIVATE', memberId, alarm: 'CORRUPT' } as const
   const data = encodeInternalRaftRequest(internalRaftRequest(id, { alarm }))
-  submit(server, { id, data }, { kind: 'corrupt' }, host)
+  submitProposal(server, { id, data }, { kind: 'corrupt' }, host)
 }

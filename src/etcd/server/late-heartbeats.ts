@@ -4,10 +4,14 @@ import { lateHeartbeatLines, logLines } from './server-log.ts'
 import type { ServerState } from './server-state.ts'
 
 /**
- * A leader that sends a peer nothing for longer than two heartbeats says so (etcd's contention.TimeoutDetector): mostly it has waited for
- * its own disk.
+ * Logs a warning if the leader's heartbeats to a peer are more than two intervals apart (etcd's
+ * `contention.TimeoutDetector`). The usual cause is a slow disk.
  */
-export function watchHeartbeats(server: ServerState, messages: readonly Message[], host: ServerHost): void {
+export function detectLateHeartbeats(
+  server: ServerState,
+  messages: readonly Message[],
+  host: ServerHost,
+): void {
   const { heartbeats, options } = server
   const interval = options.config.heartbeatMs * 1000
   for (const { type, to } of messages) {

@@ -1,43 +1,46 @@
-import { hexOf, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Ready } from '../raft/raw-node.ts'
 import type { RaftEvent } from '../raft/raft-event.ts'
-import { leaseLeader } from './rpc/lease-clock.ts'
-import { proposeWaiting } from './propose.ts'
-import { decideVersionSoon, MONITOR_VERSION_MICROS } from './publish.ts'
-import { askAgain, askAnew } from './rpc/read-index.ts'
-import { retryLeases } from './rpc/relay.ts'
-import { leaderMoved } from './rpc/move-leader.ts'
-import { watchLeader } from './rpc/watch-turns.ts'
+import { setLessorPrimary } from './rpc/lease-clock.ts'
+import { flushQueuedProposals } from './propose.ts'
+import { scheduleVersionCheck, MONITOR_VERSION_MICROS } from './publish.ts'
+import { retryReadIndex, restartReadIndex } from './rpc/read-index.ts'
+import { retryLeaseRequests } from './rpc/forward-to-leader.ts'
+import { completeLeaderMoves } from './rpc/move-leader.ts'
+import { updateNoLeaderTimer } from './rpc/watch-notifications.ts'
 import type { ServerHost } from './server-host.ts'
 import type { ServerState } from './server-state.ts'
 
-/** Tells what happened in raft, and what the node layer makes of a new leader. */
-export function tellRaftEvents(server: ServerState, host: ServerHost): void {
+/** Forwards raft's pending events to the host, and reacts to a panic or a leader change as etcd's node layer does. */
+export function flushRaftEvents(server: ServerState, host: ServerHost): void {
   const events = server.node.drainEvents()
   if (events.length === 0) return
   host.raft(events)
   let lead: Id64 | null = null
   let term = 0
   for (const event of events) {
-    if (event.kind === 'panic') return server.die(`panic: ${event.text}`, host)
+    if (event.kind === 'panic') return server.exitFatally(`panic: ${event.text}`, host)
     if (event.kind !== 'lead') continue
     lead = event.lead ?? ID_NONE
     term = event.term
   }
-  if (lead !== null && lead !== server.nodeLead) noteLead(server, lead, term, host)
+  if (lead !== null && lead !== server.nodeLead) handleNodeLeaderChange(server, lead, term, host)
 }
 
-/** Raft knows another leader, or none: what waited for a leader below the server goes on. */
-function noteLead(server: ServerState, lead: Id64, term: number, host: ServerHost): void {
-  host.raft([leadLine(server.options.id, server.nodeLead, lead, term)])
+/** Records that raft has a new leader, or none, and resumes the proposals and reads that were waiting for one. */
+function handleNodeLeaderChange(server: ServerState, lead: Id64, term: number, host: ServerHost): void {
+  host.raft([leaderChangeLine(server.options.id, server.nodeLead, lead, term)])
   server.nodeLead = lead
   if (lead === ID_NONE) return
-  proposeWaiting(server, host)
-  askAnew(server, host)
+  flushQueuedProposals(server, host)
+  restartReadIndex(server, host)
 }
 
-/** The loop has taken a Ready: from now on the server believes what it says (etcd's `updateLead`, `updateCommittedIndex`). */
-export function believe(
+/**
+ * Updates the server's view of the leader and commit index from a Ready (etcd's `updateLead` and
+ * `updateCommittedIndex`).
+ */
+export function updateLeaderAndCommit(
   server: ServerState,
   { softState, committedEntries, snapshot }: Ready,
   host: ServerHost,
@@ -47,38 +50,41 @@ export function believe(
   if (softState === null) return
   server.heartbeats.clear()
   if (softState.lead === server.lead) return
-  const led = server.isLeader
+  const wasLeader = server.isLeader
   server.lead = softState.lead
   host.event({ kind: 'believed', lead: server.lead })
-  if (led !== server.isLeader) leadOrFollow(server, host)
-  watchLeader(server, host)
-  if (server.lead !== ID_NONE) leaderMoved(server, host)
+  if (wasLeader !== server.isLeader) updateLeaderDuties(server, host)
+  updateNoLeaderTimer(server, host)
+  if (server.lead !== ID_NONE) completeLeaderMoves(server, host)
 }
 
-/** What a server does only while it believes that it leads. */
-function leadOrFollow(server: ServerState, host: ServerHost): void {
-  if (server.isLeader) return host.wake(host.now + MONITOR_VERSION_MICROS, 'monitor-versions')
-  leaseLeader(server, false, host)
-  host.unwake('monitor-versions')
+/** Starts or stops the work that the server does only while it considers itself the leader. */
+function updateLeaderDuties(server: ServerState, host: ServerHost): void {
+  if (server.isLeader) return host.setTimer(host.now + MONITOR_VERSION_MICROS, 'monitor-versions')
+  setLessorPrimary(server, false, host)
+  host.clearTimer('monitor-versions')
 }
 
-/** The leader's no-op was applied: etcd then decides the cluster's version at once. */
-export function leaderReady(server: ServerState, host: ServerHost): void {
-  askAgain(server, host)
+/**
+ * Runs when a new leader's empty entry is applied: retries reads and, on the leader, starts lease expiry and decides
+ * the cluster version.
+ */
+export function onLeaderNoOpApplied(server: ServerState, host: ServerHost): void {
+  retryReadIndex(server, host)
   if (server.isLeader) {
-    leaseLeader(server, true, host)
-    retryLeases(server, host)
+    setLessorPrimary(server, true, host)
+    retryLeaseRequests(server, host)
   }
-  decideVersionSoon(server, host)
+  scheduleVersionCheck(server, host)
 }
 
-/** What raft's node layer logs when it learns of another leader, or of none. */
-function leadLine(self: Id64, before: Id64, lead: Id64, term: number): RaftEvent {
-  const what =
+/** Builds the `raft.node` log line for electing, changing or losing a leader. */
+function leaderChangeLine(self: Id64, before: Id64, lead: Id64, term: number): RaftEvent {
+  const change =
     lead === ID_NONE
-      ? `lost leader ${hexOf(before)}`
+      ? `lost leader ${idToHex(before)}`
       : before === ID_NONE
-        ? `elected leader ${hexOf(lead)}`
-        : `changed leader from ${hexOf(before)} to ${hexOf(lead)}`
-  return { kind: 'log-line', level: 'INFO', text: `raft.node: ${hexOf(self)} ${what} at term ${term}` }
+        ? `elected leader ${idToHex(lead)}`
+        : `changed leader from ${idToHex(before)} to ${idToHex(lead)}`
+  return { kind: 'log-line', level: 'INFO', text: `raft.node: ${idToHex(self)} ${change} at term ${term}` }
 }

@@ -1,49 +1,49 @@
-import { NO_BYTES, textOf } from '../../base/bytes.ts'
-import { bigintOf, hexOf, id64, ID_NONE, parseId64, type Id64 } from '../../base/id64.ts'
+import { EMPTY_BYTES, decodeUtf8 } from '../../base/bytes.ts'
+import { idToBigint, idToHex, id64, ID_NONE, parseId64, type Id64 } from '../../base/id64.ts'
 import type { AuthRequest } from '../../model/pb/auth-request.ts'
 import { type InternalRaftRequest, putV2, type TxnRequest } from '../../model/pb/etcdserverpb.ts'
-import { decodePayload, encodeRequest, type EntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
+import { decodeEntryPayload, encodeV2Request, type EntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import { decodeMember } from '../../model/pb/membership.ts'
 import { decodeConfChange, decodeConfChangeV2, entrySize } from '../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
-import type { EntryFacts, EntryKind } from '../../model/events/trace.ts'
-import { kindOfChange } from './membership/membership.ts'
+import type { EntrySummary, EntryKind } from '../../model/events/trace.ts'
+import { classifyMemberChange } from './membership/membership.ts'
 
-export function v2Put(id: Id64, path: string, value: string): Uint8Array {
-  return encodeRequest(putV2(id, path, value))
+export function encodeV2Put(id: Id64, path: string, value: string): Uint8Array {
+  return encodeV2Request(putV2(id, path, value))
 }
 
-/** A ReadIndex context: the id, big-endian. */
-export function idBytes(id: Id64): Uint8Array {
+/** Encodes a request ID as 8 big-endian bytes, for use as a ReadIndex context. */
+export function encodeRequestId(id: Id64): Uint8Array {
   const view = new DataView(new ArrayBuffer(8))
-  view.setBigUint64(0, bigintOf(id))
+  view.setBigUint64(0, idToBigint(id))
   return new Uint8Array(view.buffer)
 }
 
-export function idOfBytes(bytes: Uint8Array): Id64 {
+export function decodeRequestId(bytes: Uint8Array): Id64 {
   if (bytes.length !== 8) return ID_NONE
   return id64(new DataView(bytes.buffer, bytes.byteOffset, 8).getBigUint64(0))
 }
 
-/** The request id of a proposal's bytes; ID_NONE when it has none. */
-export function requestIdOf(data: Uint8Array | null, type: Entry['type'] = 'EntryNormal'): Id64 {
+/** Extracts the request ID from an entry's data. Returns ID_NONE if it has none. */
+export function extractRequestId(data: Uint8Array | null, type: Entry['type'] = 'EntryNormal'): Id64 {
   if (type !== 'EntryNormal') {
-    const change = decodeConfChange(data ?? NO_BYTES)
+    const change = decodeConfChange(data ?? EMPTY_BYTES)
     return change.ok ? change.value.id : ID_NONE
   }
-  const payload = decodePayload(data)
+  const payload = decodeEntryPayload(data)
   if (!payload.ok || payload.value.kind === 'empty') return ID_NONE
   return payload.value.kind === 'v3' ? payload.value.request.header.id : payload.value.request.id
 }
 
-/** An entry in the words of the trace. `nameOf` names a member by its id where that is known. */
-export function entryFacts(entry: Entry, nameOf: (id: Id64) => string): EntryFacts {
+/** Summarizes a log entry for the trace: its kind, key, value and subject. `nameOf` resolves a member ID to a name. */
+export function summarizeEntry(entry: Entry, nameOf: (id: Id64) => string): EntrySummary {
   const { index, term } = entry
   const bytes = entrySize(entry)
-  const facts = (
+  const summary = (
     kind: EntryKind,
     fields: { key?: string; value?: string; subject?: string } = {},
-  ): EntryFacts => ({
+  ): EntrySummary => ({
     index,
     term,
     kind,
@@ -52,23 +52,23 @@ export function entryFacts(entry: Entry, nameOf: (id: Id64) => string): EntryFac
     subject: fields.subject ?? '',
     bytes,
   })
-  if (entry.type !== 'EntryNormal') return facts('conf-change', changedMember(entry, nameOf))
-  const payload = decodePayload(entry.data)
-  if (!payload.ok) return facts('other')
-  const kind = kindOf(payload.value)
-  if (payload.value.kind === 'empty') return facts(kind)
+  if (entry.type !== 'EntryNormal') return summary('conf-change', describeMemberChange(entry, nameOf))
+  const payload = decodeEntryPayload(entry.data)
+  if (!payload.ok) return summary('other')
+  const kind = classifyPayload(payload.value)
+  if (payload.value.kind === 'empty') return summary(kind)
   if (payload.value.kind === 'v2') {
     const { path, val } = payload.value.request
-    if (kind === 'version') return facts(kind, { subject: val })
-    return facts(
+    if (kind === 'version') return summary(kind, { subject: val })
+    return summary(
       kind,
-      kind === 'attributes' ? { subject: nameOf(memberOfPath(path)) } : { key: path, value: val },
+      kind === 'attributes' ? { subject: nameOf(memberIdFromV2Path(path)) } : { key: path, value: val },
     )
   }
   const { request } = payload.value
   if (request.clusterMemberAttrSet !== undefined)
-    return facts(kind, { subject: nameOf(request.clusterMemberAttrSet.memberId) })
-  return facts(kind, requestFields(request, nameOf))
+    return summary(kind, { subject: nameOf(request.clusterMemberAttrSet.memberId) })
+  return summary(kind, requestFields(request, nameOf))
 }
 
 function requestFields(
@@ -76,42 +76,45 @@ function requestFields(
   nameOf: (id: Id64) => string,
 ): { key?: string; value?: string; subject?: string } {
   const { put, deleteRange, txn, compaction, leaseGrant, leaseRevoke, alarm, auth } = request
-  if (put !== undefined) return { key: textOf(put.key), value: textOf(put.value) }
-  if (deleteRange !== undefined) return { key: textOf(deleteRange.key) }
-  if (txn !== undefined) return { value: [...new Set(keysOf(txn))].join(', ') }
+  if (put !== undefined) return { key: decodeUtf8(put.key), value: decodeUtf8(put.value) }
+  if (deleteRange !== undefined) return { key: decodeUtf8(deleteRange.key) }
+  if (txn !== undefined) return { value: [...new Set(writtenKeys(txn))].join(', ') }
   if (compaction !== undefined) return { value: String(compaction.revision) }
   if (request.clusterVersionSet !== undefined) return { subject: request.clusterVersionSet.ver }
-  if (leaseGrant !== undefined) return { subject: hexOf(leaseGrant.id), value: String(leaseGrant.ttl) }
-  if (leaseRevoke !== undefined) return { subject: hexOf(leaseRevoke.id) }
-  if (auth !== undefined) return { value: authText(auth) }
+  if (leaseGrant !== undefined) return { subject: idToHex(leaseGrant.id), value: String(leaseGrant.ttl) }
+  if (leaseRevoke !== undefined) return { subject: idToHex(leaseRevoke.id) }
+  if (auth !== undefined) return { value: describeAuthRequest(auth) }
   if (alarm === undefined) return {}
   return alarm.action === 'GET'
     ? { value: 'list' }
-    : { subject: alarmOf(alarm, nameOf), value: ALARMS[alarm.action] }
+    : { subject: alarmMemberName(alarm, nameOf), value: ALARMS[alarm.action] }
 }
 
-/** Whose alarm it is; '' when it does not say so. */
-export function alarmOf({ memberId }: { readonly memberId: Id64 }, nameOf: (id: Id64) => string): string {
+/** Returns the name of the member that an alarm is about, or '' if it names none. */
+export function alarmMemberName(
+  { memberId }: { readonly memberId: Id64 },
+  nameOf: (id: Id64) => string,
+): string {
   return memberId === ID_NONE ? '' : nameOf(memberId)
 }
 
-/** `user add alice`: nearly what etcdctl was told. */
-function authText({ call, name, role }: AuthRequest): string {
+/** Describes an auth request roughly as its etcdctl command, such as `user add alice`. */
+function describeAuthRequest({ call, name, role }: AuthRequest): string {
   const words = call.replace(/^auth_(?=user|role)/, '').replaceAll('_', ' ')
   return `${words} ${name} ${role}`.trimEnd()
 }
 
 const ALARMS = { ACTIVATE: 'raised', DEACTIVATE: 'ended' } as const
 
-/** The keys that a transaction may write, whichever way its comparison goes. */
-function keysOf({ success, failure }: TxnRequest): readonly string[] {
+/** Returns the keys that a transaction may write in either branch. */
+function writtenKeys({ success, failure }: TxnRequest): readonly string[] {
   return [...success, ...failure].flatMap((op) => {
-    if (op.kind === 'put' || op.kind === 'deleteRange') return [textOf(op.request.key)]
-    return op.kind === 'txn' ? keysOf(op.request) : []
+    if (op.kind === 'put' || op.kind === 'deleteRange') return [decodeUtf8(op.request.key)]
+    return op.kind === 'txn' ? writtenKeys(op.request) : []
   })
 }
 
-export function kindOf(payload: EntryPayload): EntryKind {
+export function classifyPayload(payload: EntryPayload): EntryKind {
   switch (payload.kind) {
     case 'empty':
       return 'no-op'
@@ -122,11 +125,11 @@ export function kindOf(payload: EntryPayload): EntryKind {
           ? 'version'
           : 'other'
     case 'v3':
-      return kindOfRequest(payload.request)
+      return classifyRequest(payload.request)
   }
 }
 
-function kindOfRequest({
+function classifyRequest({
   clusterVersionSet,
   clusterMemberAttrSet,
   put,
@@ -150,17 +153,17 @@ function kindOfRequest({
   return alarm !== undefined ? 'alarm' : 'other'
 }
 
-/** Of `/0/members/<hex id>/attributes`. */
-export function memberOfPath(path: string): Id64 {
+/** Parses the member ID from a v2 path of the form `/0/members/<hex id>/attributes`. */
+export function memberIdFromV2Path(path: string): Id64 {
   return parseId64(path.split('/')[3] ?? '') ?? ID_NONE
 }
 
-/** Several at once: `n4 n5 −n1`, empty for the end of a joint configuration. */
-function changedMembers(
+/** Describes a ConfChangeV2 as a list such as `n4 n5 −n1`. The list is empty for leaving a joint configuration. */
+function describeJointChange(
   { data }: Entry,
   nameOf: (id: Id64) => string,
 ): { readonly subject: string; readonly value: string } {
-  const change = decodeConfChangeV2(data ?? NO_BYTES)
+  const change = decodeConfChangeV2(data ?? EMPTY_BYTES)
   const words = change.ok
     ? change.value.changes.map(
         ({ type, nodeId }) => `${type === 'ConfChangeRemoveNode' ? '−' : ''}${nameOf(nodeId)}`,
@@ -169,21 +172,24 @@ function changedMembers(
   return { subject: words.join(' '), value: words.length === 0 ? 'joint-left' : 'joint' }
 }
 
-/** `value` says what is changed; a member of the boot carries its name and no word. */
-function changedMember(
+/**
+ * Describes a conf change: `subject` is the member and `value` the kind of change, which is empty for a bootstrap
+ * entry.
+ */
+function describeMemberChange(
   entry: Entry,
   nameOf: (id: Id64) => string,
 ): { readonly subject: string; readonly value: string } {
-  if (entry.type === 'EntryConfChangeV2') return changedMembers(entry, nameOf)
+  if (entry.type === 'EntryConfChangeV2') return describeJointChange(entry, nameOf)
   const change = entry.data === null ? null : decodeConfChange(entry.data)
   if (change === null || !change.ok) return { subject: '', value: '' }
   const member = change.value.context === null ? null : decodeMember(change.value.context)
   if (member?.ok === true && member.value.name !== '') return { subject: member.value.name, value: '' }
-  return { subject: nameOf(change.value.nodeId), value: kindOfChange(change.value) }
+  return { subject: nameOf(change.value.nodeId), value: classifyMemberChange(change.value) }
 }
 
-/** It changes nothing. */
-export function asksForAlarms({ type, data }: Entry): boolean {
-  const payload = decodePayload(type === 'EntryNormal' ? data : null)
+/** Checks whether an entry is a read-only request to list alarms. */
+export function isAlarmListEntry({ type, data }: Entry): boolean {
+  const payload = decodeEntryPayload(type === 'EntryNormal' ? data : null)
   return payload.ok && payload.value.kind === 'v3' && payload.value.request.alarm?.action === 'GET'
 }

@@ -1,21 +1,21 @@
 import type { Id64 } from '../../base/id64.ts'
 
 /**
- * Which peers a process takes for active, as rafthttp's peerStatus: only its log reads it.
- * DIFF(etcd): a connection counts as established with the first message that comes, there being no streams here.
+ * Tracks which peers are active, like rafthttp's `peerStatus`. It is used only for logging.
+ * DIFF(etcd): there are no streams here, so a connection counts as established when the first message arrives.
  */
 export class PeerStatus {
   private active: ReadonlySet<Id64> = new Set()
 
-  /** A message came from it; true when it was not active before. */
-  heard(peer: Id64): boolean {
+  /** Records a message from a peer. Returns true if the peer was inactive before. */
+  activate(peer: Id64): boolean {
     if (this.active.has(peer)) return false
     this.active = new Set(this.active).add(peer)
     return true
   }
 
-  /** A message did not reach it; true when it was active before. */
-  lost(peer: Id64): boolean {
+  /** Records a failed send to a peer. Returns true if the peer was active before. */
+  deactivate(peer: Id64): boolean {
     if (!this.active.has(peer)) return false
     this.active = new Set([...this.active].filter((other) => other !== peer))
     return true

@@ -2,28 +2,28 @@ import type { Id64 } from '../../base/id64.ts'
 import type { ConfChange } from '../../model/pb/raftpb.ts'
 import type { MemberRequest } from '../../model/input/client-request.ts'
 
-/** A proposal whose outcome somebody here waits for, by its request id. */
+/** A proposal whose result this member is waiting for, tracked by request ID. */
 export type PendingProposal =
-  /** `member`: the change of the members that it is, null for a write. */
+  /** A client's request. `member` is the membership change it asks for, or null for any other write. */
   | {
       readonly kind: 'client'
       readonly request: number
       readonly member: MemberRequest | null
       readonly via: Id64 | null
     }
-  /** The alarm of a full backend: a request is refused once it stands. */
+  /** A NOSPACE alarm. The client request that triggered it fails once the alarm is applied. */
   | { readonly kind: 'no-space'; readonly request: number }
-  /** A compaction that nobody asked for. */
+  /** A compaction proposed by the auto-compactor. */
   | { readonly kind: 'auto-compaction' }
-  /** A lease that has run out. */
+  /** The revocation of an expired lease. */
   | { readonly kind: 'expiry' }
-  /** The alarm that members have different keys. */
+  /** A CORRUPT alarm, raised when members' KV hashes differ. */
   | { readonly kind: 'corrupt' }
   | { readonly kind: 'publish' }
   | { readonly kind: 'version' }
 
-/** A proposal that waits for a leader to be known. */
-export interface WaitingProposal {
+/** A proposal's request ID and data. It is queued in this form until a leader is known. */
+export interface Proposal {
   readonly id: Id64
   readonly data: Uint8Array | ConfChange
 }

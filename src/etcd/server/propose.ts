@@ -1,54 +1,55 @@
 import { ID_NONE } from '../../base/id64.ts'
 import type { RaftEvent } from '../raft/raft-event.ts'
-import type { PendingProposal, WaitingProposal } from './proposals.ts'
-import { failure, type ServerHost } from './server-host.ts'
+import type { PendingProposal, Proposal } from './proposals.ts'
+import { errorResponse, type ServerHost } from './server-host.ts'
 import type { ServerState } from './server-state.ts'
 
-/** Proposes for somebody who waits. */
-export function submit(
+/** Registers a proposal as pending and proposes it to raft. */
+export function submitProposal(
   server: ServerState,
-  proposal: WaitingProposal,
+  proposal: Proposal,
   pending: PendingProposal,
   host: ServerHost,
 ): void {
   server.pending.set(proposal.id, pending)
-  propose(server, proposal, host)
+  proposeOrQueue(server, proposal, host)
 }
 
-/** Hands a proposal to raft, or keeps it while no leader is known, as etcd's node does. */
-export function propose(server: ServerState, proposal: WaitingProposal, host: ServerHost): void {
+/** Passes a pending proposal to raft, or queues it while no leader is known, as etcd's node does. */
+export function proposeOrQueue(server: ServerState, proposal: Proposal, host: ServerHost): void {
   const { node, pending: all } = server
   const pending = all.get(proposal.id)
   if (pending === undefined) return
   const request = pending.kind === 'client' || pending.kind === 'no-space' ? pending.request : 0
   if (server.nodeLead === ID_NONE) {
-    server.waiting = [...server.waiting, proposal]
+    server.queuedProposals = [...server.queuedProposals, proposal]
     if (request > 0) host.event({ kind: 'proposed', request, outcome: 'waiting', index: 0 })
     return
   }
   const { data } = proposal
-  const refused = data instanceof Uint8Array ? node.propose(data) : node.proposeConfChange(data)
+  const error = data instanceof Uint8Array ? node.propose(data) : node.proposeConfChange(data)
   const events = node.drainEvents()
-  if (request > 0 && refused === null) {
-    const own = server.nodeLead === server.options.id
-    const index = own ? appendedFirst(events) : 0
-    host.event({ kind: 'proposed', request, outcome: own ? 'appended' : 'forwarded', index })
+  if (request > 0 && error === null) {
+    const isLeader = server.nodeLead === server.options.id
+    const index = isLeader ? firstAppendedIndex(events) : 0
+    host.event({ kind: 'proposed', request, outcome: isLeader ? 'appended' : 'forwarded', index })
   }
   if (events.length > 0) host.raft(events)
-  if (refused === null) return
+  if (error === null) return
   all.delete(proposal.id)
-  if (request > 0) host.answer(request, failure('rpc error: code = Unknown desc = raft proposal dropped'))
+  if (request > 0)
+    host.respond(request, errorResponse('rpc error: code = Unknown desc = raft proposal dropped'))
 }
 
-/** A leader is known: what waited for one is proposed. */
-export function proposeWaiting(server: ServerState, host: ServerHost): void {
-  const { waiting } = server
-  server.waiting = []
-  for (const proposal of waiting) propose(server, proposal, host)
+/** Proposes everything that was queued while no leader was known. */
+export function flushQueuedProposals(server: ServerState, host: ServerHost): void {
+  const { queuedProposals } = server
+  server.queuedProposals = []
+  for (const proposal of queuedProposals) proposeOrQueue(server, proposal, host)
 }
 
-/** Index at which a leader appended for itself; 0 when it did not. */
-function appendedFirst(events: readonly RaftEvent[]): number {
+/** Returns the first index that this node appended as leader in these events, or 0 if it appended nothing. */
+function firstAppendedIndex(events: readonly RaftEvent[]): number {
   for (const event of events) if (event.kind === 'appended' && event.own) return event.first
   return 0
 }

@@ -3,77 +3,84 @@ import type { Entry } from '../../model/pb/raftpb.ts'
 import type { Ready } from '../raft/raw-node.ts'
 import { applyEntry } from './apply.ts'
 import { endDefrag } from './storage/defrag.ts'
-import { believe, tellRaftEvents } from './leadership.ts'
-import { noSpace } from './storage/no-space.ts'
-import { watchHeartbeats } from './late-heartbeats.ts'
-import { idOfBytes } from './payload.ts'
+import { updateLeaderAndCommit, flushRaftEvents } from './leadership.ts'
+import { diskFullError } from './storage/no-space.ts'
+import { detectLateHeartbeats } from './late-heartbeats.ts'
+import { decodeRequestId } from './payload.ts'
 import { processMessages } from './process-messages.ts'
-import { answerReads, readConfirmed } from './rpc/read-index.ts'
-import { retryLeases } from './rpc/relay.ts'
-import { stillLeads } from './rpc/still-leads.ts'
-import { persisted, ruleOff } from './rules-off.ts'
+import { serveConfirmedReads, handleReadState } from './rpc/read-index.ts'
+import { retryLeaseRequests } from './rpc/forward-to-leader.ts'
+import { isActiveLeasePrimary } from './rpc/active-primary.ts'
+import { hardStateToPersist, isRuleDisabled } from './rules-off.ts'
 import type { ServerHost } from './server-host.ts'
 import type { ServerState } from './server-state.ts'
-import { maybeTakeSnapshot, restoreSnapshot, saveSnapshot, sendSnapshots } from './storage/snapshots.ts'
+import {
+  maybeTakeSnapshot,
+  applyReceivedSnapshot,
+  saveReceivedSnapshot,
+  sendSnapshots,
+} from './storage/snapshots.ts'
 
 const SAVE_FAILED = 'failed to save Raft hard state and entries'
 
 /**
- * What raft wants done is taken as a Ready, written, sent and applied, one after the other (etcdserver's raft.go), until an fsync
- * must be waited for or nothing is left to do.
+ * Runs the Ready loop (etcdserver's raft.go): takes each Ready and writes, sends and applies it, until it has to wait
+ * for an fsync or runs out of work.
  */
-export function runLoop(server: ServerState, host: ServerHost): void {
-  tellRaftEvents(server, host)
-  while (server.saving === null && !server.dead) {
-    // DIFF(etcd): Go's select takes either when both are there. A tick goes first here, so that a busy disk never silences raft.
-    if (server.tickWaits) {
-      server.tickWaits = false
-      // What it was asked about leases while it was late can be answered now.
-      if (server.api.lessor.isPrimary && !stillLeads(server, host.now)) retryLeases(server, host)
-      server.tickedAt = host.now
+export function runReadyLoop(server: ServerState, host: ServerHost): void {
+  flushRaftEvents(server, host)
+  while (server.syncingReady === null && !server.exited) {
+    // DIFF(etcd): Go's select picks at random between a tick and a Ready. Here the tick goes first, so that a busy disk
+    // never starves raft's timers.
+    if (server.tickPending) {
+      server.tickPending = false
+      // Retry the lease requests that were deferred while the tick was overdue.
+      if (server.api.lessor.isPrimary && !isActiveLeasePrimary(server, host.now))
+        retryLeaseRequests(server, host)
+      server.lastTickAt = host.now
       server.node.tick()
-    } else if (server.node.hasReady()) begin(server, server.node.ready(), host)
+    } else if (server.node.hasReady()) beginReady(server, server.node.ready(), host)
     else break
-    tellRaftEvents(server, host)
+    flushRaftEvents(server, host)
   }
 }
 
-/** The fsync under way has ended: its Ready is dealt with to the end. */
-export function endSync(server: ServerState, host: ServerHost): void {
-  const ready = defined(server.saving, 'an fsync was under way')
-  server.saving = null
+/** Completes the WAL fsync in progress and finishes handling its Ready. */
+export function completeWalSync(server: ServerState, host: ServerHost): void {
+  const ready = defined(server.syncingReady, 'an fsync is in progress')
+  server.syncingReady = null
   server.wal.sync()
-  host.event({ kind: 'synced', durable: ready.entries.at(-1)?.index ?? server.durable })
-  finish(server, ready, host)
+  host.event({ kind: 'synced', durable: ready.entries.at(-1)?.index ?? server.durableIndex })
+  finishReady(server, ready, host)
 }
 
-/** Committed entries are applied, unless the backend is locked. */
-export function applyHeld(server: ServerState, host: ServerHost): void {
+/** Applies the queued committed entries, unless defragmentation has locked the backend. */
+export function applyCommittedEntries(server: ServerState, host: ServerHost): void {
   if (server.api.defrag !== null) return
-  const { held } = server
-  server.held = []
-  for (const entry of held) {
-    // It may have been applied before it was saved.
+  const { unappliedEntries } = server
+  server.unappliedEntries = []
+  for (const entry of unappliedEntries) {
+    // The entry may already have been applied before it was saved.
     if (entry.index > server.applied) applyEntry(server, entry, host)
-    if (server.dead) return
+    if (server.exited) return
   }
-  if (held.length > 0) maybeTakeSnapshot(server, host)
-  answerReads(server, host)
+  if (unappliedEntries.length > 0) maybeTakeSnapshot(server, host)
+  serveConfirmedReads(server, host)
 }
 
-/** Up to the fsync: a leader's messages leave, then everything is written. */
-function begin(server: ServerState, ready: Ready, host: ServerHost): void {
+/** Handles a Ready up to the fsync: a leader sends its messages, and then the state is written to the WAL. */
+function beginReady(server: ServerState, ready: Ready, host: ServerHost): void {
   const { wal, options } = server
-  believe(server, ready, host)
+  updateLeaderAndCommit(server, ready, host)
   for (const { requestCtx, index } of ready.readStates)
-    readConfirmed(server, idOfBytes(requestCtx), index, host)
-  // DIFF(etcd): entries are applied after the save, not beside it, so shouldWaitWALSync holds for every Ready.
-  if (sendsFirst(server)) send(server, ready, host)
+    handleReadState(server, decodeRequestId(requestCtx), index, host)
+  // DIFF(etcd): entries are applied after the save instead of concurrently, so shouldWaitWALSync holds for every Ready.
+  if (sendsBeforeSync(server)) send(server, ready, host)
   const { entries, hardState, snapshot } = ready
-  if (entries.length === 0 && hardState === null && snapshot === null) return finish(server, ready, host)
-  if (wal.lacksRoom) return server.die(noSpace(SAVE_FAILED, wal.tailPath()), host)
-  const recorded = snapshot === null ? 0 : saveSnapshot(server, snapshot)
-  const state = hardState === null ? null : persisted(options.config, hardState)
+  if (entries.length === 0 && hardState === null && snapshot === null) return finishReady(server, ready, host)
+  if (wal.isOutOfSpace) return server.exitFatally(diskFullError(SAVE_FAILED, wal.tailPath()), host)
+  const recorded = snapshot === null ? 0 : saveReceivedSnapshot(server, snapshot)
+  const state = hardState === null ? null : hardStateToPersist(options.config, hardState)
   const saved = wal.save(state, entries)
   const mustSync = ready.mustSync || saved.mustSync || snapshot !== null
   host.event({
@@ -86,18 +93,18 @@ function begin(server: ServerState, ready: Ready, host: ServerHost): void {
     hardState: hardState !== null,
   })
   if (saved.cut) host.event({ kind: 'wal-cut', path: wal.tailPath() })
-  if (!mustSync) return finish(server, ready, host)
-  server.saving = ready
+  if (!mustSync) return finishReady(server, ready, host)
+  server.syncingReady = ready
   host.beginSync()
   if (options.etcd.has('applies-before-save')) applyUnsaved(server, entries, host)
 }
 
-/** What the only voter proposes is committed at once; a release that has this bug does not wait until its own disk has it. */
+/** Reproduces an etcd bug: the only voter applies its entries as soon as it proposes them, before they are on disk. */
 function applyUnsaved(server: ServerState, entries: readonly Entry[], host: ServerHost): void {
   if (!server.isLeader || server.membership.voters.length > 1 || server.api.defrag !== null) return
   for (const entry of entries) {
     if (
-      server.dead ||
+      server.exited ||
       entry.type !== 'EntryNormal' ||
       entry.data === null ||
       entry.index !== server.applied + 1
@@ -107,29 +114,32 @@ function applyUnsaved(server: ServerState, entries: readonly Entry[], host: Serv
   }
 }
 
-/** Behind the fsync: what is durable is raft's to read, what is committed is applied, a follower's messages leave. */
-function finish(server: ServerState, ready: Ready, host: ServerHost): void {
+/**
+ * Handles a Ready after the fsync: updates raft's storage, applies the committed entries and sends a follower's
+ * messages.
+ */
+function finishReady(server: ServerState, ready: Ready, host: ServerHost): void {
   const { storage } = server.node
   const { hardState, snapshot, entries, committedEntries } = ready
   if (hardState !== null) storage.setHardState(hardState)
   if (snapshot !== null) {
     endDefrag(server, host)
-    applyHeld(server, host)
-    restoreSnapshot(server, snapshot, host)
+    applyCommittedEntries(server, host)
+    applyReceivedSnapshot(server, snapshot, host)
   }
-  if (server.dead) return
+  if (server.exited) return
   storage.append(entries)
-  server.held = [...server.held, ...committedEntries]
-  applyHeld(server, host)
-  if (!sendsFirst(server)) send(server, ready, host)
+  server.unappliedEntries = [...server.unappliedEntries, ...committedEntries]
+  applyCommittedEntries(server, host)
+  if (!sendsBeforeSync(server)) send(server, ready, host)
   server.node.advance(ready)
   sendSnapshots(server, host)
-  tellRaftEvents(server, host)
+  flushRaftEvents(server, host)
 }
 
-/** A leader need not wait for its own disk: a majority of others does. */
-function sendsFirst({ isLeader, options }: ServerState): boolean {
-  return isLeader || ruleOff(options.config, 'fsync-before-answer')
+/** Checks whether messages may be sent before the fsync. A leader can replicate in parallel with its own disk write. */
+function sendsBeforeSync({ isLeader, options }: ServerState): boolean {
+  return isLeader || isRuleDisabled(options.config, 'fsync-before-answer')
 }
 
 function send(server: ServerState, ready: Ready, host: ServerHost): void {
@@ -140,5 +150,5 @@ function send(server: ServerState, ready: Ready, host: ServerHost): void {
   }
   if (others.length === 0) return
   host.send(others)
-  watchHeartbeats(server, others, host)
+  detectLateHeartbeats(server, others, host)
 }

@@ -1,17 +1,20 @@
-import { bigintOf, id64, type Id64 } from '../../base/id64.ts'
+import { idToBigint, id64, type Id64 } from '../../base/id64.ts'
 
 /**
- * Ids of requests, as etcd's `pkg/idutil`: the member id's low 16 bits, 40 bits of the start's Unix milliseconds, and a
- * counter in the low 8 bits that runs over into them.
+ * Generates request IDs like etcd's `pkg/idutil`: the low 16 bits of the member ID, 40 bits of the start time in Unix
+ * milliseconds, and an 8-bit counter that overflows into the timestamp.
  */
-export class RequestIds {
+export class RequestIdGenerator {
   private constructor(
     private readonly prefix: bigint,
     private suffix: bigint,
   ) {}
 
-  static startingAt(member: Id64, wallMillis: number): RequestIds {
-    return new RequestIds((bigintOf(member) & 0xffffn) << 48n, (BigInt(wallMillis) & 0xff_ffff_ffffn) << 8n)
+  static startingAt(member: Id64, wallMillis: number): RequestIdGenerator {
+    return new RequestIdGenerator(
+      (idToBigint(member) & 0xffffn) << 48n,
+      (BigInt(wallMillis) & 0xff_ffff_ffffn) << 8n,
+    )
   }
 
   next(): Id64 {
@@ -19,11 +22,11 @@ export class RequestIds {
     return id64(this.prefix | (this.suffix & 0xffff_ffff_ffffn))
   }
 
-  clone(): RequestIds {
-    return new RequestIds(this.prefix, this.suffix)
+  clone(): RequestIdGenerator {
+    return new RequestIdGenerator(this.prefix, this.suffix)
   }
 
-  /** The last one. */
+  /** The most recently generated ID. */
   get state(): Id64 {
     return id64(this.prefix | this.suffix)
   }

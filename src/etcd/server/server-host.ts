@@ -4,16 +4,16 @@ import type { ConfState, Message } from '../../model/pb/raftpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Release } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { DiskFacts } from '../../model/events/disks.ts'
-import type { KeySpaceFacts } from '../../model/events/key-space.ts'
-import type { TraceKind, TraceOf, TraceStamp } from '../../model/events/trace.ts'
+import type { DiskEvent } from '../../model/events/disks.ts'
+import type { KeySpaceEvent } from '../../model/events/key-space.ts'
+import type { TraceKind, TraceEventOf, TraceEventHeader } from '../../model/events/trace.ts'
 import type { FileContent } from '../disk/disk.ts'
 import type { KvHash } from '../mvcc/kv-hash.ts'
 import type { ServerLogLine } from './server-log-line.ts'
 import type { RaftEvent } from '../raft/raft-event.ts'
 import type { MemberChange } from './membership/membership.ts'
 
-/** Why a server wants to be woken. At most one of each kind is pending. */
+/** The timers that a server can set on its host. At most one of each kind is pending. */
 export type ServerTimer =
   | 'publish'
   | 'early-request'
@@ -36,63 +36,66 @@ export type ServerTimer =
   | 'corruption-check'
   | 'corruption-check-late'
 
-/** The keys of a peer up to a revision that it has. */
+/** A peer's KV hash at a requested revision. */
 export interface PeerHash extends KvHash {
   readonly id: Id64
-  /** How far the peer has come itself. */
+  /** The peer's own current revision. */
   readonly newestRevision: number
 }
 
-/** What a member hears when it asks every peer for its version, and how long that takes. Its own counts, too. */
+/**
+ * The result of asking all members for their versions: the oldest and newest release, including this member's, and the
+ * time it took.
+ */
 export interface PeerReleases {
   readonly micros: SimMicros
   readonly oldest: Release
   readonly newest: Release
 }
 
-/** A client's request as it reaches a member. `request` numbers the client requests of the whole run, from 1. */
+/** A client request as a member receives it. `request` is its number within the whole simulation run, starting at 1. */
 export interface ServerRequest {
   readonly request: number
   readonly what: ClientRequest
-  /** The member that passed it on, and in whose name it is answered; null when the client asked this one. */
+  /** The member that forwarded the request and in whose name it is answered, or null if the client sent it directly. */
   readonly via: Id64 | null
-  /** Who asks, to those who handed it out; null: he does not say. */
+  /** The caller's auth token, or null for an anonymous request. */
   readonly token: string | null
 }
 
-/** `last` false: more answers of the same request follow. */
-export type ServerAnswer =
+/** A server's response to a client request. `last` is false if more responses to that request follow. */
+export type ServerResponse =
   | {
       readonly status: 'ok'
       readonly response: ApiResponse
-      /** Of the key space that answered. */
+      /** The revision of the responding member's key space. */
       readonly revision: number
       readonly last: boolean
     }
   | { readonly status: 'error'; readonly error: string; readonly last: true }
 
-export function failure(error: string): ServerAnswer {
+export function errorResponse(error: string): ServerResponse {
   return { status: 'error', error, last: true }
 }
 
-export function success(
+export function okResponse(
   { kv }: { readonly kv: { readonly rev: number } },
   response: ApiResponse,
   last = true,
-): ServerAnswer {
+): ServerResponse {
   return { status: 'ok', response, revision: kv.rev, last }
 }
 
-/** A trace event as a server tells it: whose it is, and the names of `Others`, are the host's to add. */
+/** A trace event as a server emits it. The host adds the timestamp, the member and the fields in `Others`. */
 type Unstamped<K extends TraceKind, Others extends string = never> = K extends TraceKind
-  ? Omit<TraceOf<K>, keyof TraceStamp | 'member' | Others>
+  ? Omit<TraceEventOf<K>, keyof TraceEventHeader | 'member' | Others>
   : never
 
-/** Trace events that begin in the server, not in raft. */
+/** Trace events that originate in the server rather than in raft. */
 export type ServerEvent =
   | Unstamped<
       Exclude<
-        (DiskFacts | KeySpaceFacts)['kind'],
+        (DiskEvent | KeySpaceEvent)['kind'],
         'snapshot-sent' | 'snapshot-received' | 'compacted' | 'alarm'
       >
     >
@@ -107,46 +110,60 @@ export type ServerEvent =
     })
   | AppliedEvent
 
-/** What an applied entry did at every member alike: each of them tells it, with the entry, and the host passes on one. */
+/**
+ * An effect of applying an entry that is identical on all members. Each emits it with the entry's index and term, and
+ * the host keeps only one.
+ */
 export type AppliedEvent = { readonly index: number; readonly term: number } & (
   | Unstamped<'compacted', 'auto'>
   | (Unstamped<'alarm', 'subject'> & { readonly subject: Id64 })
 )
 
-/** What surrounds a server: handed to every call, never kept. */
+/**
+ * A server's interface to the simulation: clock, timers, network, fsync and logging. It is passed to every call and
+ * never stored.
+ */
 export interface ServerHost {
   readonly now: SimMicros
-  /** What just happened in raft, in order. */
+  /** Reports raft's events, in order. */
   raft(events: readonly RaftEvent[]): void
   event(event: ServerEvent): void
-  /** A line of the server's own log. */
+  /** Writes a line to the server's log. */
   log(line: ServerLogLine): void
   send(messages: readonly Message[]): void
-  /** A MsgSnap, and the backend that goes with it; the host reports what becomes of it by `snapshotReported`. */
+  /** Sends a MsgSnap together with the db file. The host later reports the outcome through `reportSnapshot`. */
   sendSnapshot(message: Message, db: FileContent): void
-  /** The process ends here, with this line: nothing more is asked of it. */
-  die(text: string): void
-  /** How long an fsync takes now. */
+  /** Terminates the process with a fatal error message. The host makes no further calls to it. */
+  exitFatally(text: string): void
+  /** The current duration of an fsync, in simulated microseconds. */
   readonly fsyncMicros: SimMicros
-  /** An fsync begins now; the host calls `syncDone` when it has ended. */
+  /** Starts an fsync. The host calls `handleFsyncDone` when it completes. */
   beginSync(): void
-  answer(request: number, answer: ServerAnswer): void
-  wake(at: SimMicros, timer: ServerTimer): void
-  unwake(timer: ServerTimer): void
-  /** null when one of them cannot be asked. */
-  askPeers(): PeerReleases | null
-  /** What the peers that can be asked have up to a revision; those that do not have it, or no longer, are left out. */
+  respond(request: number, respond: ServerResponse): void
+  setTimer(at: SimMicros, timer: ServerTimer): void
+  clearTimer(timer: ServerTimer): void
+  /** Asks all peers for their versions. Returns null if any of them is unreachable. */
+  queryPeerVersions(): PeerReleases | null
+  /**
+   * Returns the reachable peers' KV hashes at a revision, omitting peers that have not reached it or have compacted it.
+   */
   peerHashes(revision: number): readonly PeerHash[]
-  /** What a peer puts before its answers now; null when it has no process. */
+  /** Returns the response header that a peer would use now, or null if it is not running. */
   peerHeader(id: Id64): ResponseHeader | null
-  /** Since when a peer is reached both ways; null while it is not. */
+  /** Returns the time since which a peer has been reachable in both directions, or null if it is not. */
   connectedSince(id: Id64): SimMicros | null
-  /** A member of this name may come, under this id. */
-  introduce(id: Id64, name: string): void
-  /** Hands a client's request on to another member, which answers in this one's place. False when it is not reached. */
-  relay(request: number, to: Id64): boolean
-  /** The request that `to` handed on here comes back to it: it tries whoever it takes for the leader then. */
-  handBack(request: number, to: Id64): void
-  /** A configuration took effect, through these changes of the members; none when it only entered or left a joint one. */
-  configured(index: number, changes: readonly MemberChange[], state: ConfState): void
+  /** Registers the name of a member that is about to be added with this ID. */
+  registerMember(id: Id64, name: string): void
+  /**
+   * Forwards a client request to another member, which responds on this one's behalf. Returns false if it is
+   * unreachable.
+   */
+  forward(request: number, to: Id64): boolean
+  /** Returns a forwarded request to its sender `to`, which retries with the member it then considers the leader. */
+  returnToForwarder(request: number, to: Id64): void
+  /**
+   * Reports that a configuration took effect. `changes` is empty if the cluster only entered or left a joint
+   * configuration.
+   */
+  onConfigApplied(index: number, changes: readonly MemberChange[], state: ConfState): void
 }

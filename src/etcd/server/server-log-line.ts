@@ -3,31 +3,31 @@ import type { LogValue } from '../../model/events/log-fields.ts'
 import type { ByRelease } from '../../model/releases/releases.ts'
 
 /**
- * A line of the server's own log in both of etcd's forms: a text with the package in front of it, as 3.4.23 prints it, and the message
- * and fields of the JSON that newer releases write. DIFF(etcd): what takes real time, like `took`, and `caller` are left out.
+ * A server log line in both of etcd's formats: package-prefixed plain text as in 3.4.23, and the JSON message and
+ * fields of newer releases. DIFF(etcd): `caller` and wall-clock fields such as `took` are omitted.
  */
 export interface ServerLogLine {
   readonly level: Exclude<LogLevel, 'DEBUG'>
-  /** Of the JSON form, where it is another. */
+  /** The level in the JSON format, if it differs from `level`. */
   readonly jsonLevel?: Exclude<LogLevel, 'DEBUG'>
   readonly plain: string
-  /** null: that release says nothing here. */
+  /** The JSON message, optionally by release. Null means that the release does not log this line. */
   readonly msg: string | null | ByRelease<string | null>
-  readonly fields: readonly (readonly [name: string, value: LogValue | typeof OWN_ID])[]
+  readonly fields: readonly (readonly [name: string, value: LogValue | typeof LOCAL_MEMBER_ID])[]
 }
 
-/** Stands for the id of the member whose line it is. */
-export const OWN_ID = null
+/** Placeholder field value for the ID of the member that logs the line. */
+export const LOCAL_MEMBER_ID = null
 
-/** Behind most messages: whose cluster, and who speaks. */
-export function inCluster(cluster: string): ServerLogLine['fields'] {
+/** Returns the `cluster-id` and `local-member-id` fields that most log lines carry. */
+export function clusterFields(cluster: string): ServerLogLine['fields'] {
   return [
     ['cluster-id', cluster],
-    ['local-member-id', OWN_ID],
+    ['local-member-id', LOCAL_MEMBER_ID],
   ]
 }
 
-export function info(
+export function infoLine(
   plain: string,
   msg: ServerLogLine['msg'],
   fields: ServerLogLine['fields'] = [],
@@ -35,7 +35,7 @@ export function info(
   return { level: 'INFO', plain, msg, fields }
 }
 
-export function warn(
+export function warnLine(
   plain: string,
   msg: ServerLogLine['msg'],
   fields: ServerLogLine['fields'] = [],
@@ -43,7 +43,7 @@ export function warn(
   return { level: 'WARN', plain, msg, fields }
 }
 
-/** What a process prints when it dies has one form in every release. */
-export function lastWords(text: string): ServerLogLine {
+/** Builds the last log line of a process that exits with a fatal error, which is the same in both formats. */
+export function fatalLine(text: string): ServerLogLine {
   return { level: 'ERROR', plain: text, msg: text, fields: [] }
 }

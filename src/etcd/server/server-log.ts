@@ -1,134 +1,146 @@
-import { hexOf, type Id64 } from '../../base/id64.ts'
+import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { Member } from '../../model/pb/membership.ts'
 import type { AlarmMember } from '../../model/pb/rpcpb.ts'
-import { goDuration } from '../../base/go-duration.ts'
+import { formatGoDuration } from '../../base/go-duration.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { MIN_CLUSTER_VERSION } from './membership/known-cluster.ts'
+import { MIN_CLUSTER_VERSION } from './membership/cluster-info.ts'
 import type { MemberChange } from './membership/membership.ts'
 import type { ServerHost } from './server-host.ts'
-import { inCluster, info, OWN_ID, type ServerLogLine, warn } from './server-log-line.ts'
+import { clusterFields, infoLine, LOCAL_MEMBER_ID, type ServerLogLine, warnLine } from './server-log-line.ts'
 
 export function logLines(host: ServerHost, lines: readonly ServerLogLine[]): void {
   for (const line of lines) host.log(line)
 }
 
-/** `commit`: as the log has it, null for a member that has none yet. */
-export function startingLine(id: Id64, cluster: Id64, commit: number | null): ServerLogLine {
-  const who = `member ${hexOf(id)} in cluster ${hexOf(cluster)}`
+/**
+ * Builds the "starting" or "restarting member" log line. `commit` is the WAL's commit index, or null on a first start.
+ */
+export function memberStartingLine(id: Id64, cluster: Id64, commit: number | null): ServerLogLine {
+  const who = `member ${idToHex(id)} in cluster ${idToHex(cluster)}`
   if (commit === null) {
     const fields: ServerLogLine['fields'] = [
-      ['local-member-id', OWN_ID],
-      ['cluster-id', hexOf(cluster)],
+      ['local-member-id', LOCAL_MEMBER_ID],
+      ['cluster-id', idToHex(cluster)],
     ]
-    return info(`etcdserver: starting ${who}`, 'starting local member', fields)
+    return infoLine(`etcdserver: starting ${who}`, 'starting local member', fields)
   }
-  return info(`etcdserver: restarting ${who} at commit index ${commit}`, 'restarting local member', [
-    ...inCluster(hexOf(cluster)),
+  return infoLine(`etcdserver: restarting ${who} at commit index ${commit}`, 'restarting local member', [
+    ...clusterFields(idToHex(cluster)),
     ['commit-index', commit],
   ])
 }
 
-/** `timeout`: after which it is tried again, as Go prints it. */
-export function publishedLine(
+/** Builds the log line for publishing the member's attributes. `timeout` is the retry timeout as a Go duration. */
+export function attributesPublishedLine(
   name: string,
   clientURLs: readonly string[],
   cluster: Id64,
   timeout: string,
 ): ServerLogLine {
   const attributes = `{Name:${name} ClientURLs:[${clientURLs.join(' ')}]}`
-  return info(
-    `etcdserver: published ${attributes} to cluster ${hexOf(cluster)}`,
+  return infoLine(
+    `etcdserver: published ${attributes} to cluster ${idToHex(cluster)}`,
     'published local member to cluster through raft',
     [
-      ['local-member-id', OWN_ID],
+      ['local-member-id', LOCAL_MEMBER_ID],
       ['local-member-attributes', attributes],
-      ['cluster-id', hexOf(cluster)],
+      ['cluster-id', idToHex(cluster)],
       ['publish-timeout', timeout],
     ],
   )
 }
 
-/** `version`: `3.4.0`; etcd prints major and minor. */
-export function firstVersionLine(version: string, cluster: Id64): ServerLogLine {
+/**
+ * Builds the log line for setting the initial cluster version. etcd prints only the major and minor parts of a version
+ * such as `3.4.0`.
+ */
+export function initialClusterVersionLine(version: string, cluster: Id64): ServerLogLine {
   const [major = '', minor = ''] = version.split('.')
-  return info(
+  return infoLine(
     `etcdserver/membership: set the initial cluster version to ${major}.${minor}`,
     'set initial cluster version',
-    [...inCluster(hexOf(cluster)), ['cluster-version', `${major}.${minor}`]],
+    [...clusterFields(idToHex(cluster)), ['cluster-version', `${major}.${minor}`]],
   )
 }
 
-/** `member`: after the change; before it for one that was removed. */
-export function changedLine(
+/** Builds the log line for a membership change. `member` is the state after the change, or before it for a removal. */
+export function memberChangedLine(
   { kind, id }: MemberChange,
   member: Member | undefined,
   cluster: Id64,
 ): ServerLogLine {
   const urls = member?.peerURLs ?? []
-  const [who, where] = [`member ${hexOf(id)}`, `cluster ${hexOf(cluster)}`]
+  const [who, where] = [`member ${idToHex(id)}`, `cluster ${idToHex(cluster)}`]
   const at = `[${urls.join(' ')}]`
   const about = (peer: string, addresses: string): ServerLogLine['fields'] => [
-    ...inCluster(hexOf(cluster)),
-    [`${peer}-id`, hexOf(id)],
+    ...clusterFields(idToHex(cluster)),
+    [`${peer}-id`, idToHex(id)],
     [addresses, urls],
     [`${peer}-is-learner`, member?.isLearner ?? false],
   ]
   switch (kind) {
     case 'added':
     case 'learner-added':
-      return info(
+      return infoLine(
         `etcdserver/membership: added ${who} ${at} to ${where}`,
         'added member',
         about('added-peer', 'added-peer-peer-urls'),
       )
     case 'removed':
-      return info(
+      return infoLine(
         `etcdserver/membership: removed ${who} from ${where}`,
         'removed member',
         about('removed-remote-peer', 'removed-remote-peer-urls'),
       )
     case 'updated':
-      return info(
+      return infoLine(
         `etcdserver/membership: updated ${who} ${at} in ${where}`,
         'updated member',
         about('updated-remote-peer', 'updated-remote-peer-urls'),
       )
     case 'promoted':
-      return info(`etcdserver/membership: promote ${who} in ${where}`, 'promote member', [
-        ...inCluster(hexOf(cluster)),
-        ['promoted-member-id', hexOf(id)],
+      return infoLine(`etcdserver/membership: promote ${who} in ${where}`, 'promote member', [
+        ...clusterFields(idToHex(cluster)),
+        ['promoted-member-id', idToHex(id)],
       ])
   }
 }
 
-/** What the strict check says before it refuses an addition. `error`: as the client gets it. */
-export function rejectedAddLine(reason: Rejection, member: Member, error: string): ServerLogLine {
+/**
+ * Builds the warning logged when the strict reconfiguration check rejects a member add. `error` is the message that the
+ * client gets.
+ */
+export function rejectedAddLine(reason: ReconfigRejection, member: Member, error: string): ServerLogLine {
   const { id, peerURLs, isLearner } = member
-  const words = `{ID:${hexOf(id)} RaftAttributes:{PeerURLs:[${peerURLs.join(' ')}] IsLearner:${String(isLearner)}} Attributes:{Name: ClientURLs:[]}}`
-  const [plain, why] = WHY_NOT_ADD[reason]
-  return warn(`etcdserver: ${plain}, rejecting member add ${words}`, `rejecting member add request; ${why}`, [
-    ['local-member-id', OWN_ID],
-    ['requested-member-add', words],
-    ['error', error],
-  ])
-}
-
-export function rejectedRemovalLine(reason: Rejection, id: Id64, error: string): ServerLogLine {
-  const [plain, why] = WHY_NOT_REMOVE[reason]
-  return warn(
-    `etcdserver: ${plain}, rejecting remove member ${hexOf(id)}`,
-    `rejecting member remove request; ${why}`,
+  const memberText = `{ID:${idToHex(id)} RaftAttributes:{PeerURLs:[${peerURLs.join(' ')}] IsLearner:${String(isLearner)}} Attributes:{Name: ClientURLs:[]}}`
+  const [plain, why] = ADD_REJECTION_TEXTS[reason]
+  return warnLine(
+    `etcdserver: ${plain}, rejecting member add ${memberText}`,
+    `rejecting member add request; ${why}`,
     [
-      ['local-member-id', OWN_ID],
-      ['requested-member-remove-id', hexOf(id)],
+      ['local-member-id', LOCAL_MEMBER_ID],
+      ['requested-member-add', memberText],
       ['error', error],
     ],
   )
 }
 
-export type Rejection = 'not-enough-started' | 'unhealthy'
+export function rejectedRemovalLine(reason: ReconfigRejection, id: Id64, error: string): ServerLogLine {
+  const [plain, why] = REMOVE_REJECTION_TEXTS[reason]
+  return warnLine(
+    `etcdserver: ${plain}, rejecting remove member ${idToHex(id)}`,
+    `rejecting member remove request; ${why}`,
+    [
+      ['local-member-id', LOCAL_MEMBER_ID],
+      ['requested-member-remove-id', idToHex(id)],
+      ['error', error],
+    ],
+  )
+}
 
-const WHY_NOT_ADD = {
+export type ReconfigRejection = 'not-enough-started' | 'unhealthy'
+
+const ADD_REJECTION_TEXTS = {
   'not-enough-started': ['not enough started members', 'not enough healthy members'],
   unhealthy: [
     'not healthy for reconfigure',
@@ -136,7 +148,7 @@ const WHY_NOT_ADD = {
   ],
 } as const
 
-const WHY_NOT_REMOVE = {
+const REMOVE_REJECTION_TEXTS = {
   'not-enough-started': ['not enough started members', 'not enough healthy members'],
   unhealthy: [
     'reconfigure breaks active quorum',
@@ -144,33 +156,36 @@ const WHY_NOT_REMOVE = {
   ],
 } as const
 
-export function compactedLine(revision: number): ServerLogLine {
-  return info(`mvcc: finished scheduled compaction at ${revision}`, 'finished scheduled compaction', [
+export function compactionFinishedLine(revision: number): ServerLogLine {
+  return infoLine(`mvcc: finished scheduled compaction at ${revision}`, 'finished scheduled compaction', [
     ['compact-revision', revision],
   ])
 }
 
 export const DEFRAG_LINES = {
-  begun: info('etcdserver/api/v3rpc: starting to defragment the storage backend...', 'starting defragment'),
-  done: info('etcdserver/api/v3rpc: finished defragmenting the storage backend', 'finished defragment'),
+  begun: infoLine(
+    'etcdserver/api/v3rpc: starting to defragment the storage backend...',
+    'starting defragment',
+  ),
+  done: infoLine('etcdserver/api/v3rpc: finished defragmenting the storage backend', 'finished defragment'),
 } as const
 
 export function resumedCompactionLine(revision: number): ServerLogLine {
-  return info(`mvcc: resume scheduled compaction at ${revision}`, 'resume scheduled compaction', [
+  return infoLine(`mvcc: resume scheduled compaction at ${revision}`, 'resume scheduled compaction', [
     ['scheduled-compact-revision', revision],
   ])
 }
 
-/** Why a member ends that finds itself removed. */
-export const REMOVED = 'the member has been permanently removed from the cluster'
+/** The error with which a member exits on learning that it was removed. */
+export const MEMBER_REMOVED_ERROR = 'the member has been permanently removed from the cluster'
 
-export const REMOVED_LINES: readonly ServerLogLine[] = [
+export const MEMBER_REMOVED_LINES: readonly ServerLogLine[] = [
   {
     level: 'ERROR',
     jsonLevel: 'WARN',
-    plain: `etcdserver: ${REMOVED}`,
+    plain: `etcdserver: ${MEMBER_REMOVED_ERROR}`,
     msg: 'server error',
-    fields: [['error', REMOVED]],
+    fields: [['error', MEMBER_REMOVED_ERROR]],
   },
   {
     level: 'INFO',
@@ -181,65 +196,65 @@ export const REMOVED_LINES: readonly ServerLogLine[] = [
   },
 ]
 
-/** A leader's warning. `late`: by how much two intervals were exceeded. */
+/** Builds the leader's warnings about a late heartbeat. `late` is the delay beyond two heartbeat intervals. */
 export function lateHeartbeatLines(to: Id64, interval: SimMicros, late: SimMicros): readonly ServerLogLine[] {
-  const [beat, twice, over] = [interval, 2 * interval, late].map(goDuration)
+  const [beat, twice, over] = [interval, 2 * interval, late].map(formatGoDuration)
   return [
-    warn(
-      `etcdserver: failed to send out heartbeat on time (exceeded the ${beat} timeout for ${over}, to ${hexOf(to)})`,
+    warnLine(
+      `etcdserver: failed to send out heartbeat on time (exceeded the ${beat} timeout for ${over}, to ${idToHex(to)})`,
       'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
       [
-        ['to', hexOf(to)],
+        ['to', idToHex(to)],
         ['heartbeat-interval', beat ?? ''],
         ['expected-duration', twice ?? ''],
         ['exceeded-duration', over ?? ''],
       ],
     ),
-    warn('etcdserver: server is likely overloaded', null),
+    warnLine('etcdserver: server is likely overloaded', null),
   ]
 }
 
-export function alarmLine({ memberId, alarm }: AlarmMember): ServerLogLine {
-  return warn(
-    `etcdserver: alarm ${alarm} raised by peer ${hexOf(memberId)}`,
+export function alarmRaisedLine({ memberId, alarm }: AlarmMember): ServerLogLine {
+  return warnLine(
+    `etcdserver: alarm ${alarm} raised by peer ${idToHex(memberId)}`,
     { '3.4': 'alarm raised', '3.6': null },
     [
       ['alarm', alarm],
-      ['from', hexOf(memberId)],
+      ['from', idToHex(memberId)],
     ],
   )
 }
 
-/** DIFF(etcd): of the four streams between two members one is told, the one that messages are read from. */
+/** DIFF(etcd): of the four streams between two members, only the one that messages are read from is logged. */
 const STREAM = 'stream Message'
 
-function streamOf(peer: string): ServerLogLine['fields'] {
+function streamFields(peer: string): ServerLogLine['fields'] {
   return [
     ['stream-reader-type', STREAM],
-    ['local-member-id', OWN_ID],
+    ['local-member-id', LOCAL_MEMBER_ID],
     ['remote-peer-id', peer],
   ]
 }
 
-export function activeLines(peer: Id64): readonly ServerLogLine[] {
-  const id = hexOf(peer)
+export function peerActiveLines(peer: Id64): readonly ServerLogLine[] {
+  const id = idToHex(peer)
   return [
-    info(`rafthttp: peer ${id} became active`, 'peer became active', [['peer-id', id]]),
-    info(
+    infoLine(`rafthttp: peer ${id} became active`, 'peer became active', [['peer-id', id]]),
+    infoLine(
       `rafthttp: established a TCP streaming connection with peer ${id} (stream Message reader)`,
       'established TCP streaming connection with remote peer',
-      streamOf(id),
+      streamFields(id),
     ),
   ]
 }
 
-export function inactiveLines(peer: Id64): readonly ServerLogLine[] {
-  const id = hexOf(peer)
+export function peerInactiveLines(peer: Id64): readonly ServerLogLine[] {
+  const id = idToHex(peer)
   return [
-    warn(
+    warnLine(
       `rafthttp: lost the TCP streaming connection with peer ${id} (stream Message reader)`,
       'lost TCP streaming connection with remote peer',
-      streamOf(id),
+      streamFields(id),
     ),
     {
       level: 'INFO',
@@ -251,14 +266,14 @@ export function inactiveLines(peer: Id64): readonly ServerLogLine[] {
   ]
 }
 
-/** What the transport says when a member becomes its peer, moves, or is none any more. */
-export function peerLines(kind: MemberChange['kind'], peer: Id64): readonly ServerLogLine[] {
-  const id = hexOf(peer)
+/** Builds the transport's log lines for adding, updating or removing a peer. */
+export function peerChangeLines(kind: MemberChange['kind'], peer: Id64): readonly ServerLogLine[] {
+  const id = idToHex(peer)
   const line = (plain: string, done: string): ServerLogLine =>
-    info(`rafthttp: ${plain}`, `${done} remote peer`, [['remote-peer-id', id]])
+    infoLine(`rafthttp: ${plain}`, `${done} remote peer`, [['remote-peer-id', id]])
   const last = (done: string, field: string): ServerLogLine =>
-    info(`rafthttp: ${done} peer ${id}`, `${done} remote peer`, [
-      ['local-member-id', OWN_ID],
+    infoLine(`rafthttp: ${done} peer ${id}`, `${done} remote peer`, [
+      ['local-member-id', LOCAL_MEMBER_ID],
       [field, id],
     ])
   switch (kind) {
@@ -282,15 +297,15 @@ export function peerLines(kind: MemberChange['kind'], peer: Id64): readonly Serv
   }
 }
 
-/** Members that a start or a snapshot brings, of whom the log will not tell. */
-export function fromStoreLines(members: readonly Member[], cluster: Id64): readonly ServerLogLine[] {
+/** Builds the log lines for members recovered from the store at startup or from a snapshot. */
+export function recoveredMemberLines(members: readonly Member[], cluster: Id64): readonly ServerLogLine[] {
   return members.map(({ id, peerURLs, isLearner }) =>
-    info(
-      `etcdserver/membership: added member ${hexOf(id)} [${peerURLs.join(' ')}] to cluster ${hexOf(cluster)} from store`,
+    infoLine(
+      `etcdserver/membership: added member ${idToHex(id)} [${peerURLs.join(' ')}] to cluster ${idToHex(cluster)} from store`,
       'recovered/added member from store',
       [
-        ...inCluster(hexOf(cluster)),
-        ['recovered-remote-peer-id', hexOf(id)],
+        ...clusterFields(idToHex(cluster)),
+        ['recovered-remote-peer-id', idToHex(id)],
         ['recovered-remote-peer-urls', peerURLs],
         ['recovered-remote-peer-is-learner', isLearner],
       ],
@@ -298,92 +313,98 @@ export function fromStoreLines(members: readonly Member[], cluster: Id64): reado
   )
 }
 
-/** To the removed member: what the peer answered when it dialled. Newer releases print only why they stop. */
-export function goneLine(peer: Id64): ServerLogLine {
-  const plain = `rafthttp: failed to dial ${hexOf(peer)} on stream Message (${REMOVED})`
+/**
+ * Builds the line that a removed member logs when a peer rejects its connection. Newer releases log only the reason for
+ * stopping.
+ */
+export function dialFailedAfterRemovalLine(peer: Id64): ServerLogLine {
+  const plain = `rafthttp: failed to dial ${idToHex(peer)} on stream Message (${MEMBER_REMOVED_ERROR})`
   return { level: 'ERROR', plain, msg: null, fields: [] }
 }
 
-/** At a member that a removed one still dials. */
+/** Builds the line that a member logs when a removed peer tries to connect. */
 export function rejectedStreamLine(peer: Id64): ServerLogLine {
-  return warn(
-    `rafthttp: rejected the stream from peer ${hexOf(peer)} since it was removed`,
+  return warnLine(
+    `rafthttp: rejected the stream from peer ${idToHex(peer)} since it was removed`,
     'rejected stream from remote peer because it was removed',
     [
-      ['local-member-id', OWN_ID],
-      ['remote-peer-id-stream-handler', OWN_ID],
-      ['remote-peer-id-from', hexOf(peer)],
+      ['local-member-id', LOCAL_MEMBER_ID],
+      ['remote-peer-id-stream-handler', LOCAL_MEMBER_ID],
+      ['remote-peer-id-from', idToHex(peer)],
     ],
   )
 }
 
-/** At a member that one of another cluster writes to. */
-export function strangerLine(peer: Stranger, own: Stranger): ServerLogLine {
-  return warn(
-    `rafthttp: request cluster ID mismatch (got ${hexOf(peer.cluster)} want ${hexOf(own.cluster)})`,
+/** Builds the line that a member logs on receiving a message from another cluster. */
+export function clusterIdMismatchLine(peer: MemberIdentity, own: MemberIdentity): ServerLogLine {
+  return warnLine(
+    `rafthttp: request cluster ID mismatch (got ${idToHex(peer.cluster)} want ${idToHex(own.cluster)})`,
     'request cluster ID mismatch',
     [
-      ['local-member-id', OWN_ID],
-      ['local-member-cluster-id', hexOf(own.cluster)],
+      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-cluster-id', idToHex(own.cluster)],
       ['local-member-server-version', own.version],
       ['local-member-server-minimum-cluster-version', MIN_CLUSTER_VERSION],
-      ['remote-peer-server-name', hexOf(peer.id)],
+      ['remote-peer-server-name', idToHex(peer.id)],
       ['remote-peer-server-version', peer.version],
       ['remote-peer-server-minimum-cluster-version', MIN_CLUSTER_VERSION],
-      ['remote-peer-cluster-id', hexOf(peer.cluster)],
+      ['remote-peer-cluster-id', idToHex(peer.cluster)],
     ],
   )
 }
 
-/** At the one who wrote. */
-export function ignoredLine(peer: Stranger, own: Stranger): ServerLogLine {
-  const [theirs, ours] = [hexOf(peer.cluster), hexOf(own.cluster)]
-  return warn(
-    `rafthttp: request sent was ignored (cluster ID mismatch: peer[${hexOf(peer.id)}]=${theirs}, local=${ours})`,
+/** Builds the line that a sender logs when its message is ignored because of a cluster ID mismatch. */
+export function requestIgnoredLine(peer: MemberIdentity, own: MemberIdentity): ServerLogLine {
+  const [theirs, ours] = [idToHex(peer.cluster), idToHex(own.cluster)]
+  return warnLine(
+    `rafthttp: request sent was ignored (cluster ID mismatch: peer[${idToHex(peer.id)}]=${theirs}, local=${ours})`,
     'request sent was ignored by remote peer due to cluster ID mismatch',
     [
-      ['remote-peer-id', hexOf(peer.id)],
+      ['remote-peer-id', idToHex(peer.id)],
       ['remote-peer-cluster-id', theirs],
-      ['local-member-id', OWN_ID],
+      ['local-member-id', LOCAL_MEMBER_ID],
       ['local-member-cluster-id', ours],
       ['error', 'cluster ID mismatch'],
     ],
   )
 }
 
-/** One of two members of different clusters. */
-export interface Stranger {
+/** A member's ID, cluster ID and version, as logged for a cluster ID mismatch. */
+export interface MemberIdentity {
   readonly id: Id64
   readonly cluster: Id64
   readonly version: string
 }
 
 export function rejectedPromotionLine(id: Id64, error: string): ServerLogLine {
-  return warn(
-    `etcdserver: not enough started members, rejecting promote member ${hexOf(id)}`,
+  return warnLine(
+    `etcdserver: not enough started members, rejecting promote member ${idToHex(id)}`,
     'rejecting member promote request; not enough healthy members',
     [
-      ['local-member-id', OWN_ID],
-      ['requested-member-remove-id', hexOf(id)],
+      ['local-member-id', LOCAL_MEMBER_ID],
+      ['requested-member-remove-id', idToHex(id)],
       ['error', error],
     ],
   )
 }
 
-export function transferLine(self: Id64, to: Id64): ServerLogLine {
-  const [from, target] = [hexOf(self), hexOf(to)]
-  return info(
+export function leaderTransferLine(self: Id64, to: Id64): ServerLogLine {
+  const [from, target] = [idToHex(self), idToHex(to)]
+  return infoLine(
     `etcdserver: ${from} starts leadership transfer from ${from} to ${target}`,
     'leadership transfer starting',
     [
-      ['local-member-id', OWN_ID],
+      ['local-member-id', LOCAL_MEMBER_ID],
       ['current-leader-member-id', from],
       ['transferee-member-id', target],
     ],
   )
 }
 
-/** The leader's compactor. `retention`: as it was asked for, `10h0m0s` or `5 revisions`. */
+/**
+ * Builds the log lines of the leader's auto-compactor. `retention` is the configured value, such as `10h0m0s` or
+ * `5 revisions`.
+ */
 export function compactorLines(mode: 'periodic' | 'revision', revision: number, retention: string) {
   const kept: ServerLogLine['fields'][number] =
     mode === 'periodic'
@@ -393,19 +414,20 @@ export function compactorLines(mode: 'periodic' | 'revision', revision: number, 
   const of = (what: string): string => `${what} auto ${mode} compaction`
   return {
     begun: () =>
-      info(
+      infoLine(
         `compactor: Starting auto-compaction at revision ${revision} (retention: ${retention})`,
         of('starting'),
         fields,
       ),
-    done: () => info(`compactor: Finished auto-compaction at revision ${revision}`, of('completed'), fields),
+    done: () =>
+      infoLine(`compactor: Finished auto-compaction at revision ${revision}`, of('completed'), fields),
     failed: (error: string, again: string): readonly ServerLogLine[] => [
-      warn(`compactor: Failed auto-compaction at revision ${revision} (${error})`, of('failed'), [
+      warnLine(`compactor: Failed auto-compaction at revision ${revision} (${error})`, of('failed'), [
         ...fields,
         ['retry-interval', again],
         ['error', error],
       ]),
-      { ...info(`compactor: Retry after ${again}`, ''), msg: null },
+      { ...infoLine(`compactor: Retry after ${again}`, ''), msg: null },
     ],
   }
 }

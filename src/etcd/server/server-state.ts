@@ -4,7 +4,7 @@ import type { Member } from '../../model/pb/membership.ts'
 import type { ConfState, Entry } from '../../model/pb/raftpb.ts'
 import type { ServerConfig } from '../../model/recording/server-settings.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { ReleaseFacts } from '../../model/releases/releases.ts'
+import type { ReleaseBehavior } from '../../model/releases/releases.ts'
 import type { Disk } from '../disk/disk.ts'
 import type { KvHash } from '../mvcc/kv-hash.ts'
 import type { KvStore } from '../mvcc/kv-store.ts'
@@ -13,86 +13,90 @@ import { EMPTY_CONF_STATE } from '../raft/storage.ts'
 import type { Wal } from '../wal/wal.ts'
 import { ApiState } from './rpc/api-state.ts'
 import type { Backend } from './storage/backend.ts'
-import type { Stored } from './storage/backend-changes.ts'
+import type { BackendState } from './storage/backend-changes.ts'
 import type { ClusterRows } from './storage/cluster-rows.ts'
-import { NO_COMPACTOR } from './storage/compactor-state.ts'
+import { INITIAL_COMPACTOR_STATE } from './storage/compactor-state.ts'
 import { Membership } from './membership/membership.ts'
 import { PeerStatus } from './peer-status.ts'
-import type { PendingProposal, WaitingProposal } from './proposals.ts'
+import type { PendingProposal, Proposal } from './proposals.ts'
 import { ReadQueue } from './rpc/read-queue.ts'
-import type { RequestIds } from './request-ids.ts'
+import type { RequestIdGenerator } from './request-ids.ts'
 import type { PeerHash, ServerHost } from './server-host.ts'
-import { snapshotsSince } from './storage/snapshots-under-way.ts'
+import { initialSnapshotState } from './storage/snapshot-state.ts'
 
-/** Of the member that this process is. */
+/** The identity and configuration with which an etcd server process starts. */
 export interface ServerOptions {
   readonly id: Id64
   readonly name: string
   readonly clientURLs: readonly string[]
-  /** Added at run time: its first process begins with an empty log. */
-  readonly joins: boolean
+  /** True for a member that was added at runtime, whose first process starts with an empty log. */
+  readonly joinsExisting: boolean
   readonly clusterId: Id64
-  /** Who begins its cluster, ascending by id: what a first process on an empty disk writes down. */
-  readonly founders: readonly Member[]
-  /** The others know a member of this id that has run before. */
+  /** The cluster's initial members, sorted by ID, which the first process writes to an empty disk. */
+  readonly initialMembers: readonly Member[]
+  /** True if the other members know that a member with this ID has run before. */
   readonly bootstrapped: boolean
-  /** --force-new-cluster: with a log it becomes the only member. */
+  /** The `--force-new-cluster` flag: a member with an existing WAL becomes the only member. */
   readonly forceNewCluster: boolean
-  /** What this process is. */
-  readonly etcd: ReleaseFacts
+  /** The etcd release that this process runs, with its behaviors and bugs. */
+  readonly etcd: ReleaseBehavior
   readonly config: ServerConfig
-  /** --quota-backend-bytes; 0 for none. */
+  /** The `--quota-backend-bytes` flag, or 0 for no quota. */
   readonly quotaBytes: number
-  /** Raft draws from a clone of it. */
+  /** The random number generator. Raft uses a clone of it. */
   readonly rng: Rng
 }
 
 /**
- * All that one etcd process holds. Everybody may read it; it is changed by the functions that take it, which `server.ts` calls for
- * whatever comes from outside. Everything durable is on `disk`: losing this object is a crash.
+ * All in-memory state of one etcd process. Anyone may read it, but it is modified only through the entry points in
+ * `server.ts`. Durable state lives on `disk`, so discarding this object simulates a crash.
  */
 export class ServerState {
   /**
-   * What the server believes: who leads (ID_NONE: nobody), the term, what is committed. Only its own loop moves them, `lead` and
-   * `committed` when it takes a Ready, `term` when it applies an entry. So a member that is stuck goes on believing what was true.
+   * The server's view of the leader (ID_NONE if there is none), term and commit index. Only the Ready loop updates
+   * them: `lead` and `committed` on taking a Ready, `term` on applying an entry. A stalled member therefore keeps stale
+   * values.
    */
   lead: Id64 = ID_NONE
   term = 0
   committed = 0
-  /** Who leads, as raft's node below it knows at once: it takes no proposal while that is ID_NONE. */
+  /**
+   * The leader according to the raft node layer, which is updated immediately. Proposals are queued while it is
+   * ID_NONE.
+   */
   nodeLead: Id64 = ID_NONE
-  /** The Ready whose fsync is under way; no other is taken meanwhile. */
-  saving: Ready | null = null
-  /** The ticker's tick that waits for the end of that fsync. */
-  tickWaits = false
-  /** When its loop last took one. */
-  tickedAt: SimMicros = 0
-  /** The process has panicked: nothing leaves it any more. */
-  dead = false
+  /** The Ready whose WAL fsync is in progress, or null. No other Ready is taken meanwhile. */
+  syncingReady: Ready | null = null
+  /** True if a tick is waiting for the fsync in progress to finish. */
+  tickPending = false
+  /** When the Ready loop last processed a tick. */
+  lastTickAt: SimMicros = 0
+  /** True once the process has exited with a fatal error or panic. It sends nothing after that. */
+  exited = false
 
   applied = 0
   appliedTerm = 0
-  /** Committed and not applied yet: a defragmentation is under way. */
-  held: readonly Entry[] = []
-  /** The last entry that the key space has seen; one that comes again after a restart does not change it again. */
+  /** Committed entries that are waiting to be applied because a defragmentation is in progress. */
+  unappliedEntries: readonly Entry[] = []
+  /** Index of the last entry applied to the key space. Entries up to it are not applied again after a restart. */
   consistentIndex = 0
   confState: ConfState = EMPTY_CONF_STATE
   membership = Membership.EMPTY
   clusterVersion: string | null = null
-  /** Which layout the backend says that it has: `3.6.0`; null for none. */
+  /** The storage version recorded in the backend, such as `3.6.0`, or null if there is none. */
   storageVersion: string | null = null
-  /** The last one that was begun or ended; null: there was none. */
+  /** The state of the most recent downgrade, or null if there has never been one. */
   downgrade: ClusterRows['downgrade'] = null
   api: ApiState
 
   pending = new Map<Id64, PendingProposal>()
-  waiting: readonly WaitingProposal[] = []
+  queuedProposals: readonly Proposal[] = []
   reads = new ReadQueue()
   peers = new PeerStatus()
-  /** When it last sent each peer a heartbeat, since it leads. */
+  /** The time of the last heartbeat to each peer since this member became leader. */
   readonly heartbeats = new Map<Id64, SimMicros>()
-  compactor = NO_COMPACTOR
-  /** The hashes of a corruption check that waits for its linearizable read. */
+  compactor = INITIAL_COMPACTOR_STATE
+  /** The hashes collected by a corruption check that is waiting for its linearizable read, or null. */
   corruptionCheck: { readonly own: KvHash; readonly peers: readonly PeerHash[] } | null = null
 
   constructor(
@@ -102,13 +106,13 @@ export class ServerState {
     readonly wal: Wal,
     readonly backend: Backend,
     public kv: KvStore,
-    readonly ids: RequestIds,
-    public snapshots = snapshotsSince(0),
+    readonly ids: RequestIdGenerator,
+    public snapshots = initialSnapshotState(0),
   ) {
     this.api = new ApiState(options.config.electionMs)
   }
 
-  /** The same process on `disk`, which must be a clone of this one's. */
+  /** Returns a copy of this process that uses `disk`, which must be a clone of its current disk. */
   clone(disk: Disk): ServerState {
     const { options, node, wal, backend, kv, ids, snapshots } = this
     const files = [wal.clone(disk), backend.clone(disk)] as const
@@ -117,13 +121,13 @@ export class ServerState {
     copy.term = this.term
     copy.committed = this.committed
     copy.nodeLead = this.nodeLead
-    copy.saving = this.saving
-    copy.tickWaits = this.tickWaits
-    copy.tickedAt = this.tickedAt
-    copy.dead = this.dead
+    copy.syncingReady = this.syncingReady
+    copy.tickPending = this.tickPending
+    copy.lastTickAt = this.lastTickAt
+    copy.exited = this.exited
     copy.applied = this.applied
     copy.appliedTerm = this.appliedTerm
-    copy.held = this.held
+    copy.unappliedEntries = this.unappliedEntries
     copy.consistentIndex = this.consistentIndex
     copy.confState = this.confState
     copy.membership = this.membership
@@ -132,7 +136,7 @@ export class ServerState {
     copy.downgrade = this.downgrade
     copy.api = this.api.clone()
     copy.pending = new Map(this.pending)
-    copy.waiting = this.waiting
+    copy.queuedProposals = this.queuedProposals
     copy.reads = this.reads.clone()
     copy.peers = this.peers.clone()
     for (const [peer, at] of this.heartbeats) copy.heartbeats.set(peer, at)
@@ -141,18 +145,18 @@ export class ServerState {
     return copy
   }
 
-  /** It believes that it leads. */
+  /** True if the server considers itself the leader. This can be stale. */
   get isLeader(): boolean {
     return this.lead === this.options.id
   }
 
-  /** Highest index that a crash now would keep. */
-  get durable(): number {
+  /** The highest log index that would survive a crash now. */
+  get durableIndex(): number {
     return this.node.storage.lastIndex()
   }
 
-  /** What the backend keeps. */
-  get stored(): Stored {
+  /** The state that the backend persists. */
+  get backendState(): BackendState {
     const { kv, membership, clusterVersion, consistentIndex, appliedTerm, confState, storageVersion } = this
     const { etcd } = this.options
     const { alarms, lessor, auth } = this.api
@@ -175,10 +179,10 @@ export class ServerState {
     return this.ids.next()
   }
 
-  /** The process ends by itself, with that line; nothing it had under way is finished. */
-  die(text: string, host: ServerHost): void {
-    if (this.dead) return
-    this.dead = true
-    host.die(text)
+  /** Exits the process with a fatal error message, abandoning all work in progress. */
+  exitFatally(text: string, host: ServerHost): void {
+    if (this.exited) return
+    this.exited = true
+    host.exitFatally(text)
   }
 }

@@ -5,165 +5,181 @@ import type { SimMicros } from '../../model/position.ts'
 import type { Disk, FileContent } from '../disk/disk.ts'
 import type { RawNode } from '../raft/raw-node.ts'
 import { EMPTY_SNAPSHOT } from '../raft/storage.ts'
-import { startCompactor } from './storage/auto-compactor.ts'
-import { Backend, DB_PATH, NOTHING_HELD } from './storage/backend.ts'
-import { bootOrReopen } from './start/boot.ts'
-import type { Recovered } from './start/recover.ts'
-import { refusesOwnKeys, startCorruptionCheck } from './corruption.ts'
-import { watchLayout } from './storage/layout.ts'
+import { startAutoCompactor } from './storage/auto-compactor.ts'
+import { Backend, DB_PATH, EMPTY_COMMITTED_STATE } from './storage/backend.ts'
+import { bootRaftNode } from './start/boot.ts'
+import type { RecoveredState } from './start/recover.ts'
+import { runInitialCorruptionCheck, schedulePeriodicCorruptionCheck } from './corruption.ts'
+import { scheduleStorageVersionUpdate } from './storage/storage-version.ts'
 import { resumeCompaction } from './storage/compaction.ts'
 import { publishAttributes } from './publish.ts'
-import { endSync, runLoop } from './ready-loop.ts'
-import { RequestIds } from './request-ids.ts'
-import { transferLeader } from './rpc/move-leader.ts'
-import { waitsForStart } from './rpc/early-requests.ts'
-import { serve } from './rpc/serve.ts'
+import { completeWalSync, runReadyLoop } from './ready-loop.ts'
+import { RequestIdGenerator } from './request-ids.ts'
+import { startLeaderTransfer } from './rpc/move-leader.ts'
+import { queueIfStarting } from './rpc/early-requests.ts'
+import { serveRequest } from './rpc/serve.ts'
 import type { ServerHost, ServerRequest, ServerTimer } from './server-host.ts'
-import { activeLines, inactiveLines, logLines, startingLine } from './server-log.ts'
+import { peerActiveLines, peerInactiveLines, logLines, memberStartingLine } from './server-log.ts'
 import { type ServerOptions, ServerState } from './server-state.ts'
-import { keepReceivedDb, purgeFiles, snapshotArrived } from './storage/snapshots.ts'
-import { snapshotsSince } from './storage/snapshots-under-way.ts'
-import { takeStores, tellStore } from './storage/stores.ts'
-import { doWhatWasDue } from './timers.ts'
+import { saveReceivedDb, purgeFiles, finishSnapshotSend } from './storage/snapshots.ts'
+import { initialSnapshotState } from './storage/snapshot-state.ts'
+import { installRecoveredState, logRecoveredMembers } from './storage/install-state.ts'
+import { runTimerTask } from './timers.ts'
 
 /**
- * One etcd process as the machine around it drives it: whatever comes from outside is one call here. Each changes the state, then
- * lets the loop do what raft makes of it.
+ * A newly started etcd server, with the log lines and repairs from its recovery. The host drives it through this
+ * module's functions, each of which handles one outside event and then runs the Ready loop.
  */
 
-export interface Started extends Pick<Recovered, 'lines' | 'mended'> {
+export interface StartedServer extends Pick<RecoveredState, 'lines' | 'repairs'> {
   readonly server: ServerState
 }
 
 /**
- * Starts the process: boots on an empty disk, rebuilds from what is there on any other. `now` is the start's time, `wallMillis`
- * the machine's clock. Refuses with the line that it dies with.
+ * Starts an etcd process, bootstrapping an empty disk or recovering from an existing one. `now` is the simulated time
+ * and `wallMillis` the machine's clock. Fails with etcd's fatal log line.
  */
 export function startServer(
   options: ServerOptions,
   disk: Disk,
   now: SimMicros,
   wallMillis: number,
-): Result<Started> {
-  const boot = bootOrReopen(options, disk)
+): Result<StartedServer> {
+  const boot = bootRaftNode(options, disk)
   if (!boot.ok) return boot
   const { node, found } = boot.value
-  const { wal, lines, mended, backend, snapshot, known } = found
+  const { wal, lines, repairs, backend, snapshot, known } = found
   const { index, term } = snapshot?.metadata ?? EMPTY_SNAPSHOT.metadata
   const at = { index, term, confState: node.storage.confState }
-  const ids = RequestIds.startingAt(options.id, wallMillis)
-  const isNew = !disk.has(DB_PATH) || disk.bytesOf(DB_PATH) === 0
-  const file = new Backend(disk, backend.db, NOTHING_HELD, now)
-  const server = new ServerState(options, disk, node, wal, file, backend.kv, ids, snapshotsSince(at.index))
-  takeStores(server, backend, known, at)
-  server.backend.opened(isNew, server.stored)
-  return ok({ server, lines, mended })
+  const ids = RequestIdGenerator.startingAt(options.id, wallMillis)
+  const isNew = !disk.has(DB_PATH) || disk.fileLength(DB_PATH) === 0
+  const file = new Backend(disk, backend.db, EMPTY_COMMITTED_STATE, now)
+  const server = new ServerState(
+    options,
+    disk,
+    node,
+    wal,
+    file,
+    backend.kv,
+    ids,
+    initialSnapshotState(at.index),
+  )
+  installRecoveredState(server, backend, known, at)
+  server.backend.open(isNew, server.backendState)
+  return ok({ server, lines, repairs })
 }
 
-/** What follows a start: applies what is committed, publishes the member's attributes, looks for old files. */
+/**
+ * Runs a started server's first steps: applies committed entries, publishes the member's attributes, starts the
+ * background tasks and purges old files.
+ */
 export function runServer(server: ServerState, restart: boolean, host: ServerHost): void {
   const { id, clusterId, config } = server.options
-  const problem = restart && config.checksAtStart ? refusesOwnKeys(server, host) : null
-  if (problem !== null) return server.die(problem, host)
-  host.log(startingLine(id, clusterId, restart ? server.node.committed : null))
-  tellStore(server, host)
-  watchLayout(server, host)
+  const problem = restart && config.checksAtStart ? runInitialCorruptionCheck(server, host) : null
+  if (problem !== null) return server.exitFatally(problem, host)
+  host.log(memberStartingLine(id, clusterId, restart ? server.node.committed : null))
+  logRecoveredMembers(server, host)
+  scheduleStorageVersionUpdate(server, host)
   resumeCompaction(server, host)
-  runLoop(server, host)
+  runReadyLoop(server, host)
   publishAttributes(server, host)
-  startCompactor(server, host)
-  startCorruptionCheck(server, host)
-  runLoop(server, host)
+  startAutoCompactor(server, host)
+  schedulePeriodicCorruptionCheck(server, host)
+  runReadyLoop(server, host)
   purgeFiles(server, host)
 }
 
-/** One of the ticker's ticks. The loop reads it, so it waits while an fsync is under way, and a second one is lost. */
+/** Delivers a tick to the Ready loop. A tick waits while an fsync is in progress, and further ticks are dropped. */
 export function tickServer(server: ServerState, host: ServerHost): void {
-  server.tickWaits = true
-  runLoop(server, host)
+  server.tickPending = true
+  runReadyLoop(server, host)
 }
 
-/** A peer's message. */
+/** Handles a Raft message from a peer. */
 export function receiveMessage(server: ServerState, m: Message, host: ServerHost): void {
-  if (server.peers.heard(m.from)) logLines(host, activeLines(m.from))
+  if (server.peers.activate(m.from)) logLines(host, peerActiveLines(m.from))
   server.node.step(m)
-  runLoop(server, host)
+  runReadyLoop(server, host)
 }
 
-/** A MsgSnap, with the leader's backend that came beside it. False when it could not be kept. */
+/** Handles a MsgSnap and the leader's db file that came with it. Returns false if the db could not be saved. */
 export function receiveSnapshot(server: ServerState, m: Message, db: FileContent, host: ServerHost): boolean {
-  if (!keepReceivedDb(server, m, db, host)) return false
+  if (!saveReceivedDb(server, m, db, host)) return false
   receiveMessage(server, m, host)
   return true
 }
 
-/** What became of a snapshot that was sent. */
+/** Reports whether a snapshot that this member sent has arrived. */
 export function reportSnapshot(server: ServerState, to: Id64, arrived: boolean, host: ServerHost): void {
-  snapshotArrived(server, to, arrived, host)
-  runLoop(server, host)
+  finishSnapshotSend(server, to, arrived, host)
+  runReadyLoop(server, host)
 }
 
-/** A message did not reach its peer. */
+/** Reports that a message could not be delivered to a peer. */
 export function reportUnreachable(server: ServerState, id: Id64, host: ServerHost): void {
-  if (server.peers.lost(id)) logLines(host, inactiveLines(id))
+  if (server.peers.deactivate(id)) logLines(host, peerInactiveLines(id))
   server.node.reportUnreachable(id)
-  runLoop(server, host)
+  runReadyLoop(server, host)
 }
 
-/** The fsync under way has ended. */
-export function syncDone(server: ServerState, host: ServerHost): void {
-  endSync(server, host)
-  runLoop(server, host)
-  serveUnlocked(server, host)
+/** Handles the completion of the WAL fsync in progress. */
+export function handleFsyncDone(server: ServerState, host: ServerHost): void {
+  completeWalSync(server, host)
+  runReadyLoop(server, host)
+  serveUnblockedRequests(server, host)
 }
 
-/** The time has come for which the server wanted to be woken. */
-export function wakeServer(server: ServerState, timer: ServerTimer, host: ServerHost): void {
-  doWhatWasDue(server, timer, host)
-  serveUnlocked(server, host)
-  runLoop(server, host)
+/** Handles a timer that the server set. */
+export function handleServerTimer(server: ServerState, timer: ServerTimer, host: ServerHost): void {
+  runTimerTask(server, timer, host)
+  serveUnblockedRequests(server, host)
+  runReadyLoop(server, host)
 }
 
-/** A client's request reaches this member. */
-export function takeRequest(server: ServerState, asked: ServerRequest, host: ServerHost): void {
-  if (waitsForStart(server, asked)) return
-  serve(server, asked, host)
-  runLoop(server, host)
+/** Handles a client request that reaches this member. */
+export function handleClientRequest(server: ServerState, incoming: ServerRequest, host: ServerHost): void {
+  if (queueIfStarting(server, incoming)) return
+  serveRequest(server, incoming, host)
+  runReadyLoop(server, host)
 }
 
-/** The client's context ended: nobody waits any more for what it asked. What was proposed for it may still be committed. */
+/** Drops a request whose client has gone away. Anything already proposed for it may still be committed. */
 export function cancelRequest(server: ServerState, request: number): void {
   const { api } = server
   for (const [id, pending] of server.pending) {
     if (!('request' in pending) || pending.request !== request) continue
     server.pending.delete(id)
-    server.waiting = server.waiting.filter((waiting) => waiting.id !== id)
+    server.queuedProposals = server.queuedProposals.filter((waiting) => waiting.id !== id)
   }
   server.reads.cancel(request)
   api.cancel(request)
 }
 
-/** The leader hands its office over. */
-export function handOver(server: ServerState, to: Id64, host: ServerHost): void {
-  transferLeader(server, to, host)
-  runLoop(server, host)
+/** Starts a leadership transfer to member `to` and runs the Ready loop. */
+export function transferLeadership(server: ServerState, to: Id64, host: ServerHost): void {
+  startLeaderTransfer(server, to, host)
+  runReadyLoop(server, host)
 }
 
-/** Lets raft be told something from outside: to stand for election, to change several members. */
-export function askRaft(server: ServerState, what: (node: RawNode) => unknown, host: ServerHost): void {
-  what(server.node)
-  runLoop(server, host)
+/** Runs an action directly on the raft node, such as campaigning or a joint change, and then runs the Ready loop. */
+export function withRaftNode(
+  server: ServerState,
+  action: (node: RawNode) => unknown,
+  host: ServerHost,
+): void {
+  action(server.node)
+  runReadyLoop(server, host)
 }
 
-/** SIGTERM: what is applied is committed, the log is closed. The caller ends the process. */
+/** Shuts the server down gracefully (SIGTERM): commits the backend and closes the WAL. The caller ends the process. */
 export function stopServer(server: ServerState): void {
-  server.backend.forceCommit(server.stored, null)
+  server.backend.forceCommit(server.backendState, null)
   server.wal.close()
 }
 
-/** Requests that a defragmentation held up, each as if it came now. */
-function serveUnlocked(server: ServerState, host: ServerHost): void {
-  const { unlocked } = server.api
-  server.api.unlocked = []
-  for (const asked of unlocked) takeRequest(server, asked, host)
+/** Serves the requests that a defragmentation blocked, as if they had just arrived. */
+function serveUnblockedRequests(server: ServerState, host: ServerHost): void {
+  const { unblockedRequests } = server.api
+  server.api.unblockedRequests = []
+  for (const incoming of unblockedRequests) handleClientRequest(server, incoming, host)
 }

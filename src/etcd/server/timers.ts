@@ -1,74 +1,78 @@
-import { compactorTurn } from './storage/auto-compactor.ts'
+import { runAutoCompactor } from './storage/auto-compactor.ts'
 import { DB_PATH } from './storage/backend.ts'
-import { compactSome } from './storage/compaction.ts'
+import { runCompactionBatch } from './storage/compaction.ts'
 import { endDefrag } from './storage/defrag.ts'
-import { checkPeers, giveUpCheck } from './corruption.ts'
-import { serveEarly } from './rpc/early-requests.ts'
-import { revokeExpired } from './rpc/lease-expiry.ts'
-import { markLayout } from './storage/layout.ts'
-import { noSpace } from './storage/no-space.ts'
-import { forget, monitorVersions, publishAttributes } from './publish.ts'
-import { askAgain, startNext } from './rpc/read-index.ts'
-import { applyHeld } from './ready-loop.ts'
-import { retryRelays } from './rpc/retry-relays.ts'
-import { catchUp, endLeaderless, tellProgress } from './rpc/watch-turns.ts'
+import { beginCorruptionCheck, abortCorruptionCheck } from './corruption.ts'
+import { serveNextEarlyRequest } from './rpc/early-requests.ts'
+import { revokeExpiredLeases } from './rpc/lease-expiry.ts'
+import { updateStorageVersion } from './storage/storage-version.ts'
+import { diskFullError } from './storage/no-space.ts'
+import { dropPendingProposals, monitorVersions, publishAttributes } from './publish.ts'
+import { retryReadIndex, startNextReadBatch } from './rpc/read-index.ts'
+import { applyCommittedEntries } from './ready-loop.ts'
+import { retryPendingForwards } from './rpc/retry-forwards.ts'
+import {
+  syncWatchers,
+  closeRequireLeaderWatches,
+  sendProgressNotifications,
+} from './rpc/watch-notifications.ts'
 import type { ServerHost, ServerTimer } from './server-host.ts'
-import { logLines, REMOVED_LINES } from './server-log.ts'
+import { logLines, MEMBER_REMOVED_LINES } from './server-log.ts'
 import type { ServerState } from './server-state.ts'
-import { purgeFiles, snapshotWritten } from './storage/snapshots.ts'
+import { purgeFiles, finishSnapshotWrite } from './storage/snapshots.ts'
 
-/** A timer has run out: does what it was set for. */
-export function doWhatWasDue(server: ServerState, timer: ServerTimer, host: ServerHost): void {
+/** Runs the task for a server timer that has fired. */
+export function runTimerTask(server: ServerState, timer: ServerTimer, host: ServerHost): void {
   switch (timer) {
     case 'stop':
-      return logLines(host, REMOVED_LINES)
+      return logLines(host, MEMBER_REMOVED_LINES)
     case 'publish':
-      forget(server, 'publish')
+      dropPendingProposals(server, 'publish')
       return publishAttributes(server, host)
     case 'early-request':
-      return serveEarly(server, host)
+      return serveNextEarlyRequest(server, host)
     case 'monitor-versions':
       return monitorVersions(server, host)
     case 'mark-layout':
-      return markLayout(server, host)
+      return updateStorageVersion(server, host)
     case 'read-retry':
-      return askAgain(server, host)
+      return retryReadIndex(server, host)
     case 'backend-commit':
       return commitBackend(server, host)
     case 'backend-synced':
-      return server.backend.commitSynced(host)
+      return server.backend.completeCommit(host)
     case 'snapshot-written':
-      return snapshotWritten(server, host)
+      return finishSnapshotWrite(server, host)
     case 'purge':
       return purgeFiles(server, host)
     case 'watch-sync':
-      return catchUp(server, host)
+      return syncWatchers(server, host)
     case 'auto-compact':
-      return compactorTurn(server, host)
+      return runAutoCompactor(server, host)
     case 'defragmented':
       endDefrag(server, host)
-      return applyHeld(server, host)
+      return applyCommittedEntries(server, host)
     case 'watch-progress':
-      return tellProgress(server, host)
+      return sendProgressNotifications(server, host)
     case 'watch-leaderless':
-      return endLeaderless(server, host)
+      return closeRequireLeaderWatches(server, host)
     case 'compact':
-      return compactSome(server, host)
+      return runCompactionBatch(server, host)
     case 'relay-retry':
-      return retryRelays(server, host)
+      return retryPendingForwards(server, host)
     case 'corruption-check':
-      checkPeers(server, host)
-      return startNext(server, host)
+      beginCorruptionCheck(server, host)
+      return startNextReadBatch(server, host)
     case 'corruption-check-late':
-      giveUpCheck(server, 'context deadline exceeded', host)
-      return startNext(server, host)
+      abortCorruptionCheck(server, 'context deadline exceeded', host)
+      return startNextReadBatch(server, host)
     case 'lease-expiry':
-      return revokeExpired(server, host)
+      return revokeExpiredLeases(server, host)
   }
 }
 
 function commitBackend(server: ServerState, host: ServerHost): void {
-  // A defragmentation holds the lock, and commits what there is at its end.
-  if (server.api.defrag !== null || server.backend.beginCommit(server.stored, host)) return
-  server.die(noSpace('failed to commit tx', DB_PATH), host)
+  // A defragmentation holds the backend lock, and commits all pending changes when it finishes.
+  if (server.api.defrag !== null || server.backend.beginCommit(server.backendState, host)) return
+  server.exitFatally(diskFullError('failed to commit tx', DB_PATH), host)
 }

@@ -2,24 +2,24 @@ import type { Disk } from '../disk/disk.ts'
 import { WAL_DIR } from './segment-name.ts'
 
 /**
- * etcd's file pipeline: the next segment lies ready as `0.tmp` or `1.tmp`, with its room set aside. Where the power went before a
- * segment had its name, what was written of it is still there: the next one is written over it.
+ * Prepares the next WAL segment as a preallocated `0.tmp` or `1.tmp`, like etcd's file pipeline, and returns its path.
+ * Any data left in it by a power loss is overwritten.
  */
-export function preallocated(disk: Disk, count: number, segmentBytes: number): string {
+export function preallocateSegment(disk: Disk, count: number, segmentBytes: number): string {
   const path = tmpPath(count)
   if (!disk.has(path)) disk.create(path)
-  else if (disk.bytesOf(path) > 0) disk.truncate(path, 0)
+  else if (disk.fileLength(path) > 0) disk.truncate(path, 0)
   disk.allocate(path, segmentBytes)
   return path
 }
 
-/** The file that lies ready becomes the segment `path`, and the one after it is set aside. */
-export function takePreallocated(disk: Disk, count: number, path: string, segmentBytes: number): void {
-  disk.rename(preallocated(disk, count, segmentBytes), path)
-  preallocated(disk, count + 1, segmentBytes)
+/** Renames the preallocated file to the segment `path`, and preallocates the next one. */
+export function takePreallocatedSegment(disk: Disk, count: number, path: string, segmentBytes: number): void {
+  disk.rename(preallocateSegment(disk, count, segmentBytes), path)
+  preallocateSegment(disk, count + 1, segmentBytes)
 }
 
-export function closePipeline(disk: Disk): void {
+export function closeFilePipeline(disk: Disk): void {
   for (const count of [0, 1]) if (disk.has(tmpPath(count))) disk.remove(tmpPath(count))
 }
 

@@ -2,15 +2,15 @@ const PAGE_BYTES = 4096
 const BUFFER_BYTES = 128 * 1024
 
 /**
- * The fill of etcd's page writer (`ioutil.PageWriter`): bytes wait in a buffer of 128 KiB and leave it at a flush, or
- * in whole pages when it overflows. Only the counting; the bytes themselves are already on the simulated disk.
+ * Models the buffering of etcd's `ioutil.PageWriter`: bytes wait in a 128 KiB buffer until a flush, or leave in whole
+ * pages when it overflows. It only counts bytes; the data is already on the simulated disk.
  */
 export class PageBuffer {
   private buffered = 0
 
   constructor(private offset: number) {}
 
-  /** The file's offset as the operating system knows it. */
+  /** The file offset up to which bytes have been passed to the operating system. */
   get flushed(): number {
     return this.offset
   }

@@ -1,48 +1,48 @@
-import { Column } from '../../base/column.ts'
-import { equalBytes, NO_BYTES } from '../../base/bytes.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { NumericColumn } from '../../base/numeric-column.ts'
+import { equalBytes, EMPTY_BYTES } from '../../base/bytes.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { EMPTY_HARD_STATE, type Entry, type HardState } from '../../model/pb/raftpb.ts'
-import { chainOf, type Segment } from './segments.ts'
+import { selectSegmentChain, type WalSegment } from './segments.ts'
 import type { WalLog } from './wal-log.ts'
 
-/** The snapshot to read from: entries up to its index are passed over. */
+/** The snapshot position from which to read a WAL. Entries up to its index are skipped. */
 export interface WalStart {
   readonly index: number
   readonly term: number
 }
 
-/** `at`: which step of opening refused; the server words it. */
-export interface WalRefusal {
+/** An error from opening a WAL. `at` is the step that failed, from which the server builds its log line. */
+export interface WalError {
   readonly at: 'open' | 'read'
   readonly error: string
 }
 
 export interface WalContents {
-  /** The segments that hold it. */
-  readonly chain: readonly Segment[]
+  /** The consecutive segments that hold these contents. */
+  readonly chain: readonly WalSegment[]
   readonly metadata: Uint8Array | null
-  /** The last one. */
+  /** The last hard state in the WAL. */
   readonly hardState: HardState
-  /** Record numbers of the entries from the start's index + 1 on; an index that was written again has its later entry. */
-  readonly rows: Column
+  /** Record numbers of the entries after the start index. If an index was overwritten, the later record is used. */
+  readonly rows: NumericColumn
   /** Index of the last entry or snapshot that was written. */
   readonly lastIndex: number
 }
 
-/** What of a log a start reads, as etcd's `ReadAll` does for a log that will be appended to. */
-export function readAll(log: WalLog, start: WalStart): Result<WalContents, WalRefusal> {
-  const chain = chainOf(log.segments, start.index)
+/** Reads a WAL from a snapshot position on, like etcd's `ReadAll` in write mode. */
+export function readWalContents(log: WalLog, start: WalStart): Result<WalContents, WalError> {
+  const chain = selectSegmentChain(log.segments, start.index)
   const [first] = chain
-  if (first === undefined) return refuse({ at: 'open', error: 'wal: file not found' })
+  if (first === undefined) return err({ at: 'open', error: 'wal: file not found' })
   const firstRow = log.files.find(({ path }) => path === first.path)?.firstRow ?? log.length
   const reader = new RecordReader(log, start)
   const error = reader.read(firstRow) ?? log.corrupt?.message
-  if (error !== undefined) return refuse({ at: 'read', error })
+  if (error !== undefined) return err({ at: 'read', error })
   const { metadata, rows, lastIndex } = reader
   return ok({ chain, metadata, hardState: log.hardState ?? EMPTY_HARD_STATE, rows, lastIndex })
 }
 
-export function entriesAt(log: WalLog, rows: Column): readonly Entry[] {
+export function readEntriesAt(log: WalLog, rows: NumericColumn): readonly Entry[] {
   const entries: Entry[] = []
   for (let i = 0; i < rows.length; i++) {
     const entry = log.entry(rows.at(i))
@@ -53,7 +53,7 @@ export function entriesAt(log: WalLog, rows: Column): readonly Entry[] {
 
 class RecordReader {
   metadata: Uint8Array | null = null
-  readonly rows = new Column('u32')
+  readonly rows = new NumericColumn('u32')
   lastIndex = 0
 
   constructor(
@@ -61,31 +61,31 @@ class RecordReader {
     private readonly start: WalStart,
   ) {}
 
-  /** Why the log cannot be read; undefined when it can. */
+  /** Reads the records from `firstRow` on. Returns the first error, or undefined on success. */
   read(firstRow: number): string | undefined {
     const { log } = this
     for (let row = firstRow; row < log.length; row++) {
-      const error = log.oddities.get(row) ?? this.take(row)
+      const error = log.recordErrors.get(row) ?? this.readRecord(row)
       if (error !== undefined) return error
     }
     return undefined
   }
 
-  private take(row: number): string | undefined {
+  private readRecord(row: number): string | undefined {
     const { log } = this
     switch (log.type(row)) {
       case 'entry':
-        return this.takeEntry(row, log.index(row))
+        return this.readEntry(row, log.index(row))
       case 'snapshot':
-        return this.takeSnapshot(log.index(row), log.term(row))
+        return this.readSnapshot(log.index(row), log.term(row))
       case 'metadata':
-        return this.takeMetadata(log.record(row)?.data ?? NO_BYTES)
+        return this.readMetadata(log.record(row)?.data ?? EMPTY_BYTES)
       default:
         return undefined
     }
   }
 
-  private takeEntry(row: number, index: number): string | undefined {
+  private readEntry(row: number, index: number): string | undefined {
     const { rows, start } = this
     this.lastIndex = index
     const before = index - start.index - 1
@@ -96,13 +96,13 @@ class RecordReader {
     return undefined
   }
 
-  private takeSnapshot(index: number, term: number): string | undefined {
+  private readSnapshot(index: number, term: number): string | undefined {
     if (index === this.start.index && term !== this.start.term) return 'wal: snapshot mismatch'
     this.lastIndex = Math.max(this.lastIndex, index)
     return undefined
   }
 
-  private takeMetadata(data: Uint8Array): string | undefined {
+  private readMetadata(data: Uint8Array): string | undefined {
     if (this.metadata !== null && !equalBytes(this.metadata, data)) return 'wal: conflicting metadata found'
     this.metadata = data
     return undefined

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
-import { readDatadir, readExpected } from '../../../tests/datadir.ts'
+import { readDataDirFixture, readExpectedDataDir } from '../../../tests/datadir.ts'
 import { equalBytes } from '../../base/bytes.ts'
-import { hexOf } from '../../base/id64.ts'
-import { decodePayload, encodeInternalRaftRequest, encodeRequest } from '../../model/pb/etcdserverpb-codec.ts'
+import { idToHex } from '../../base/id64.ts'
+import {
+  decodeEntryPayload,
+  encodeInternalRaftRequest,
+  encodeV2Request,
+} from '../../model/pb/etcdserverpb-codec.ts'
 import { decodeMember, encodeMember } from '../../model/pb/membership.ts'
 import {
   decodeConfChange,
@@ -13,29 +17,34 @@ import {
   encodeHardState,
 } from '../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
-import { decodeMetadata, decodeWalSnapshot, encodeMetadata, type WalRecord } from '../../model/pb/walpb.ts'
+import {
+  decodeWalMetadata,
+  decodeWalSnapshot,
+  encodeWalMetadata,
+  type WalRecord,
+} from '../../model/pb/walpb.ts'
 import type { Result } from '../../base/result.ts'
 import { Disk } from '../disk/disk.ts'
-import { allSegments } from './segments.ts'
+import { listSegments } from './segments.ts'
 import { encodeFrame } from './frame.ts'
 import { scanSegment, type SegmentScan } from './scan.ts'
 import { parseSegmentPath } from './segment-name.ts'
 import { Wal } from './wal.ts'
 
-/** Logs of a real etcd 3.4.23: what is read from them and written again must be the same bytes. */
+/** WALs from a real etcd 3.4.23. Decoding and re-encoding them must give identical bytes. */
 
 const NAMES = ['a-single', 'b-three', 'c-snapshots', 'c2-two-segments']
 
 interface RealSegment {
   readonly path: string
-  /** Without the zeros behind the last record. */
+  /** The segment's bytes, without the zeros after the last record. */
   readonly bytes: Uint8Array
   readonly scan: SegmentScan
 }
 
 const known = new Map<string, Map<string, RealSegment[]>>()
 
-/** Member → its segments in order. Each archive is unpacked once: its files are 64 MB long, mostly zeros. */
+/** Returns each member's segments in order. Results are cached, because each file is 64 MB, mostly zeros. */
 function realLogs(name: string): Map<string, RealSegment[]> {
   const logs = known.get(name) ?? unpackedLogs(name)
   known.set(name, logs)
@@ -44,7 +53,7 @@ function realLogs(name: string): Map<string, RealSegment[]> {
 
 function unpackedLogs(name: string): Map<string, RealSegment[]> {
   const logs = new Map<string, RealSegment[]>()
-  const files = [...readDatadir(name)].sort(([a], [b]) => (a < b ? -1 : 1))
+  const files = [...readDataDirFixture(name)].sort(([a], [b]) => (a < b ? -1 : 1))
   for (const [fullPath, bytes] of files) {
     const member = fullPath.slice(0, fullPath.indexOf('/'))
     const path = fullPath.slice(member.length + 1)
@@ -71,13 +80,13 @@ function diskOf(segments: readonly RealSegment[]): Disk {
   return disk
 }
 
-test.each(NAMES)('%s: opened, it says what its facts say', (name) => {
+test.each(NAMES)('%s: opening the WAL yields the expected metadata, hard state and entries', (name) => {
   for (const [member, segments] of realLogs(name)) {
-    const expected = readExpected(name).dirs[member]!
+    const expected = readExpectedDataDir(name).dirs[member]!
     const { metadata, hardState, entries } = value(Wal.open(diskOf(segments)))
-    const ids = value(decodeMetadata(metadata!))
-    expect([hexOf(ids.nodeId), hexOf(ids.clusterId)]).toEqual([expected.member_id, expected.cluster_id])
-    expect({ ...hardState, vote: hexOf(hardState.vote) }).toEqual(expected.hardstate)
+    const ids = value(decodeWalMetadata(metadata!))
+    expect([idToHex(ids.nodeId), idToHex(ids.clusterId)]).toEqual([expected.member_id, expected.cluster_id])
+    expect({ ...hardState, vote: idToHex(hardState.vote) }).toEqual(expected.hardstate)
     expect(entries.length).toBe(expected.entries.count)
     expect(entries.at(-1)?.index).toBe(expected.entries.last_index)
     expect(segments.map(({ bytes, scan }) => [scan.end.kind, scan.records.length, bytes.length])).toEqual(
@@ -86,38 +95,38 @@ test.each(NAMES)('%s: opened, it says what its facts say', (name) => {
   }
 })
 
-test.each(NAMES)('%s: every record is written again as the same bytes', (name) => {
+test.each(NAMES)('%s: every record re-encodes to the same bytes', (name) => {
   for (const segments of realLogs(name).values()) {
     for (const { bytes, scan } of segments) {
       for (const { offset, bytes: size, record } of scan.records) {
-        const again = encodeFrame({ ...record, data: writtenAgain(record) })
+        const again = encodeFrame({ ...record, data: reencodeRecord(record) })
         expect(equalBytes(again, bytes.subarray(offset, offset + size))).toBe(true)
       }
     }
   }
 })
 
-/** The record's data, through its plain form and back. */
-function writtenAgain({ type, data }: WalRecord): Uint8Array | null {
+/** Decodes a record's data and encodes it again. */
+function reencodeRecord({ type, data }: WalRecord): Uint8Array | null {
   if (data === null) return null
-  if (type === 'entry') return encodeEntry(entryAgain(value(decodeEntry(data))))
+  if (type === 'entry') return encodeEntry(reencodeEntry(value(decodeEntry(data))))
   if (type === 'state') return encodeHardState(value(decodeHardState(data)))
-  return type === 'metadata' ? encodeMetadata(value(decodeMetadata(data))) : data
+  return type === 'metadata' ? encodeWalMetadata(value(decodeWalMetadata(data))) : data
 }
 
-function entryAgain(entry: Entry): Entry {
+function reencodeEntry(entry: Entry): Entry {
   if (entry.data === null) return entry
   if (entry.type === 'EntryConfChange') {
     const change = value(decodeConfChange(entry.data))
     const context = change.context === null ? null : encodeMember(value(decodeMember(change.context)))
     return { ...entry, data: encodeConfChange({ ...change, context }) }
   }
-  const payload = value(decodePayload(entry.data))
+  const payload = value(decodeEntryPayload(entry.data))
   if (payload.kind === 'v3') return { ...entry, data: encodeInternalRaftRequest(payload.request) }
-  return payload.kind === 'v2' ? { ...entry, data: encodeRequest(payload.request) } : entry
+  return payload.kind === 'v2' ? { ...entry, data: encodeV2Request(payload.request) } : entry
 }
 
-test.each(NAMES)('%s: saved again, its segments are the same files, cut at the same place', (name) => {
+test.each(NAMES)('%s: replaying the saves produces identical segments, cut at the same points', (name) => {
   for (const segments of realLogs(name).values()) {
     const records = segments.flatMap(({ scan }, i) => scan.records.slice(i === 0 ? 3 : headLength(scan)))
     const metadata = segments[0]!.scan.records[1]!.record.data!
@@ -139,12 +148,12 @@ test.each(NAMES)('%s: saved again, its segments are the same files, cut at the s
       if (wal.save(state, entries).mustSync) wal.sync()
       entries = []
     }
-    expect(allSegments(disk).map(({ path }) => path)).toEqual(segments.map(({ path }) => path))
+    expect(listSegments(disk).map(({ path }) => path)).toEqual(segments.map(({ path }) => path))
     for (const { path, bytes } of segments) expect(equalBytes(disk.read(path), bytes)).toBe(true)
   }
 })
 
-/** `crc · metadata · state` at the head of a segment that follows another. */
+/** Counts the header records (CRC, metadata and possibly state) at the start of a non-initial segment. */
 function headLength({ records }: SegmentScan): number {
   return records[2]?.record.type === 'state' ? 3 : 2
 }

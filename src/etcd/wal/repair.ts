@@ -1,14 +1,19 @@
 import type { Disk } from '../disk/disk.ts'
 import type { WalLog } from './wal-log.ts'
 
-/** A torn tail was cut off: `path` is shorter by `lostBytes`, and `path`.broken keeps what was there. */
-export interface Repair {
+/**
+ * The result of repairing a torn WAL tail: `path` was shortened by `lostBytes`, and `<path>.broken` keeps the original.
+ */
+export interface WalRepair {
   readonly path: string
   readonly lostBytes: number
 }
 
-/** Cuts the tail behind its last good record; if that was torn, durably, and keeps the old file as `.broken`. */
-export function repairTail(disk: Disk, path: string, log: WalLog): Repair | null {
+/**
+ * Truncates the last segment after its last valid record. If the tail was torn, syncs the file and keeps the original
+ * as `.broken`; otherwise returns null.
+ */
+export function repairTail(disk: Disk, path: string, log: WalLog): WalRepair | null {
   const validBytes = log.files.at(-1)?.validBytes ?? 0
   const bytes = disk.read(path)
   const lostBytes = bytes.length - validBytes

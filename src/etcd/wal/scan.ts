@@ -1,47 +1,50 @@
 import { assert } from '../../base/assert.ts'
-import { type ByteSource, bytesSource } from '../../base/byte-source.ts'
+import { type ByteSource, sourceFromBytes } from '../../base/byte-source.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { decodeWalRecord, type WalRecord } from '../../model/pb/walpb.ts'
-import { decodeLength, isTooLarge, LENGTH_BYTES } from './frame.ts'
+import { decodeFrameSize, isFrameTooLarge, FRAME_LENGTH_BYTES } from './frame.ts'
 
 const SECTOR_BYTES = 512
 
 export interface ScannedRecord {
-  /** Of the length field, in its file. */
+  /** File offset of the record's length field. */
   readonly offset: number
-  /** With length field and padding. */
+  /** Size of the frame in bytes, including the length field and padding. */
   readonly bytes: number
   readonly record: WalRecord
 }
 
-export type ScanEnd =
-  /** End of file, or a length field of 0. */
+export type SegmentEnd =
+  /** The scan reached the end of the file or a zero length field. */
   | { readonly kind: 'clean' }
-  /** The last write did not reach the disk as a whole; etcd repairs this in the last segment. */
+  /** The last write only partly reached the disk. etcd repairs this in the last segment. */
   | { readonly kind: 'torn' }
   | { readonly kind: 'corrupt'; readonly error: string }
 
 export interface SegmentScan {
   readonly records: readonly ScannedRecord[]
-  readonly end: ScanEnd
-  /** Where the last good record ends. */
+  readonly end: SegmentEnd
+  /** File offset of the end of the last valid record. */
   readonly validBytes: number
-  /** Running CRC after the last good record. */
+  /** The running CRC after the last valid record. */
   readonly crc: number
 }
 
 /**
- * The good records of one segment from offset `from` on, where a record begins. `crc` is the running value before it: at the end of
- * the segment before, or 0 to begin anywhere. Only in the last segment can a bad record be a torn write: then one of its sectors is
- * all zeros.
+ * Reads the valid records of a WAL segment, starting at the record at offset `from`. `crc` is the running CRC up to
+ * there, or 0 if it is unknown. A bad record counts as a torn write only in the last segment, and only if one of its
+ * sectors is all zeros.
  */
 export function scanSegment(bytes: Uint8Array, crc: number, isLast: boolean, from = 0): SegmentScan {
   const records: ScannedRecord[] = []
-  const ended = walkSegment(bytesSource(bytes), crc, isLast, (record) => records.push(record), from)
+  const ended = walkSegment(sourceFromBytes(bytes), crc, isLast, (record) => records.push(record), from)
   return { ...ended, records }
 }
 
-/** The same over a file that is read by slices; `visit` gets each good record, whose data it may keep. */
+/**
+ * Like `scanSegment`, but reads the file in chunks and calls `visit` for each valid record. The callback may keep the
+ * record's data.
+ */
 export function walkSegment(
   source: ByteSource,
   crc: number,
@@ -60,7 +63,7 @@ export function walkSegment(
       bytes = source.read(base, base + Math.max(WINDOW_BYTES, step))
       step = readFrame(bytes, base, offset, source.size, running, isLast)
     }
-    assert(typeof step !== 'number', 'a window holds the frame that it was made for')
+    assert(typeof step !== 'number', 'the enlarged window holds the whole frame')
     if ('kind' in step) return { end: step, validBytes: offset, crc: running }
     visit({ offset, bytes: step.bytes, record: step.record })
     running = step.record.crc
@@ -68,7 +71,7 @@ export function walkSegment(
   }
 }
 
-/** Bytes read at a time; a record that is longer is read as a whole. */
+/** Bytes to read at a time. A larger record is read in one piece. */
 const WINDOW_BYTES = 1024 * 1024
 
 interface Frame {
@@ -76,7 +79,10 @@ interface Frame {
   readonly record: WalRecord
 }
 
-/** The frame at `offset` of a file of `size` bytes, of which `bytes` begin at `base`; a number: how many it needs from `offset` on. */
+/**
+ * Decodes the frame at `offset` in a file of `size` bytes, given the window `bytes` that starts at `base`. Returns the
+ * number of bytes needed if the window is too short.
+ */
 function readFrame(
   bytes: Uint8Array,
   base: number,
@@ -84,19 +90,19 @@ function readFrame(
   size: number,
   running: number,
   isLast: boolean,
-): Frame | ScanEnd | number {
+): Frame | SegmentEnd | number {
   if (offset === size) return { kind: 'clean' }
-  if (offset + LENGTH_BYTES > size) return { kind: 'torn' }
+  if (offset + FRAME_LENGTH_BYTES > size) return { kind: 'torn' }
   const at = offset - base
-  if (at + LENGTH_BYTES > bytes.length) return LENGTH_BYTES
-  const frame = decodeLength(new DataView(bytes.buffer, bytes.byteOffset + at, LENGTH_BYTES), 0)
+  if (at + FRAME_LENGTH_BYTES > bytes.length) return FRAME_LENGTH_BYTES
+  const frame = decodeFrameSize(new DataView(bytes.buffer, bytes.byteOffset + at, FRAME_LENGTH_BYTES), 0)
   if (frame === null) return { kind: 'clean' }
-  if (isTooLarge(frame)) return { kind: 'corrupt', error: 'wal: max entry size limit exceeded' }
-  const frameBytes = LENGTH_BYTES + frame.recordBytes + frame.padBytes
+  if (isFrameTooLarge(frame)) return { kind: 'corrupt', error: 'wal: max entry size limit exceeded' }
+  const frameBytes = FRAME_LENGTH_BYTES + frame.recordBytes + frame.padBytes
   if (offset + frameBytes > size) return { kind: 'torn' }
   if (at + frameBytes > bytes.length) return frameBytes
-  const start = at + LENGTH_BYTES
-  const bad = (error: string): ScanEnd =>
+  const start = at + FRAME_LENGTH_BYTES
+  const bad = (error: string): SegmentEnd =>
     isLast && hasZeroSector(bytes, base, start, at + frameBytes)
       ? { kind: 'torn' }
       : { kind: 'corrupt', error }
@@ -113,7 +119,10 @@ function readFrame(
 
 const EMPTY = new Uint8Array(0)
 
-/** Whether one of the file's sectors that `bytes` from `start` to `end` lie in holds only zeros of them. `base`: the file's offset of `bytes`. */
+/**
+ * Checks whether the range from `start` to `end` of `bytes` is all zeros within any one disk sector. `base` is the file
+ * offset of `bytes`.
+ */
 function hasZeroSector(bytes: Uint8Array, base: number, start: number, end: number): boolean {
   for (let from = start; from < end;) {
     const to = Math.min(end, from + SECTOR_BYTES - ((base + from) % SECTOR_BYTES))

@@ -1,34 +1,34 @@
 import { expect, test } from 'vitest'
 
 import { defined } from '../../base/assert.ts'
-import { utf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64 } from '../../base/id64.ts'
-import { encodeMetadata } from '../../model/pb/walpb.ts'
+import { encodeWalMetadata } from '../../model/pb/walpb.ts'
 import { Disk } from '../disk/disk.ts'
 import type { DiskFile } from '../disk/disk-file.ts'
 import { scanSegment } from './scan.ts'
 import { indexSegment } from './segment-index.ts'
 import { Wal } from './wal.ts'
 
-const METADATA = encodeMetadata({ nodeId: id64(1), clusterId: id64(2) })
+const METADATA = encodeWalMetadata({ nodeId: id64(1), clusterId: id64(2) })
 
-function grown(entries: number): { disk: Disk; wal: Wal; more: (index: number) => void } {
+function walWithEntries(entries: number): { disk: Disk; wal: Wal; appendEntry: (index: number) => void } {
   const disk = new Disk()
   const wal = Wal.create(disk, METADATA)
-  const more = (index: number): void => {
-    wal.save(null, [{ type: 'EntryNormal', term: 3, index, data: utf8('x'.repeat(100)) }])
+  const appendEntry = (index: number): void => {
+    wal.save(null, [{ type: 'EntryNormal', term: 3, index, data: encodeUtf8('x'.repeat(100)) }])
     wal.sync()
   }
-  for (let i = 1; i <= entries; i++) more(i)
-  return { disk, wal, more }
+  for (let i = 1; i <= entries; i++) appendEntry(i)
+  return { disk, wal, appendEntry }
 }
 
 const file = (disk: Disk, wal: Wal): DiskFile => defined(disk.plainFile(wal.tailPath()), 'a log is plain')
 
-test('an index of a grown log keeps the records that it had, and equals one made afresh', () => {
-  const { disk, wal, more } = grown(200)
+test('reindexing a grown segment reuses the known records and equals a fresh index', () => {
+  const { disk, wal, appendEntry } = walWithEntries(200)
   const first = indexSegment(file(disk, wal), 0, true, null)
-  for (let i = 201; i <= 230; i++) more(i)
+  for (let i = 201; i <= 230; i++) appendEntry(i)
   const second = indexSegment(file(disk, wal), 0, true, first)
   expect(second.records[0]).toBe(first.records[0])
   expect(second).toEqual(indexSegment(file(disk, wal), 0, true, null))
@@ -36,8 +36,8 @@ test('an index of a grown log keeps the records that it had, and equals one made
   expect(second.records.length).toBe(scanSegment(disk.read(wal.tailPath()), 0, true).records.length)
 })
 
-test('a byte that rots in what was known is seen, and one in an unlike clone is not', () => {
-  const { disk, wal } = grown(200)
+test('reindexing detects bit rot in known records, but not in an undamaged clone', () => {
+  const { disk, wal } = walWithEntries(200)
   const first = indexSegment(file(disk, wal), 0, true, null)
   const record = defined(first.records[100], 'a record in the middle')
   const clone = disk.clone()
@@ -49,10 +49,10 @@ test('a byte that rots in what was known is seen, and one in an unlike clone is 
   expect(indexSegment(file(clone, wal), 0, true, after)).toEqual(first)
 })
 
-test('a log that went back is shorter', () => {
-  const { disk, wal, more } = grown(50)
+test('reindexing an earlier version of a segment drops the later records', () => {
+  const { disk, wal, appendEntry } = walWithEntries(50)
   const before = disk.clone()
-  more(51)
+  appendEntry(51)
   const longer = indexSegment(file(disk, wal), 0, true, null)
   const shorter = indexSegment(file(before, wal), 0, true, longer)
   expect(shorter.records.length).toBe(longer.records.length - 1)

@@ -1,55 +1,55 @@
-import { NO_BYTES } from '../../base/bytes.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
 import type { WalRecordType } from '../../model/pb/walpb.ts'
 import type { DiskFile } from '../disk/disk-file.ts'
-import { type ScanEnd, type ScannedRecord, scanSegment } from './scan.ts'
+import { type SegmentEnd, type ScannedRecord, scanSegment } from './scan.ts'
 
-/** Where one record lies and what it is, without its content. */
+/** The location and type of a WAL record, without its data. */
 export interface IndexedRecord {
-  /** Of the length field, in its file. */
+  /** File offset of the record's length field. */
   readonly offset: number
-  /** With length field and padding. */
+  /** Size of the frame in bytes, including the length field and padding. */
   readonly bytes: number
   readonly type: WalRecordType | number
-  /** Running CRC after it. */
+  /** The running CRC after this record. */
   readonly crc: number
-  /** Of an entry; 0 else. */
+  /** The Raft index of an entry record, or 0 for other types. */
   readonly index: number
   readonly term: number
 }
 
 export interface SegmentIndex {
   readonly file: DiskFile
-  /** Running CRC before the segment. */
-  readonly before: number
+  /** The running CRC before the segment. */
+  readonly initialCrc: number
   readonly records: readonly IndexedRecord[]
-  readonly end: ScanEnd
+  readonly end: SegmentEnd
   readonly validBytes: number
-  /** Running CRC after the last good record. */
+  /** The running CRC after the last valid record. */
   readonly crc: number
 }
 
 /**
- * All records of a segment. `known` is an index of the same segment at another time: what the two files share is not read again, so a
- * growing log costs what was added.
+ * Indexes all records of a WAL segment. `previous` is an index of another version of it; their shared prefix is not
+ * rescanned, so a growing log costs only what was appended.
  */
 export function indexSegment(
   file: DiskFile,
-  before: number,
+  initialCrc: number,
   isLast: boolean,
-  known: SegmentIndex | null,
+  previous: SegmentIndex | null,
 ): SegmentIndex {
-  const kept = known?.before === before ? keptOf(known, file) : []
+  const kept = previous?.initialCrc === initialCrc ? reusableRecords(previous, file) : []
   const last = kept.at(-1)
   const from = last === undefined ? 0 : last.offset + last.bytes
-  const scan = scanSegment(file.read(), last?.crc ?? before, isLast, from)
-  const records = scan.records.length === 0 ? kept : [...kept, ...scan.records.map(indexed)]
-  return { file, before, records, end: scan.end, validBytes: scan.validBytes, crc: scan.crc }
+  const scan = scanSegment(file.read(), last?.crc ?? initialCrc, isLast, from)
+  const records = scan.records.length === 0 ? kept : [...kept, ...scan.records.map(toIndexedRecord)]
+  return { file, initialCrc, records, end: scan.end, validBytes: scan.validBytes, crc: scan.crc }
 }
 
-/** Records that lie wholly in what both files have. */
-function keptOf({ file, records }: SegmentIndex, other: DiskFile): readonly IndexedRecord[] {
-  const shared = file.sharedWith(other)
+/** Returns the indexed records that lie entirely within the prefix that both files share. */
+function reusableRecords({ file, records }: SegmentIndex, other: DiskFile): readonly IndexedRecord[] {
+  const shared = file.sharedPrefixLength(other)
   let kept = records.length
   while (kept > 0 && endOf(records[kept - 1]) > shared) kept--
   return kept === records.length ? records : records.slice(0, kept)
@@ -59,9 +59,9 @@ function endOf(record: IndexedRecord | undefined): number {
   return record === undefined ? 0 : record.offset + record.bytes
 }
 
-function indexed({ offset, bytes, record }: ScannedRecord): IndexedRecord {
+function toIndexedRecord({ offset, bytes, record }: ScannedRecord): IndexedRecord {
   const { type, crc } = record
-  const entry = type === 'entry' ? decodeEntry(record.data ?? NO_BYTES) : null
+  const entry = type === 'entry' ? decodeEntry(record.data ?? EMPTY_BYTES) : null
   const { index, term } = entry?.ok === true ? entry.value : { index: 0, term: 0 }
   return { offset, bytes, type, crc, index, term }
 }

@@ -1,10 +1,10 @@
-/** Where etcd keeps its log, below the data dir. */
+/** The WAL directory, relative to the data directory. */
 export const WAL_DIR = 'member/wal'
 
 export interface SegmentName {
-  /** Position in the chain, from 0. */
+  /** The segment's sequence number, starting at 0. */
   readonly seq: number
-  /** Index of the first entry that the segment may hold. */
+  /** Raft index of the first entry that the segment may contain. */
   readonly index: number
 }
 
@@ -12,7 +12,7 @@ export function segmentPath(seq: number, index: number): string {
   return `${WAL_DIR}/${hex(seq)}-${hex(index)}.wal`
 }
 
-/** null for every other file, among them `.broken` copies. */
+/** Parses a WAL segment's path. Returns null for any other file, including `.broken` copies. */
 export function parseSegmentPath(path: string): SegmentName | null {
   const match = /^member\/wal\/([0-9a-f]{16})-([0-9a-f]{16})\.wal$/.exec(path)
   return match === null ? null : { seq: Number(`0x${match[1]}`), index: Number(`0x${match[2]}`) }

@@ -1,31 +1,36 @@
 import type { FileSet } from '../../base/file-set.ts'
 import { parseSegmentPath, WAL_DIR } from './segment-name.ts'
 
-export interface Segment {
+export interface WalSegment {
   readonly path: string
-  /** The path without its folders. */
+  /** The file name, without directories. */
   readonly name: string
-  /** Position in the chain, from 0. */
+  /** The segment's sequence number, starting at 0. */
   readonly seq: number
-  /** Index of the first entry that it may hold. */
+  /** Raft index of the first entry that the segment may contain. */
   readonly index: number
 }
 
-/** In the order of their names. */
-export function allSegments(files: FileSet): readonly Segment[] {
+/** Lists all WAL segments, sorted by name. */
+export function listSegments(files: FileSet): readonly WalSegment[] {
   return files.paths().flatMap((path) => {
-    const place = parseSegmentPath(path)
-    return place === null ? [] : [{ path, name: path.slice(WAL_DIR.length + 1), ...place }]
+    const parsed = parseSegmentPath(path)
+    return parsed === null ? [] : [{ path, name: path.slice(WAL_DIR.length + 1), ...parsed }]
   })
 }
 
-/** The segments to read for entries behind `index`; empty when there are none, or when one is missing. */
-export function chainFrom(files: FileSet, index: number): readonly Segment[] {
-  return chainOf(allSegments(files), index)
+/**
+ * Returns the WAL segments needed to read the entries after `index`. The result is empty if there are none or one is
+ * missing.
+ */
+export function findSegmentChain(files: FileSet, index: number): readonly WalSegment[] {
+  return selectSegmentChain(listSegments(files), index)
 }
 
-/** The same, of segments in their order. */
-export function chainOf(all: readonly Segment[], index: number): readonly Segment[] {
+/**
+ * Selects from sorted segments those needed to read the entries after `index`. The result is empty if one is missing.
+ */
+export function selectSegmentChain(all: readonly WalSegment[], index: number): readonly WalSegment[] {
   const first = all.findLastIndex((segment) => segment.index <= index)
   if (first < 0) return []
   const chain = all.slice(first)

@@ -1,14 +1,14 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { WalSnapshot } from '../../model/pb/walpb.ts'
 import type { WalLog } from './wal-log.ts'
 
 /**
- * Snapshots that the log names and that its last hard state has committed (etcd's `ValidSnapshotEntries`). Read from the
- * oldest segment that is left. A torn tail ends the reading, a bad record refuses it.
+ * Returns the WAL's snapshot records that its last hard state has committed (etcd's `ValidSnapshotEntries`). Reading
+ * starts at the oldest segment, stops at a torn tail and fails on a corrupt record.
  */
-export function validSnapshots(log: WalLog): Result<readonly WalSnapshot[]> {
-  if (log.segments.length === 0) return refuse('wal: file not found')
-  if (log.end.kind === 'corrupt') return refuse(log.end.error)
+export function validSnapshotEntries(log: WalLog): Result<readonly WalSnapshot[]> {
+  if (log.segments.length === 0) return err('wal: file not found')
+  if (log.end.kind === 'corrupt') return err(log.end.error)
   const commit = log.hardState?.commit ?? 0
   return ok(log.snapshots.filter(({ index }) => index <= commit))
 }

@@ -1,31 +1,31 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { BlockCache } from '../../base/block-cache.ts'
-import { NO_BYTES } from '../../base/bytes.ts'
-import { Column } from '../../base/column.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
+import { NumericColumn } from '../../base/numeric-column.ts'
 import type { FileSet } from '../../base/file-set.ts'
-import { isZeroFrom } from '../../base/zeros.ts'
+import { isAllZerosFrom } from '../../base/zeros.ts'
 import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import type { Entry, HardState } from '../../model/pb/raftpb.ts'
 import {
-  decodeMetadata,
+  decodeWalMetadata,
   decodeWalRecord,
   decodeWalSnapshot,
-  type Metadata,
+  type WalMetadata,
   WAL_RECORD_TYPES,
   type WalRecord,
   type WalRecordType,
   type WalSnapshot,
 } from '../../model/pb/walpb.ts'
-import { LENGTH_BYTES } from './frame.ts'
-import { type ScanEnd, type ScannedRecord, walkSegment } from './scan.ts'
-import { allSegments, type Segment } from './segments.ts'
+import { FRAME_LENGTH_BYTES } from './frame.ts'
+import { type SegmentEnd, type ScannedRecord, walkSegment } from './scan.ts'
+import { listSegments, type WalSegment } from './segments.ts'
 
-export interface WalFile extends Segment {
+export interface WalFile extends WalSegment {
   readonly size: number
-  /** Number of its first record, and how many it has. */
+  /** Record number of the segment's first record. `rows` is its record count. */
   readonly firstRow: number
   readonly rows: number
-  /** Where the last good record ends. */
+  /** File offset of the end of the last valid record. */
   readonly validBytes: number
   readonly restIsZero: boolean
 }
@@ -37,52 +37,55 @@ export interface WalProblem {
 }
 
 /**
- * A member's WAL: all good records in order, up to the first place that is torn or corrupt, numbered from 0 over all segments.
- * Only where a record lies and what it is about is in memory, some 40 bytes a record; its bytes are read again when they are asked for.
+ * A read-only index of a member's WAL: all valid records up to the first torn or corrupt one, numbered from 0 across
+ * segments. It keeps about 40 bytes per record in memory, and reads record data on demand.
  */
 export class WalLog {
   readonly files: WalFile[] = []
-  /** How the last segment that was read ends. */
-  end: ScanEnd = { kind: 'clean' }
-  /** Running CRC after the last good record. */
+  /** How the scan of the last segment that was read ended. */
+  end: SegmentEnd = { kind: 'clean' }
+  /** The running CRC after the last valid record. */
   crc = 0
-  /** The last segment's tail, which etcd cuts off. */
+  /** The location of a torn write in the last segment, which etcd truncates, or null. */
   torn: WalProblem | null = null
   corrupt: WalProblem | null = null
-  metadata: Metadata | null = null
-  /** null when no record told one. */
+  metadata: WalMetadata | null = null
+  /** The last hard state in the WAL, or null if there is none. */
   hardState: HardState | null = null
   readonly snapshots: WalSnapshot[] = []
-  /** Records that etcd would stop at when it reads them, by number. */
-  readonly oddities = new Map<number, string>()
+  /** The errors that etcd would hit when decoding records, by record number. */
+  readonly recordErrors = new Map<number, string>()
   entryRecords = 0
-  /** Names of entry kinds; `kindIds` are places here. */
+  /** The distinct entry kinds. `kindIds` holds indexes into this list. */
   readonly kinds: string[] = []
   private readonly sources: ByteSource[] = []
-  private readonly offsets = new Column('f64')
-  private readonly frames = new Column('u32')
-  private readonly types = new Column('u8')
-  private readonly indexes = new Column('f64')
-  private readonly terms = new Column('f64')
-  private readonly kindIds = new Column('u8')
-  /** Rows of the entries that count, after later records replaced earlier ones. */
-  private readonly live = new Column('u32')
+  private readonly offsets = new NumericColumn('f64')
+  private readonly frames = new NumericColumn('u32')
+  private readonly types = new NumericColumn('u8')
+  private readonly indexes = new NumericColumn('f64')
+  private readonly terms = new NumericColumn('f64')
+  private readonly kindIds = new NumericColumn('u8')
+  /** Record numbers of the live entries, which excludes those overwritten by later records. */
+  private readonly live = new NumericColumn('u32')
 
-  /** `segments`: those to read, also such that lie behind a problem. `kindOf` names what an entry is about, for whoever asks. */
+  /**
+   * `segments` lists the segments to read, and may include some after a corrupt one. `kindOf` classifies entries for
+   * `kind`.
+   */
   constructor(
     files: FileSet,
-    readonly segments: readonly Segment[] = allSegments(files),
+    readonly segments: readonly WalSegment[] = listSegments(files),
     private readonly kindOf: (entry: Entry) => string = () => '',
   ) {
     for (const [i, segment] of segments.entries()) {
       const source = files.source(segment.path)
       const isLast = i === segments.length - 1
       const firstRow = this.length
-      const scan = walkSegment(source, this.crc, isLast, (record) => this.take(record))
+      const scan = walkSegment(source, this.crc, isLast, (record) => this.addRecord(record))
       const { end, validBytes } = scan
       this.end = end
       this.crc = scan.crc
-      const restIsZero = isZeroFrom(source, validBytes)
+      const restIsZero = isAllZerosFrom(source, validBytes)
       const rows = this.length - firstRow
       this.files.push({ ...segment, size: source.size, firstRow, rows, validBytes, restIsZero })
       this.sources.push(new BlockCache(source, 256 * 1024, 8))
@@ -95,12 +98,12 @@ export class WalLog {
     }
   }
 
-  /** Number of good records. */
+  /** Number of valid records. */
   get length(): number {
     return this.offsets.length
   }
 
-  /** null for a type that etcd does not know. */
+  /** Returns a record's type, or null if etcd does not know it. */
   type(row: number): WalRecordType | null {
     return WAL_RECORD_TYPES[this.types.at(row) - 1] ?? null
   }
@@ -109,12 +112,12 @@ export class WalLog {
     return this.offsets.at(row)
   }
 
-  /** Of the whole frame, with length field and padding. */
+  /** Returns the size of a record's frame, including the length field and padding. */
   bytes(row: number): number {
     return this.frames.at(row)
   }
 
-  /** Of an entry or a snapshot record; a state's commit. */
+  /** Returns the Raft index of an entry or snapshot record, or the commit index of a state record. */
   index(row: number): number {
     return this.indexes.at(row)
   }
@@ -123,17 +126,17 @@ export class WalLog {
     return this.terms.at(row)
   }
 
-  /** Of an entry; empty for other records. */
+  /** Returns an entry record's kind, or '' for other records. */
   kind(row: number): string {
     return this.types.at(row) === ENTRY ? (this.kinds[this.kindIds.at(row)] ?? '') : ''
   }
 
-  /** Entries that count. */
+  /** Number of live entries, excluding overwritten ones. */
   get entries(): number {
     return this.live.length
   }
 
-  /** Record number of the i-th entry that counts. */
+  /** Returns the record number of the i-th live entry. */
   entryRow(i: number): number {
     return this.live.at(i)
   }
@@ -154,37 +157,39 @@ export class WalLog {
     return this.files.findLast(({ firstRow }) => firstRow <= row)
   }
 
-  /** The whole frame as it lies in its file. */
+  /** Returns a record's raw frame as stored in the file. */
   frame(row: number): Uint8Array {
     const file = this.files.findLastIndex(({ firstRow }) => firstRow <= row)
     const at = this.offsets.at(row)
-    return this.sources[file]?.read(at, at + this.frames.at(row)) ?? NO_BYTES
+    return this.sources[file]?.read(at, at + this.frames.at(row)) ?? EMPTY_BYTES
   }
 
   record(row: number): WalRecord | null {
     const frame = this.frame(row)
-    if (frame.length < LENGTH_BYTES) return null
+    if (frame.length < FRAME_LENGTH_BYTES) return null
     const view = new DataView(frame.buffer, frame.byteOffset, frame.length)
-    const record = decodeWalRecord(frame.subarray(LENGTH_BYTES, LENGTH_BYTES + view.getUint32(0, true)))
+    const record = decodeWalRecord(
+      frame.subarray(FRAME_LENGTH_BYTES, FRAME_LENGTH_BYTES + view.getUint32(0, true)),
+    )
     return record.ok ? record.value : null
   }
 
-  /** null when the record is no entry. */
+  /** Decodes an entry record. Returns null for any other record. */
   entry(row: number): Entry | null {
     if (this.types.at(row) !== ENTRY) return null
-    const entry = decodeEntry(this.record(row)?.data ?? NO_BYTES)
+    const entry = decodeEntry(this.record(row)?.data ?? EMPTY_BYTES)
     return entry.ok ? entry.value : null
   }
 
-  private take({ offset, bytes, record }: ScannedRecord): void {
+  private addRecord({ offset, bytes, record }: ScannedRecord): void {
     const row = this.length
     const { type } = record
-    const data = record.data ?? NO_BYTES
+    const data = record.data ?? EMPTY_BYTES
     this.offsets.push(offset)
     this.frames.push(bytes)
     this.types.push(typeof type === 'number' ? 0 : WAL_RECORD_TYPES.indexOf(type) + 1)
     let [index, term, kind] = [0, 0, '']
-    if (typeof type === 'number') this.oddities.set(row, `unexpected block type ${type}`)
+    if (typeof type === 'number') this.recordErrors.set(row, `unexpected block type ${type}`)
     else if (type === 'entry') {
       const entry = decodeEntry(data)
       if (entry.ok) {
@@ -194,21 +199,21 @@ export class WalLog {
         while (this.live.length > 0 && this.index(this.live.at(this.live.length - 1)) >= index)
           this.live.length--
         this.live.push(row)
-      } else this.oddities.set(row, entry.error)
+      } else this.recordErrors.set(row, entry.error)
     } else if (type === 'state') {
       const state = decodeHardState(data)
       if (state.ok) {
         this.hardState = state.value
         ;[index, term] = [state.value.commit, state.value.term]
-      } else this.oddities.set(row, state.error)
+      } else this.recordErrors.set(row, state.error)
     } else if (type === 'snapshot') {
       const snapshot = decodeWalSnapshot(data)
       if (snapshot.ok) {
         this.snapshots.push(snapshot.value)
         ;({ index, term } = snapshot.value)
-      } else this.oddities.set(row, snapshot.error)
+      } else this.recordErrors.set(row, snapshot.error)
     } else if (type === 'metadata') {
-      const metadata = decodeMetadata(data)
+      const metadata = decodeWalMetadata(data)
       if (metadata.ok) this.metadata ??= metadata.value
     }
     this.indexes.push(index)
@@ -218,12 +223,12 @@ export class WalLog {
 
   private kindId(kind: string): number {
     const known = this.kinds.indexOf(kind)
-    // A v2 entry's method is any text: what would be too many kinds is told as one.
-    if (known >= 0 || this.kinds.length >= KINDS_MOST) return known >= 0 ? known : KINDS_MOST - 1
-    this.kinds.push(this.kinds.length === KINDS_MOST - 1 ? 'unknown' : kind)
+    // A v2 entry's method can be any string, so kinds beyond the limit are grouped as "unknown".
+    if (known >= 0 || this.kinds.length >= MAX_KINDS) return known >= 0 ? known : MAX_KINDS - 1
+    this.kinds.push(this.kinds.length === MAX_KINDS - 1 ? 'unknown' : kind)
     return this.kinds.length - 1
   }
 }
 
 const ENTRY = WAL_RECORD_TYPES.indexOf('entry') + 1
-const KINDS_MOST = 100
+const MAX_KINDS = 100

@@ -1,30 +1,30 @@
 import { describe, expect, test } from 'vitest'
-import { utf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64, ID_NONE, parseId64 } from '../../base/id64.ts'
 import type { Entry, HardState } from '../../model/pb/raftpb.ts'
-import { encodeMetadata } from '../../model/pb/walpb.ts'
+import { encodeWalMetadata } from '../../model/pb/walpb.ts'
 import { Disk } from '../disk/disk.ts'
-import { purge } from '../disk/purge.ts'
-import { allSegments } from './segments.ts'
+import { purgeOldFiles } from '../disk/purge.ts'
+import { listSegments } from './segments.ts'
 import { WalLog } from './wal-log.ts'
-import { validSnapshots } from './valid-snapshots.ts'
+import { validSnapshotEntries } from './valid-snapshots.ts'
 import { type OpenedWal, Wal } from './wal.ts'
 
-const METADATA = encodeMetadata({ nodeId: id64(0xa1), clusterId: id64(0xc0ffee) })
+const METADATA = encodeWalMetadata({ nodeId: id64(0xa1), clusterId: id64(0xc0ffee) })
 const FIRST = 'member/wal/0000000000000000-0000000000000000.wal'
 
 const entry = (index: number, data = `entry ${index}`, term = 1): Entry => ({
   type: 'EntryNormal',
   term,
   index,
-  data: utf8(data),
+  data: encodeUtf8(data),
 })
 const state = (term: number, commit: number, vote = ID_NONE): HardState => ({ term, vote, commit })
 
 const isSegment = (path: string): boolean => path.endsWith('.wal')
 
 function segmentNames(disk: Disk): string[] {
-  return allSegments(disk).map(({ path }) => path.slice('member/wal/'.length))
+  return listSegments(disk).map(({ path }) => path.slice('member/wal/'.length))
 }
 
 function reopened(disk: Disk, segmentBytes?: number): OpenedWal {
@@ -33,10 +33,10 @@ function reopened(disk: Disk, segmentBytes?: number): OpenedWal {
   return opened.value
 }
 
-test('a new log begins with the bytes of a real one', () => {
+test('a new WAL starts with the same bytes as a real one', () => {
   const disk = new Disk()
   const ids = { nodeId: parseId64('84ae2710156b8f5a')!, clusterId: parseId64('ceac85cff1496bec')! }
-  Wal.create(disk, encodeMetadata(ids))
+  Wal.create(disk, encodeWalMetadata(ids))
   const real =
     '0400000000000084 0804100000000000' +
     '2000000000000000 0801109bcc8bde0a1a1608da9eaeab81e289d7840110ecd7a58affb9a1d6ce01' +
@@ -48,7 +48,7 @@ test('a new log begins with the bytes of a real one', () => {
   ])
 })
 
-test('what was saved is read back', () => {
+test('saved entries and hard state are read back', () => {
   const disk = new Disk()
   const wal = Wal.create(disk, METADATA)
   wal.save(state(1, 0, id64(0xa1)), [entry(1), entry(2)])
@@ -60,7 +60,7 @@ test('what was saved is read back', () => {
   expect(repaired).toBeNull()
 })
 
-test('an index that is written again has its later entry, and loses what followed', () => {
+test('overwriting an index replaces that entry and drops the ones after it', () => {
   const disk = new Disk()
   const wal = Wal.create(disk, METADATA)
   wal.save(state(1, 0), [entry(1), entry(2), entry(3)])
@@ -68,7 +68,7 @@ test('an index that is written again has its later entry, and loses what followe
   expect(reopened(disk).entries).toEqual([entry(1), entry(2, 'another', 2)])
 })
 
-test('a reopened log goes on where it ended', () => {
+test('a reopened WAL appends where it left off', () => {
   const disk = new Disk()
   Wal.create(disk, METADATA).save(state(1, 0), [entry(1)])
   reopened(disk).wal.save(state(1, 1), [entry(2)])
@@ -76,8 +76,8 @@ test('a reopened log goes on where it ended', () => {
   expect(reopened(disk).hardState).toEqual(state(1, 1))
 })
 
-describe('what must be synced', () => {
-  test('entries, a term and a vote must; a commit index alone and nothing must not', () => {
+describe('mustSync', () => {
+  test('is true for entries, a new term or a vote, but not for a commit index alone or an empty save', () => {
     const wal = Wal.create(new Disk(), METADATA)
     expect(wal.save(null, [entry(1)]).mustSync).toBe(true)
     expect(wal.save(state(1, 0), []).mustSync).toBe(true)
@@ -87,7 +87,7 @@ describe('what must be synced', () => {
     expect(wal.save(state(0, 0), [])).toEqual({ bytes: 0, mustSync: false, cut: false })
   })
 
-  test('a crash before the sync forgets the Save, a crash after it does not', () => {
+  test('a crash before the sync loses the save, and a crash after it does not', () => {
     const disk = new Disk()
     const wal = Wal.create(disk, METADATA)
     wal.save(state(1, 0), [entry(1)])
@@ -95,7 +95,7 @@ describe('what must be synced', () => {
     wal.save(state(2, 0), [entry(2)])
     const lost = disk.clone()
     expect(lost.crash().lostBytes).toBeGreaterThan(0)
-    expect(lost.bytesOf(FIRST)).toBeLessThan(disk.bytesOf(FIRST))
+    expect(lost.fileLength(FIRST)).toBeLessThan(disk.fileLength(FIRST))
     expect(reopened(lost).entries).toEqual([entry(1)])
     expect(reopened(lost).hardState).toEqual(state(1, 0))
     wal.sync()
@@ -115,21 +115,21 @@ describe('a torn tail', () => {
     return { disk, before: disk.read(FIRST) }
   }
 
-  test('is cut off behind the last whole record, and kept beside', () => {
+  test('is truncated after the last complete record, and the original is kept as .broken', () => {
     const { disk, before } = torn(100)
     const { entries, repaired } = reopened(disk)
     expect(entries).toEqual([entry(1), entry(2)])
-    expect(repaired).toEqual({ path: FIRST, lostBytes: before.length - disk.bytesOf(FIRST) })
+    expect(repaired).toEqual({ path: FIRST, lostBytes: before.length - disk.fileLength(FIRST) })
     expect(disk.read(`${FIRST}.broken`)).toEqual(before)
     expect(reopened(disk)).toMatchObject({ repaired: null, entries })
   })
 
-  test('may end within a length field', () => {
+  test('can end inside a length field', () => {
     const { disk } = torn(3)
     expect(reopened(disk).entries).toEqual([entry(1)])
   })
 
-  test('may be a record of which a sector stayed zero', () => {
+  test('can be a record with an all-zero sector', () => {
     const { disk, before } = torn(5000)
     const zeroed = before.slice()
     zeroed.fill(0, before.length - 600)
@@ -139,33 +139,31 @@ describe('a torn tail', () => {
   })
 })
 
-test('a power cut at any byte of a write, over the cut of a segment too, loses nothing synced and invents nothing', () => {
+test('a power loss at any byte, even during a segment cut, loses no synced entry and adds no spurious one', () => {
   const disk = new Disk()
   const wal = Wal.create(disk, METADATA, 600)
   let synced = 0
   let tried = 0
   for (let i = 1; i <= 24; i++) {
-    // The file that lies ready has its name.
+    // Make the preallocated file's name durable.
     disk.fsyncDir()
     wal.save(state(1, i), [entry(2 * i - 1), entry(2 * i, 'x'.repeat(i))])
     for (const { path, bytes, durableBytes } of disk.list(isSegment)) {
       for (let surviving = 0; surviving <= bytes - durableBytes; surviving++) {
         const torn = disk.clone()
         torn.crash([{ path, bytes: surviving }])
-        const { wal: mended, entries, hardState } = reopened(torn, 600)
+        const { wal: repairedWal, entries, hardState } = reopened(torn, 600)
         expect(entries.length).toBeGreaterThanOrEqual(synced)
-        expect(entries.map(({ index }) => index)).toEqual(entries.map((_, place) => place + 1))
+        expect(entries.map(({ index }) => index)).toEqual(entries.map((_, k) => k + 1))
         expect(entries.length).toBeLessThanOrEqual(2 * i)
         expect(hardState.commit).toBeGreaterThanOrEqual(synced / 2)
         tried++
         if (surviving % 16 > 0) continue
-        // What was begun when the power went is in nobody's way later.
-        const more = Array.from({ length: 6 }, (_, place) =>
-          entry(entries.length + place + 1, 'y'.repeat(200)),
-        )
+        // Leftovers from the interrupted write must not affect later writes.
+        const more = Array.from({ length: 6 }, (_, k) => entry(entries.length + k + 1, 'y'.repeat(200)))
         for (const one of more) {
-          mended.save(null, [one])
-          mended.sync()
+          repairedWal.save(null, [one])
+          repairedWal.sync()
         }
         torn.crash()
         expect(reopened(torn).entries).toEqual([...entries, ...more])
@@ -174,31 +172,31 @@ test('a power cut at any byte of a write, over the cut of a segment too, loses n
     wal.sync()
     synced = 2 * i
   }
-  expect(allSegments(disk).length).toBeGreaterThan(3)
+  expect(listSegments(disk).length).toBeGreaterThan(3)
   expect(tried).toBeGreaterThan(2500)
 })
 
-describe('a log that cannot be trusted is refused', () => {
+describe('opening a corrupt WAL fails', () => {
   function saved(...entries: Entry[]): Disk {
     const disk = new Disk()
     Wal.create(disk, METADATA).save(state(1, 0), entries)
     return disk
   }
 
-  test('a bit that rotted in the middle', () => {
+  test('on a flipped bit in the middle', () => {
     const disk = saved(entry(1), entry(2))
     disk.flipBit(FIRST, 72 + 8 + 20, 0)
     expect(Wal.open(disk)).toEqual({ ok: false, error: { at: 'read', error: 'walpb: crc mismatch' } })
   })
 
-  test('a hole in the entries', () => {
+  test('on a gap in the entry indexes', () => {
     expect(Wal.open(saved(entry(1), entry(3)))).toEqual({
       ok: false,
       error: { at: 'read', error: 'wal: slice bounds out of range' },
     })
   })
 
-  test('no file, and a frame too long', () => {
+  test('on a missing file or an oversized frame', () => {
     expect(Wal.open(new Disk())).toEqual({ ok: false, error: { at: 'open', error: 'wal: file not found' } })
     const disk = saved(entry(1))
     disk.append(FIRST, Uint8Array.of(0, 0, 0, 1, 0, 0, 0, 0))
@@ -208,7 +206,7 @@ describe('a log that cannot be trusted is refused', () => {
     })
   })
 
-  test('a term that the start does not have', () => {
+  test('on a snapshot term mismatch', () => {
     expect(Wal.open(saved(entry(1)), { index: 0, term: 5 })).toEqual({
       ok: false,
       error: { at: 'read', error: 'wal: snapshot mismatch' },
@@ -216,11 +214,14 @@ describe('a log that cannot be trusted is refused', () => {
   })
 })
 
-describe('a cut', () => {
-  /** As tried with etcd's own package: 152 bytes a Save, segments of 4096. */
+describe('cutting a segment', () => {
+  /**
+   * Builds a WAL with the parameters that were verified against etcd's own package: 152 bytes per save and 4096-byte
+   * segments.
+   */
   function cutLog(saves: number): { disk: Disk; wal: Wal; cuts: number[] } {
     const disk = new Disk()
-    const wal = Wal.create(disk, utf8('meta'), 4096)
+    const wal = Wal.create(disk, encodeUtf8('meta'), 4096)
     const cuts: number[] = []
     for (let i = 1; i <= saves; i++) {
       const { cut, mustSync } = wal.save(state(1, i), [entry(i, 'x'.repeat(98))])
@@ -230,7 +231,7 @@ describe('a cut', () => {
     return { disk, wal, cuts }
   }
 
-  test('comes one Save after the one that crossed the size', () => {
+  test('happens one save after the save that exceeded the segment size', () => {
     expect(cutLog(27).wal.bytes()).toBe(4168)
     const { disk, wal, cuts } = cutLog(30)
     expect(disk.paths()).toEqual([
@@ -244,13 +245,13 @@ describe('a cut', () => {
     expect(disk.list().map(({ size }) => size)).toEqual([4320, 4096, 4096])
   })
 
-  test('keeps the chain: all entries are read over both segments', () => {
+  test('preserves all entries across both segments', () => {
     const { disk } = cutLog(30)
     expect(reopened(disk).entries.length).toBe(30)
     expect(reopened(disk).hardState).toEqual(state(1, 30))
   })
 
-  test('is lost with its Save when it was not synced', () => {
+  test('is lost along with its save if it was not synced', () => {
     const { disk, wal } = cutLog(27)
     expect(wal.save(state(1, 28), [entry(28)])).toMatchObject({ cut: true, mustSync: true })
     disk.crash()
@@ -258,7 +259,7 @@ describe('a cut', () => {
     expect(reopened(disk).entries.length).toBe(27)
   })
 
-  test('is named by its number and the index that follows: the classic example', () => {
+  test('names the new segment by its sequence number and next index', () => {
     const disk = new Disk()
     const wal = Wal.create(disk, METADATA, 1)
     const cutAt = (from: number, to: number): void => {
@@ -277,17 +278,17 @@ describe('a cut', () => {
     ])
   })
 
-  test('keeps what a snapshot does not cover, and lets a purge take the rest', () => {
+  test('lets a purge remove only the segments that a snapshot covers', () => {
     const { disk, wal } = cutLog(130)
     expect(segmentNames(disk).map((name) => Number.parseInt(name.slice(17, 33), 16))).toEqual([
       0, 29, 57, 85, 113,
     ])
     wal.saveSnapshot(90, 1)
     wal.sync()
-    expect(purge(disk, isSegment, 1, (path) => wal.isLocked(path))).toEqual([])
+    expect(purgeOldFiles(disk, isSegment, 1, (path) => wal.isLocked(path))).toEqual([])
     wal.releaseLockTo(90)
-    const gone = purge(disk, isSegment, 1, (path) => wal.isLocked(path))
-    expect(gone.length).toBe(3)
+    const purged = purgeOldFiles(disk, isSegment, 1, (path) => wal.isLocked(path))
+    expect(purged.length).toBe(3)
     expect(segmentNames(disk).map((name) => name.slice(0, 16))).toEqual([
       '0000000000000003',
       '0000000000000004',
@@ -296,22 +297,22 @@ describe('a cut', () => {
     expect(opened.ok && opened.value.entries.map(({ index }) => index)).toEqual(
       Array.from({ length: 40 }, (_, i) => 91 + i),
     )
-    expect(validSnapshots(new WalLog(disk))).toEqual({
+    expect(validSnapshotEntries(new WalLog(disk))).toEqual({
       ok: true,
       value: [{ index: 90, term: 1, confState: null }],
     })
   })
 
-  test('a release keeps the segment that begins before the index', () => {
+  test('releaseLockTo keeps the last segment that starts before the index', () => {
     const { wal, disk } = cutLog(60)
     wal.releaseLockTo(29)
-    const [first, second] = allSegments(disk)
+    const [first, second] = listSegments(disk)
     expect([wal.isLocked(first!.path), wal.isLocked(second!.path)]).toEqual([true, true])
     wal.releaseLockTo(30)
     expect([wal.isLocked(first!.path), wal.isLocked(second!.path)]).toEqual([false, true])
   })
 
-  test('a clean end leaves no preallocated file', () => {
+  test('a clean shutdown leaves no preallocated file', () => {
     const { disk, wal } = cutLog(30)
     wal.close()
     expect(disk.paths().filter((path) => path.endsWith('.tmp'))).toEqual([])
@@ -319,11 +320,11 @@ describe('a cut', () => {
     expect(reopened(disk).entries.length).toBe(30)
   })
 
-  test('a missing or mixed-up segment is refused', () => {
+  test('a missing or corrupt segment fails the open', () => {
     const { disk, wal } = cutLog(90)
-    expect(allSegments(disk).length).toBeGreaterThan(3)
+    expect(listSegments(disk).length).toBeGreaterThan(3)
     const missing = disk.clone()
-    missing.remove(allSegments(disk)[1]!.path)
+    missing.remove(listSegments(disk)[1]!.path)
     expect(Wal.open(missing)).toEqual({ ok: false, error: { at: 'open', error: 'wal: file not found' } })
     const tail = disk.read(wal.tailPath()).slice()
     tail[10]! ^= 1
@@ -333,7 +334,7 @@ describe('a cut', () => {
   })
 })
 
-test('a clone and its origin go their own ways', () => {
+test('a clone is independent of the original', () => {
   const disk = new Disk()
   const wal = Wal.create(disk, METADATA)
   wal.save(state(1, 0), [entry(1)])

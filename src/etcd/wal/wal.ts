@@ -5,69 +5,72 @@ import { encodeEntry, encodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { EMPTY_HARD_STATE, type ConfState, type Entry, type HardState } from '../../model/pb/raftpb.ts'
 import { encodeWalSnapshot, type WalRecordType } from '../../model/pb/walpb.ts'
 import type { Disk } from '../disk/disk.ts'
-import { encodeFrame, LENGTH_BYTES } from './frame.ts'
-import { closePipeline, preallocated, takePreallocated } from './file-pipeline.ts'
+import { encodeFrame, FRAME_LENGTH_BYTES } from './frame.ts'
+import { closeFilePipeline, preallocateSegment, takePreallocatedSegment } from './file-pipeline.ts'
 import { PageBuffer } from './page-buffer.ts'
-import { entriesAt, readAll, type WalContents, type WalRefusal, type WalStart } from './read-all.ts'
-import { type Repair, repairTail } from './repair.ts'
+import { readEntriesAt, readWalContents, type WalContents, type WalError, type WalStart } from './read-all.ts'
+import { type WalRepair, repairTail } from './repair.ts'
 import { segmentPath, WAL_DIR } from './segment-name.ts'
-import { chainFrom, type Segment } from './segments.ts'
+import { findSegmentChain, type WalSegment } from './segments.ts'
 import { WalLog } from './wal-log.ts'
 
 export const DEFAULT_SEGMENT_BYTES = 64_000_000
 
-export interface SaveResult {
-  /** Written by this Save, the head of a new segment included. */
+export interface WalSaveResult {
+  /** Bytes written by this save, including the header records of a new segment. */
   readonly bytes: number
-  /** The caller must `sync` before it acts on what was saved: entries, a new term, a vote, or a cut. */
+  /**
+   * True if the caller must `sync` before acting on the save, because it has entries, a new term or vote, or a segment
+   * cut.
+   */
   readonly mustSync: boolean
-  /** A new segment was begun. */
+  /** True if the save started a new segment. */
   readonly cut: boolean
 }
 
 export interface OpenedWal {
   readonly wal: Wal
-  /** null: no record told it. */
+  /** The WAL's metadata record, or null if it has none. */
   readonly metadata: Uint8Array | null
   readonly hardState: HardState
   readonly entries: readonly Entry[]
-  readonly repaired: Repair | null
+  readonly repaired: WalRepair | null
 }
 
 const EMPTY = new Uint8Array(0)
 const FROM_THE_START: WalStart = { index: 0, term: 0 }
 
 /**
- * The write-ahead log of one member. Writes go to the disk's page cache; only `sync` makes them durable.
- * Invariant: every byte of the tail up to its end is a whole frame, and `crc` is the last record's.
+ * A member's write-ahead log. Writes go to the disk's page cache and become durable only on `sync`.
+ * Invariant: the tail segment contains only complete frames, and `crc` is that of the last record.
  */
 export class Wal {
   private crc = 0
   private lastIndex = 0
   private state = EMPTY_HARD_STATE
-  /** The segment before the tail, while the cut is not durable. */
-  private unsyncedBefore: string | null = null
+  /** Path of the previous segment while the cut is not yet synced, otherwise null. */
+  private unsyncedPrevious: string | null = null
   private pages = new PageBuffer(0)
-  /** Ascending; the last is the tail. What is before them may be purged. */
-  private locks: readonly Segment[]
-  /** Files that were taken from the pipeline: the next one's name follows. */
+  /** The locked segments in order, ending with the tail. Earlier segments may be purged. */
+  private locks: readonly WalSegment[]
+  /** Number of files taken from the file pipeline, which determines the next one's name. */
   private cuts = 0
 
   private constructor(
     private readonly disk: Disk,
     private readonly metadata: Uint8Array,
     private readonly segmentBytes: number,
-    private tail: Segment,
+    private tail: WalSegment,
   ) {
     this.locks = [tail]
   }
 
-  /** A new log: `crc · metadata · snapshot(0,0)`, durable at once. */
+  /** Creates and syncs a new WAL that starts with a CRC record, the metadata and an empty snapshot record. */
   static create(disk: Disk, metadata: Uint8Array, segmentBytes = DEFAULT_SEGMENT_BYTES): Wal {
     const wal = new Wal(disk, metadata, segmentBytes, segmentAt(0, 0))
     disk.create(wal.tail.path)
     disk.allocate(wal.tail.path, segmentBytes)
-    preallocated(disk, 0, segmentBytes)
+    preallocateSegment(disk, 0, segmentBytes)
     wal.write('crc', null)
     wal.write('metadata', metadata)
     wal.write('snapshot', encodeWalSnapshot({ ...FROM_THE_START, confState: null }))
@@ -76,42 +79,42 @@ export class Wal {
   }
 
   /**
-   * Reads the log that is on the disk, and goes on at its end. A torn tail is repaired as etcd does it.
-   * DIFF(etcd): as 3.4.23, does not insist on a snapshot record of the start.
+   * Opens an existing WAL for appending, and repairs a torn tail as etcd does.
+   * DIFF(etcd): like 3.4.23, it does not require a snapshot record for the start position.
    */
   static open(
     disk: Disk,
     start: WalStart = FROM_THE_START,
     segmentBytes = DEFAULT_SEGMENT_BYTES,
-  ): Result<OpenedWal, WalRefusal> {
-    const log = new WalLog(disk, chainFrom(disk, start.index))
-    const read = readAll(log, start)
-    return read.ok ? ok(Wal.reopened(disk, log, read.value, segmentBytes)) : read
+  ): Result<OpenedWal, WalError> {
+    const log = new WalLog(disk, findSegmentChain(disk, start.index))
+    const read = readWalContents(log, start)
+    return read.ok ? ok(Wal.resume(disk, log, read.value, segmentBytes)) : read
   }
 
-  /** Goes on at the end of a log that was read. */
-  static reopened(disk: Disk, log: WalLog, contents: WalContents, segmentBytes: number): OpenedWal {
+  /** Opens a WAL that has already been read for appending, and repairs a torn tail. */
+  static resume(disk: Disk, log: WalLog, contents: WalContents, segmentBytes: number): OpenedWal {
     const { metadata, hardState, chain, rows } = contents
-    const tail = defined(chain.at(-1), 'a log that was read has a segment')
+    const tail = defined(chain.at(-1), 'a WAL that was read has a segment')
     const repaired = repairTail(disk, tail.path, log)
     disk.allocate(tail.path, segmentBytes)
-    preallocated(disk, 0, segmentBytes)
+    preallocateSegment(disk, 0, segmentBytes)
     const wal = new Wal(disk, metadata ?? EMPTY, segmentBytes, tail)
     wal.locks = chain
     wal.crc = log.crc
     wal.lastIndex = contents.lastIndex
     wal.state = hardState
-    wal.pages = new PageBuffer(disk.bytesOf(tail.path))
-    return { wal, metadata, hardState, entries: entriesAt(log, rows), repaired }
+    wal.pages = new PageBuffer(disk.fileLength(tail.path))
+    return { wal, metadata, hardState, entries: readEntriesAt(log, rows), repaired }
   }
 
-  /** The same log on `disk`, which must be a clone of this one's. */
+  /** Returns a copy of this WAL that uses `disk`, which must be a clone of its current disk. */
   clone(disk: Disk): Wal {
     const copy = new Wal(disk, this.metadata, this.segmentBytes, this.tail)
     copy.crc = this.crc
     copy.lastIndex = this.lastIndex
     copy.state = this.state
-    copy.unsyncedBefore = this.unsyncedBefore
+    copy.unsyncedPrevious = this.unsyncedPrevious
     copy.pages = this.pages.clone()
     copy.locks = this.locks
     copy.cuts = this.cuts
@@ -119,10 +122,10 @@ export class Wal {
   }
 
   /**
-   * Writes a Ready's entries, then its hard state (null: unchanged). Does not fsync; the caller must, when
-   * `mustSync`, before sending messages. Cuts the segment when what was flushed before this Save has reached its size.
+   * Writes a Ready's entries and then its hard state (null if unchanged), without an fsync. If `mustSync` is set, the
+   * caller must sync before sending messages. Cuts the segment if the flushed bytes have reached the segment size.
    */
-  save(hardState: HardState | null, entries: readonly Entry[]): SaveResult {
+  save(hardState: HardState | null, entries: readonly Entry[]): WalSaveResult {
     const state = hardState === null || isEmpty(hardState) ? null : hardState
     if (state === null && entries.length === 0) return { bytes: 0, mustSync: false, cut: false }
     const { term, vote } = this.state
@@ -137,34 +140,34 @@ export class Wal {
     return { bytes: bytes + this.cut(), mustSync: true, cut: true }
   }
 
-  /** Notes that a snapshot was saved. Does not fsync; the caller must. Never cuts. */
-  saveSnapshot(index: number, term: number, confState: ConfState | null = null): SaveResult {
+  /** Writes a snapshot record, which the caller must sync. It never cuts the segment. */
+  saveSnapshot(index: number, term: number, confState: ConfState | null = null): WalSaveResult {
     const bytes = this.write('snapshot', encodeWalSnapshot({ index, term, confState }))
     this.lastIndex = Math.max(this.lastIndex, index)
     return { bytes, mustSync: true, cut: false }
   }
 
-  /** What was written until now is durable: call it when the fsync's time has passed. */
+  /** Makes everything written so far durable. Call it once the simulated fsync time has passed. */
   sync(): void {
     this.pages.flush()
-    if (this.unsyncedBefore !== null) this.disk.fsync(this.unsyncedBefore)
-    this.unsyncedBefore = null
+    if (this.unsyncedPrevious !== null) this.disk.fsync(this.unsyncedPrevious)
+    this.unsyncedPrevious = null
     this.disk.fsync(this.tail.path)
   }
 
-  /** Segments that hold nothing behind `index` are no longer needed: the lock goes, and a purge may take them. */
+  /** Unlocks the segments that are not needed for entries after `index`, so that they can be purged. */
   releaseLockTo(index: number): void {
     const beyond = this.locks.findIndex((segment) => segment.index >= index)
     const first = beyond < 0 ? this.locks.length - 1 : beyond - 1
     if (first > 0) this.locks = this.locks.slice(first)
   }
 
-  /** The disk is full and a cut is due: there is no room set aside for what comes. */
-  get lacksRoom(): boolean {
+  /** True if a segment cut is due but the disk is too full for a new segment. */
+  get isOutOfSpace(): boolean {
     return this.disk.full && this.pages.flushed >= this.segmentBytes
   }
 
-  /** Of the last record, as an unsigned number. */
+  /** The running CRC after the last record, as an unsigned integer. */
   get runningCrc(): number {
     return this.crc
   }
@@ -173,10 +176,10 @@ export class Wal {
     return this.locks.some((segment) => segment.path === path)
   }
 
-  /** A clean end: all is durable, and the preallocated file goes. */
+  /** Closes the WAL cleanly: syncs it and removes the preallocated file. */
   close(): void {
     this.sync()
-    closePipeline(this.disk)
+    closeFilePipeline(this.disk)
     this.disk.fsyncDir()
   }
 
@@ -184,9 +187,9 @@ export class Wal {
     return this.tail.path
   }
 
-  /** Of all segments. */
+  /** Returns the total bytes written to all segments. */
   bytes(): number {
-    return chainFrom(this.disk, 0).reduce((sum, { path }) => sum + this.disk.bytesOf(path), 0)
+    return findSegmentChain(this.disk, 0).reduce((sum, { path }) => sum + this.disk.fileLength(path), 0)
   }
 
   private writeState(state: HardState): number {
@@ -198,19 +201,22 @@ export class Wal {
     this.crc = crc32c(data ?? EMPTY, this.crc)
     const frame = encodeFrame({ type, crc: this.crc, data })
     this.disk.append(this.tail.path, frame)
-    this.pages.write(LENGTH_BYTES)
-    this.pages.write(frame.length - LENGTH_BYTES)
+    this.pages.write(FRAME_LENGTH_BYTES)
+    this.pages.write(frame.length - FRAME_LENGTH_BYTES)
     return frame.length
   }
 
-  /** Begins the next segment with `crc · metadata · state`; durable with the next `sync`, which is due. */
+  /**
+   * Starts the next segment with CRC, metadata and state records. It becomes durable with the next `sync`, which the
+   * caller must do.
+   */
   private cut(): number {
     const { seq, path } = this.tail
-    this.unsyncedBefore ??= path
+    this.unsyncedPrevious ??= path
     const index = this.lastIndex + 1
     this.disk.allocate(path, 0)
     this.tail = segmentAt(seq + 1, index)
-    takePreallocated(this.disk, this.cuts++, this.tail.path, this.segmentBytes)
+    takePreallocatedSegment(this.disk, this.cuts++, this.tail.path, this.segmentBytes)
     this.locks = [...this.locks, this.tail]
     this.pages = new PageBuffer(0)
     let bytes = this.write('crc', null) + this.write('metadata', this.metadata)
@@ -220,7 +226,7 @@ export class Wal {
   }
 }
 
-function segmentAt(seq: number, index: number): Segment {
+function segmentAt(seq: number, index: number): WalSegment {
   const path = segmentPath(seq, index)
   return { path, name: path.slice(WAL_DIR.length + 1), seq, index }
 }

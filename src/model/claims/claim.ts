@@ -1,42 +1,51 @@
 import type { LogPoint, ProgressState } from '../pb/raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { DroppedBy } from '../events/clients.ts'
-import type { SaidKind } from '../events/events.ts'
-import type { TraceOf } from '../events/trace.ts'
+import type { ProposalDrop } from '../events/clients.ts'
+import type { CaptionedEventKind } from '../events/event-specs.ts'
+import type { TraceEventOf } from '../events/trace.ts'
 
 /**
- * Everything that the page can say of a run, as data. Words are made of a claim alone (`i18n/say`, `i18n/why`), and each kind has a
- * check that holds it against the simulation (`tests/support/claims`): the compiler asks for both.
+ * A statement that the UI can make about a run, as data. Text is rendered from the claim alone (`i18n/say`,
+ * `i18n/why`), and each kind has a checker that verifies it against the simulation (`tests/support/claims`). The
+ * compiler requires both.
  */
-export type Claim = ClaimedEvent | Fact
+export type Claim = ClaimedEvent | StateFact
 
 export type ClaimOf<K extends Claim['kind']> = Extract<Claim, { readonly kind: K }>
 
-/** An event that has a sentence claims its own facts. A broken promise is found by a checker, not claimed. */
-export type ClaimedKind = Exclude<SaidKind, 'violation'>
-export type ClaimedEvent = TraceOf<ClaimedKind>
+/**
+ * Kinds of events that have a caption and so count as claims. Invariant violations are excluded, because a checker
+ * reports them.
+ */
+export type ClaimedKind = Exclude<CaptionedEventKind, 'violation'>
+export type ClaimedEvent = TraceEventOf<ClaimedKind>
 
-/** What is true beside the events: at the moment shown, or right after the event that is explained. */
-export type Fact =
-  | EntryStands
-  | Calm
-  | Sends
-  | Count
-  | WriteStands
-  | ({ readonly kind: 'dropped-write' } & DroppedBy)
-  | WriteCame
-  /** How far the voters' logs reach as the leader knows, the longest first: the one at `place` decides, and reaches `to`. */
+/**
+ * A claim about cluster state rather than an event. It holds at the displayed time, or right after the event being
+ * explained.
+ */
+export type StateFact =
+  | EntryStatus
+  | IdleStatus
+  | PeerProgress
+  | VoterTally
+  | WriteStatus
+  | ({ readonly kind: 'dropped-write' } & ProposalDrop)
+  | WriteOutcome
+  /**
+   * The voters' match indexes as known to the leader, highest first. The one at `position` sets the commit index, `to`.
+   */
   | {
       readonly kind: 'reached'
       readonly leader: Name
       readonly logs: readonly number[]
-      readonly place: number
+      readonly position: number
       readonly to: number
     }
-  /** A vote request that was refused brought a higher term, and with it the election timer began anew. */
+  /** A rejected vote request carried a higher term, which reset the member's election timer. */
   | { readonly kind: 'timer-restarted'; readonly member: Name }
-  /** What a leader appended and had not committed when it stopped leading. */
+  /** The range of entries that a leader had appended but not committed when it stepped down. */
   | {
       readonly kind: 'left-open'
       readonly member: Name
@@ -52,16 +61,19 @@ export type Fact =
       readonly micros: SimMicros
     }
   | { readonly kind: 'running'; readonly running: number; readonly voters: number }
-  /** How much of the leader's log the member has that is to take over. */
+  /** The match index of a leadership transfer's target, compared with the leader's last index. */
   | { readonly kind: 'handover'; readonly to: Name; readonly match: number; readonly last: number }
   | { readonly kind: 'read-waits'; readonly member: Name; readonly applied: number }
-  /** Its loop waits for an fsync that outlasts a tick, and counts none meanwhile. */
+  /** The member's Raft loop is blocked on an fsync that takes longer than a tick, so it misses ticks. */
   | { readonly kind: 'loop-stuck'; readonly member: Name }
-  /** It believes that it leads, while `by` leads a later term. */
+  /** The member still believes it is leader, although `by` is leader in a later term. */
   | { readonly kind: 'replaced'; readonly member: Name; readonly by: Name; readonly term: number }
-  /** The speed of a machine's clock, where it is not 100. */
+  /** The speed of the member's clock in percent, if it is not 100. */
   | { readonly kind: 'own-clock'; readonly member: Name; readonly percent: number }
-  /** What `member` did last with a write: passed it on, and the message was `lost` or not; `to` null: it knew no leader, and kept it. */
+  /**
+   * The member forwarded a write to `to`, and `lost` says whether that message was dropped. If `to` is null, it knew no
+   * leader and held the write.
+   */
   | {
       readonly kind: 'passed-on'
       readonly request: number
@@ -70,45 +82,57 @@ export type Fact =
       readonly lost: boolean
     }
 
-export type FactKind = Fact['kind']
+export type StateFactKind = StateFact['kind']
 
-/** How one entry stands in the cluster. */
-export interface EntryStands extends LogPoint {
+/** The replication and commit status of one log entry across the cluster. */
+export interface EntryStatus extends LogPoint {
   readonly kind: 'entry'
   readonly fate: EntryFate
-  /** Voters with the entry on disk, in member order; those that run no more count: a disk outlives its process. */
+  /**
+   * Voters that have the entry on disk, in member order. Includes stopped members, because a disk outlives its process.
+   */
   readonly holders: readonly Name[]
-  /** Voters that have it in memory only. */
+  /** Voters that have the entry only in memory. */
   readonly buffered: readonly Name[]
   readonly applied: readonly Name[]
   readonly voters: number
   readonly quorum: number
-  /** Disks that are missing to the quorum. */
-  readonly lacks: number
-  /** The leader of the highest term that has the entry, and whom it has counted (itself included). */
+  /** How many more voters must persist the entry to reach a quorum. */
+  readonly shortfall: number
+  /** The highest-term leader that has the entry. `counted` lists the voters it knows to have it, including itself. */
   readonly leader: Name | null
   readonly leaderTerm: number
   readonly counted: readonly Name[]
-  /** Running voters that the leader can reach, itself included. */
-  readonly reach: number
-  /** `struck`: whose entry was committed in its place; `rivalled` and `lost`: who leads without it. null else. */
+  /** The number of running voters that the leader can reach, including itself. */
+  readonly reachable: number
+  /**
+   * For fate `struck`, the leader whose entry was committed instead. For `rivalled` and `lost`, the leader that lacks
+   * the entry. Otherwise null.
+   */
   readonly other: { readonly leader: Name | null; readonly term: number } | null
-  /** In a joint configuration: how many of each half have it on disk. */
-  readonly joint: { readonly now: HalfHeld; readonly old: HalfHeld } | null
+  /** In a joint configuration, how many voters in each half have the entry on disk. Otherwise null. */
+  readonly joint: { readonly now: JointHalfTally; readonly old: JointHalfTally } | null
 }
 
-export interface HalfHeld {
+export interface JointHalfTally {
   readonly held: number
   readonly voters: number
   readonly quorum: number
 }
 
 /**
- * `committed` and `struck` are for ever: another entry was committed in its place. Only where a rule is off or a disk was damaged
- * is one `lost`: committed, and yet no part of what is committed now. Open are `counting`: on too few disks ·
- * `unheard`: on a quorum's disks, the leader does not know yet · `old-term`: a later leader has it and may not count it (§5.4.2) ·
- * `outrun`: the leader has counted enough, but some confirm more than its log holds, as only happens after a loss ·
- * `rivalled`: a later leader lacks it · `leaderless`: nobody leads who has it.
+ * Whether a log entry is committed, and if not, why.
+ *
+ * Final: `committed`, and `struck` (another entry was committed at its index). `lost` (committed, but missing from the
+ * current committed log) only occurs with a disabled rule or a damaged disk.
+ *
+ * Pending:
+ * - `counting`: persisted by too few voters.
+ * - `unheard`: persisted by a quorum, but the leader does not know yet.
+ * - `old-term`: a later leader has it but may not commit it by counting replicas (§5.4.2).
+ * - `outrun`: the leader has a quorum, but some match indexes exceed its log, which only happens after data loss.
+ * - `rivalled`: a later leader lacks it.
+ * - `leaderless`: no current leader has it.
  */
 export type EntryFate =
   | 'committed'
@@ -121,31 +145,34 @@ export type EntryFate =
   | 'rivalled'
   | 'leaderless'
 
-/** What is true while nothing is told: who leads, or why nobody does. */
-export type Calm = { readonly kind: 'calm' } & (
+/** The cluster's status while there is no event to narrate: which member is leader, or why there is none. */
+export type IdleStatus = { readonly kind: 'calm' } & (
   | {
       readonly state: 'no-quorum'
       readonly running: number
       readonly voters: number
       readonly quorum: number
     }
-  /** Enough run, and at most so many voters exchange messages with one of them, itself included. */
+  /** A quorum is running but partitioned: no voter can reach more than `together` voters, including itself. */
   | {
       readonly state: 'apart'
       readonly together: number
       readonly voters: number
       readonly quorum: number
     }
-  /** `believers`: who still believes that it leads itself, being stuck or cut off. */
+  /** The cluster has a leader. `staleLeaders` are stalled or partitioned members that still believe they are leader. */
   | {
       readonly state: 'led'
       readonly leader: Name
       readonly term: number
-      readonly believers: readonly Name[]
+      readonly staleLeaders: readonly Name[]
     }
-  /** The leader waits for an fsync that outlasts a heartbeat, and sends none meanwhile. */
+  /** The leader is blocked on an fsync that takes longer than the heartbeat interval, so it sends no heartbeats. */
   | { readonly state: 'stuck'; readonly leader: Name; readonly term: number }
-  /** `followers`: voters that name it as their leader, itself included; of one half of a joint configuration, if that lacks some. */
+  /**
+   * The leader lacks a quorum. `followers` counts the voters that recognize it, including itself; in a joint
+   * configuration, those of the half that falls short.
+   */
   | {
       readonly state: 'lonely'
       readonly leader: Name
@@ -154,14 +181,17 @@ export type Calm = { readonly kind: 'calm' } & (
       readonly voters: number
       readonly quorum: number
     }
-  /** Somebody asks for votes, and has no majority yet. */
+  /** An election is in progress, and no candidate has a majority yet. */
   | { readonly state: 'asked'; readonly candidates: readonly Name[] }
-  /** `stuck`: whose timer stands still, because its loop waits for the disk. */
+  /**
+   * No member is campaigning yet. `stuck` lists members whose election timer is frozen because they are blocked on the
+   * disk.
+   */
   | { readonly state: 'waiting'; readonly stuck: readonly Name[] }
 )
 
-/** What a leader knows of one member's log, and how it sends. */
-export interface Sends {
+/** The leader's replication progress for one follower (etcd's `tracker.Progress`). */
+export interface PeerProgress {
   readonly kind: 'sends'
   readonly member: Name
   readonly peer: Name
@@ -170,39 +200,42 @@ export interface Sends {
   readonly next: number
   readonly paused: boolean
   readonly inflight: number
-  /** How many appends may be unanswered at once. */
-  readonly most: number
+  /** The maximum number of unacknowledged append messages. */
+  readonly maxInflight: number
 }
 
-/** Voters that are counted, one by one. `of`: what makes them count. */
-export interface Count {
+/** A per-voter tally toward a quorum. `of` says what is being counted. */
+export interface VoterTally {
   readonly kind: 'count'
   readonly of: 'votes' | 'logs' | 'disks' | 'processes' | 'connections'
-  /** Whose count it is: the candidate, the leader, the member that was asked; null for nobody's. */
+  /** The member doing the counting (the candidate, the leader or the member that got the request), or null if none. */
   readonly by: Name | null
   readonly pips: readonly { readonly name: Name; readonly state: 'acked' | 'stored' | 'missing' | 'down' }[]
   readonly quorum: number
   readonly term: number
-  /** Of logs and disks: up to this entry. */
+  /** For tallies of logs and disks, the entry index that a voter must have reached. */
   readonly index: number
 }
 
-/** Where a client's write stood when its client stopped waiting. `members`: in whose logs it is, while it is open. */
-export interface WriteStands extends LogPoint {
+/**
+ * The status of a write when its client stopped waiting. While it is uncommitted, `members` lists the logs that contain
+ * it.
+ */
+export interface WriteStatus extends LogPoint {
   readonly kind: 'write'
   readonly request: number
-  readonly stands: 'nowhere' | 'uncommitted' | 'committed'
+  readonly status: 'nowhere' | 'uncommitted' | 'committed'
   readonly members: readonly Name[]
 }
 
-/** What became of a client's write later: committed as `revision`, or another entry was committed in its place. */
-export interface WriteCame extends LogPoint {
+/** The eventual outcome of a client's write: committed at `revision`, or replaced by another committed entry. */
+export interface WriteOutcome extends LogPoint {
   readonly kind: 'came'
   readonly request: number
-  readonly came: 'committed' | 'struck'
-  /** 0: it changed no key. */
+  readonly outcome: 'committed' | 'struck'
+  /** The revision that the write created, or 0 if it changed no key. */
   readonly revision: number
-  /** Whose entry stands there now, and of which term. */
+  /** The leader that appended the entry now at this index, followed by its term. */
   readonly leader: Name | null
   readonly leaderTerm: number
 }

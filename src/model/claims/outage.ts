@@ -1,27 +1,30 @@
 import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 
-/** A cluster whose leader crashed: one run of many with the same script. */
+/** One sample of a leader-failover experiment, which runs the same leader crash under many seeds. */
 export interface Outage {
   readonly seed: number
-  /** From the crash until another member led. */
+  /** Time from the crash until another member became leader. */
   readonly micros: SimMicros
-  /** Terms in which somebody asked for votes until one of them won. */
+  /** The number of election terms it took for a candidate to win. */
   readonly rounds: number
-  /** The run, and the moment of the crash in it. */
+  /** The recording of the run; `crashed` is the position of the crash in it. */
   readonly recording: Recording
   readonly crashed: Pos
 }
 
-/** What a reader can turn: in ms there and back, and how long a follower waits at least. */
+/**
+ * The user-adjustable settings of the failover experiment: minimum election timeout and network round trip (both in
+ * ms), and PreVote.
+ */
 export interface OutageSettings {
   readonly electionMs: number
   readonly roundTripMs: number
   readonly preVote: boolean
 }
 
-/** As a story takes them on top of its own. */
-export function settingsOf({
+/** Converts failover settings to the setting overrides that a story accepts. */
+export function outageSettingsToOverrides({
   electionMs,
   roundTripMs,
   preVote,

@@ -4,47 +4,49 @@ import type { ClusterConfig } from '../recording/config.ts'
 import type { Name } from '../input/input.ts'
 
 /**
- * What a run finds on its disks when it begins with data dirs from outside. A configuration carries it as one text
- * (`ClusterConfig.dataDirs`): a protobuf message, deflated, base64url.
+ * The initial disk contents of a run that starts from imported data dirs. `ClusterConfig.dataDirs` stores them as one
+ * string: a protobuf message, deflated and base64url-encoded.
  */
 export interface DataDirs {
   readonly clusterId: Id64
-  /** The last change of the members that `initialCluster` has in it. */
-  readonly configuredTo: number
-  /** Who starts by itself, with --force-new-cluster; '' when everybody whose files are here starts as they are. */
-  readonly alone: Name
-  /** Those of `initialCluster`, in its order. */
+  /** Log index of the last membership change that `initialCluster` already reflects. */
+  readonly confChangeIndex: number
+  /** The member that starts alone with --force-new-cluster, or '' if every member with files starts normally. */
+  readonly forceNewClusterMember: Name
+  /** The members of `initialCluster`, in the same order. */
   readonly members: readonly DataDirMember[]
 }
 
-export const STANDINGS = ['voter', 'learner', 'removed'] as const
+export const MEMBERSHIP_STATUSES = ['voter', 'learner', 'removed'] as const
 
 export interface DataDirMember {
   readonly name: Name
   readonly id: Id64
-  readonly standing: (typeof STANDINGS)[number]
-  /** Its process never ran: the first one joins. */
+  readonly membership: (typeof MEMBERSHIP_STATUSES)[number]
+  /** Whether the member has never started, so that its first process joins the cluster. */
   readonly unstarted: boolean
-  /** Empty: its data dir is not here, and nobody starts it. */
+  /** The member's files. If empty, its data dir was not imported and it is not started. */
   readonly files: readonly DataDirFile[]
 }
 
 export interface DataDirFile {
-  /** `member/wal/…` or `member/snap/…` */
+  /** Path relative to the data dir: `member/wal/…` or `member/snap/…`. */
   readonly path: string
   readonly bytes: Uint8Array
 }
 
-/** Those of a configuration; null for a run that begins with empty disks. `refusesDataDirs` must have been asked before. */
-export function dataDirsOf(config: ClusterConfig): DataDirs | null {
+/**
+ * Returns the parsed data dirs of a config, or null if the run starts with empty disks. Call `validateDataDirs` first.
+ */
+export function getDataDirs(config: ClusterConfig): DataDirs | null {
   if (config.dataDirs === undefined) return null
   return defined(PARSED.get(config), 'the data dirs of a recording were parsed when it was read')
 }
 
-/** For `parse-data-dirs.ts` alone. */
-export function keepDataDirs(config: ClusterConfig, dirs: DataDirs): void {
+/** Caches the parsed data dirs of a config. Only `parse-data-dirs.ts` should call this. */
+export function cacheDataDirs(config: ClusterConfig, dirs: DataDirs): void {
   PARSED.set(config, dirs)
 }
 
-/** Parsed once a configuration, which never changes: so that a run is made without the parser, which the page loads late. */
+/** Parsed data dirs per (immutable) config, so that starting a run does not need the lazily loaded parser. */
 const PARSED = new WeakMap<ClusterConfig, DataDirs>()

@@ -1,20 +1,23 @@
-/** What an operator should know of data dirs before the next step. `dir`: a directory's name. */
-export type DirWarning =
-  /** The processes on these directories die, though their own release runs there. */
+/** A problem in imported data dirs that an operator should know about before recovery. `dir` is a directory name. */
+export type DataDirWarning =
+  /** etcd exits with a fatal error on these directories, even with the release that wrote them. */
   | { readonly kind: 'dies'; readonly dirs: readonly string[] }
-  /** The db is ahead of the log: writes up to entry `index` of it change nothing. */
+  /** The db is ahead of the log, so writes up to entry `index` have no effect. */
   | { readonly kind: 'db-kept'; readonly index: number }
-  /** Members that have lost entries of their log, though the others may have them: with them, the others can lose what was answered, or die. */
+  /**
+   * These members lost log entries that others may still have. Starting them can lose acknowledged writes or crash the
+   * others.
+   */
   | { readonly kind: 'log-cut'; readonly dirs: readonly string[] }
-  /** So many of the voters are here: too few to elect a leader. */
+  /** Only `here` of the voters' data dirs are present, too few to elect a leader. */
   | { readonly kind: 'no-quorum'; readonly here: number; readonly voters: number }
-  /** The directories are of several clusters. */
-  | { readonly kind: 'other-cluster'; readonly clusters: readonly DirsOfCluster[] }
-  /** Several directories are of one and the same member. */
+  /** The directories belong to different clusters. */
+  | { readonly kind: 'other-cluster'; readonly clusters: readonly ClusterDirs[] }
+  /** Several directories belong to the same member. */
   | { readonly kind: 'same-member'; readonly dirs: readonly string[] }
-  /** The directory's member is none any more. */
+  /** The directory belongs to a member that was removed from the cluster. */
   | { readonly kind: 'removed'; readonly dir: string }
-  /** Who votes, by the db and by the log. */
+  /** The db and the log disagree on the set of voters. */
   | {
       readonly kind: 'voters-differ'
       readonly dir: string
@@ -22,8 +25,8 @@ export type DirWarning =
       readonly log: readonly string[]
     }
   /**
-   * The db has forgotten that these members vote, or that they were removed: known damage of 3.5.1 to 3.5.25. From 3.6 on a start goes by
-   * the db.
+   * The db does not record that these members were promoted or removed, a known corruption in 3.5.1 to 3.5.25. From 3.6
+   * on, etcd reads membership from the db at startup.
    */
   | {
       readonly kind: 'old-members'
@@ -31,14 +34,14 @@ export type DirWarning =
       readonly learners: readonly string[]
       readonly removed: readonly string[]
     }
-  /** Two key spaces of one revision are not the same. */
+  /** Two members have different key-value hashes at the same revision. */
   | { readonly kind: 'hashes-differ'; readonly dirs: readonly string[] }
-  /** The alarm stands that refuses writes. */
+  /** The NOSPACE alarm is active, so writes are rejected. */
   | { readonly kind: 'no-space' }
-  /** 3.7 dies of `entry`, which is passed over once 3.6 has written a snapshot. */
+  /** etcd 3.7 crashes on `entry`. It skips that entry once 3.6 has written a snapshot. */
   | { readonly kind: 'snapshot-before-3.7'; readonly entry: number }
 
-export interface DirsOfCluster {
+export interface ClusterDirs {
   readonly cluster: string
   readonly dirs: readonly string[]
 }

@@ -1,37 +1,41 @@
 import type { Name } from '../name.ts'
 
 /**
- * How a cluster comes back from the data dirs that are left: in the order of the steps, with its own names, ids and URLs.
- * `start`: enough are there to agree. `alone`: the member with the newest log goes on by itself, and the others join it anew.
- * `restore`: there is only a backup, and all begin a new cluster with it.
+ * Ordered steps to recover a cluster from its surviving data dirs, using its real names, IDs and URLs.
+ * - `start`: enough members survive to form a quorum.
+ * - `alone`: the member with the newest log forces a new cluster, and the others rejoin it.
+ * - `restore`: only a backup exists, and all members start a new cluster from it.
  */
 export interface RecoveryPlan {
-  readonly way: 'start' | 'alone' | 'restore'
+  readonly strategy: 'start' | 'alone' | 'restore'
   readonly steps: readonly RecoveryStep[]
-  /** The revision that the backup ends with; null where members go on with what they have. */
-  readonly upTo: number | null
+  /** The last revision in the backup, or null if the members continue from their own data. */
+  readonly backupRevision: number | null
 }
 
 export interface RecoveryStep {
-  /** `again`: without --force-new-cluster. `aside`: its old data dir must not be there when it joins. */
-  readonly does: 'keep' | 'start' | 'alone' | 'again' | 'remove' | 'add' | 'aside' | 'join' | 'restore'
-  /** Whom it is about. */
+  /**
+   * The step's action. `again` restarts without --force-new-cluster; `aside` moves the old data dir away before
+   * joining.
+   */
+  readonly action: 'keep' | 'start' | 'alone' | 'again' | 'remove' | 'add' | 'aside' | 'join' | 'restore'
+  /** The member that the step concerns. */
   readonly member: Name
-  /** Whose machine the command is for. */
+  /** The member whose machine runs the command. */
   readonly on: Name
-  /** For a shell. */
+  /** The shell command to run. */
   readonly command: string
-  /** The same on the run that `planConfig` makes, as lines of lab script; none where the run begins so. */
+  /** Equivalent lab script lines for the simulated run of the plan. Empty if the run already starts in that state. */
   readonly lab: readonly string[]
 }
 
-/** What is to be done on one machine before anything is to be done on another. */
+/** Consecutive recovery steps that run on the same machine. */
 export interface MachineSteps {
   readonly on: Name
   readonly steps: readonly RecoveryStep[]
 }
 
-export function byMachine({ steps }: RecoveryPlan): readonly MachineSteps[] {
+export function groupStepsByMachine({ steps }: RecoveryPlan): readonly MachineSteps[] {
   const blocks: { on: Name; steps: RecoveryStep[] }[] = []
   for (const step of steps) {
     const last = blocks.at(-1)
@@ -41,13 +45,16 @@ export function byMachine({ steps }: RecoveryPlan): readonly MachineSteps[] {
   return blocks
 }
 
-/** Clients that remember a lost revision are told so: only newer releases can. */
-export function tellsOfLoss({ steps }: RecoveryPlan): boolean {
+/**
+ * Returns whether the plan uses --mark-compacted (newer releases only), so that clients holding a lost revision get an
+ * error.
+ */
+export function usesMarkCompacted({ steps }: RecoveryPlan): boolean {
   return steps.some(({ command }) => command.includes('--mark-compacted'))
 }
 
-/** The lines that play a plan, each change given the time that etcd asks for. */
-export function planScript({ steps }: RecoveryPlan): string {
+/** Returns a lab script that simulates a recovery plan, including the waits that etcd requires between changes. */
+export function recoveryPlanToScript({ steps }: RecoveryPlan): string {
   const lines = steps.flatMap(({ lab }) => lab)
   return ['wait until leader', 'wait 500ms', ...lines, 'wait until healthy'].join('\n')
 }

@@ -1,22 +1,25 @@
-import type { DropsProposal } from '../pb/raft-state.ts'
+import type { ProposalDropReason } from '../pb/raft-state.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { EventTable } from './event-spec.ts'
+import type { EventSpecTable } from './event-spec.ts'
 
-/** `lost`: the connection broke before the answer came. After it, as after `timeout`, nobody knows what was done. */
+/**
+ * The outcome of a client request. `lost` means that the connection broke first; after `lost` or `timeout`, the client
+ * cannot know whether the request took effect.
+ */
 export type ReplyStatus = 'ok' | 'error' | 'timeout' | 'lost' | 'unavailable'
 
-/** Where a client's write was dropped, and why. */
-export interface DroppedBy {
+/** The member that dropped a client's proposal, and the reason. */
+export interface ProposalDrop {
   readonly request: number
   readonly member: Name
-  readonly why: DropsProposal
+  readonly why: ProposalDropReason
   readonly to: Name | null
 }
 
-/** `request` numbers the clients' requests in the whole run, from 1. */
-export type ClientFacts =
+/** Events in the life of a client request. `request` numbers all requests in the run, starting at 1. */
+export type ClientEvent =
   | {
       readonly kind: 'proposed'
       readonly member: Name
@@ -25,17 +28,20 @@ export type ClientFacts =
       readonly lead: Name | null
       readonly index: number
     }
-  /** A client's write reached no log: `member` was handing over to `to`, knew no leader, or was removed. Nobody tells the client. */
-  | ({ readonly kind: 'proposal-dropped'; readonly client: Name } & DroppedBy)
+  /**
+   * A write was dropped before reaching any log, because `member` was transferring leadership to `to`, knew no leader,
+   * or was removed. The client is not notified.
+   */
+  | ({ readonly kind: 'proposal-dropped'; readonly client: Name } & ProposalDrop)
   | {
       readonly kind: 'read-index'
       readonly member: Name
       readonly request: number
       readonly stage: 'asked' | 'confirmed'
       readonly index: number
-      /** The rule is off: the leader took its own word for it. */
-      readonly unasked?: true
-      /** The rule of the majority is off: the word of half of the voters was enough. */
+      /** Set if the leader skipped the quorum check because ReadIndex confirmation is disabled. */
+      readonly unconfirmed?: true
+      /** Set if half of the voters sufficed because the majority rule is disabled. */
       readonly byHalf?: true
     }
   | {
@@ -44,7 +50,7 @@ export type ClientFacts =
       readonly request: number
       readonly to: Name
       readonly what: ClientRequest
-      readonly byReader: boolean
+      readonly byUser: boolean
       readonly deadline: SimMicros
     }
   | {
@@ -58,19 +64,20 @@ export type ClientFacts =
       readonly value: string | null
     }
   /**
-   * The connection to `from` broke, and the client asks `to` instead, or the same one again; null: it reaches nobody, and tries
-   * on. A write is asked twice only if it was never proposed (`unled`): the server that had it knew no leader until its time ran out.
+   * The connection to `from` broke, and the client retries on `to`, which may be the same member. If `to` is null, no
+   * member is reachable and it keeps trying. A write is retried only if it was never proposed (`noLeader`), because the
+   * server knew no leader until it timed out.
    */
   | {
       readonly kind: 'client-again'
-      readonly unled: boolean
+      readonly noLeader: boolean
       readonly client: Name
       readonly request: number
       readonly what: ClientRequest
       readonly from: Name
       readonly to: Name | null
     }
-  /** One of several answers of a stream: a watch's, a kept lease's. */
+  /** One response on a stream, such as a watch or a lease keep-alive. */
   | {
       readonly kind: 'client-heard'
       readonly client: Name
@@ -80,7 +87,7 @@ export type ClientFacts =
       readonly revision: number
     }
 
-const NO_ANSWER: Readonly<Record<ReplyStatus, string | null>> = {
+const SCENE_BY_REPLY_STATUS: Readonly<Record<ReplyStatus, string | null>> = {
   ok: null,
   error: null,
   timeout: 'timed-out',
@@ -88,40 +95,40 @@ const NO_ANSWER: Readonly<Record<ReplyStatus, string | null>> = {
   unavailable: 'one-server',
 }
 
-/** Requests, from the client and back. */
-export const CLIENTS = {
+/** Specs of the events for client requests and responses. */
+export const CLIENT_EVENT_SPECS = {
   proposed: {
     hashed: null,
     learnt: 'said',
-    rank: ({ outcome }) => (outcome === 'appended' ? null : 'other'),
+    priority: ({ outcome }) => (outcome === 'appended' ? null : 'other'),
     why: { when: ({ outcome }) => outcome === 'waiting', scene: 'two-sites' },
   },
-  'proposal-dropped': { hashed: null, learnt: 'said', rank: 'refusal' },
+  'proposal-dropped': { hashed: null, learnt: 'said', priority: 'refusal' },
   'read-index': {
     hashed: null,
     learnt: 'said',
-    rank: ({ stage }) => (stage === 'confirmed' ? 'other' : null),
+    priority: ({ stage }) => (stage === 'confirmed' ? 'other' : null),
     why: { when: ({ stage }) => stage === 'confirmed', scene: 'same-answer' },
   },
   'client-sent': {
     hashed: ['client', 'request', 'to', 'deadline'],
     learnt: 'said',
-    rank: ({ byReader }) => (byReader ? 'action' : 'other'),
+    priority: ({ byUser }) => (byUser ? 'action' : 'other'),
   },
   'client-done': {
     hashed: ['client', 'request', 'status', 'text', 'revision', 'value'],
     learnt: 'said',
-    rank: ({ status }) => (status === 'ok' ? 'other' : 'readers-write'),
+    priority: ({ status }) => (status === 'ok' ? 'other' : 'readers-write'),
     why: {
-      // Whoever interrupts a request knows why.
+      // A request that the user interrupted needs no explanation.
       when: ({ status, text }) => status !== 'ok' && text !== 'Error: interrupted',
       scene: ({ status, text }) => {
         if (text.includes('database space exceeded')) return 'no-space'
         if (text.includes('has been compacted')) return 'time-travel'
-        return NO_ANSWER[status]
+        return SCENE_BY_REPLY_STATUS[status]
       },
     },
   },
-  'client-again': { hashed: null, learnt: 'said', rank: 'other' },
-  'client-heard': { hashed: ['client', 'request', 'text', 'revision'], learnt: 'said', rank: 'other' },
-} satisfies EventTable<ClientFacts>
+  'client-again': { hashed: null, learnt: 'said', priority: 'other' },
+  'client-heard': { hashed: ['client', 'request', 'text', 'revision'], learnt: 'said', priority: 'other' },
+} satisfies EventSpecTable<ClientEvent>

@@ -1,27 +1,30 @@
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { EventTable } from './event-spec.ts'
+import type { EventSpecTable } from './event-spec.ts'
 
-/** Bytes of the backend's file: of all pages that were ever used, and of those without the free ones. */
+/** Size of the backend db file in bytes: `total` includes free pages, and `inUse` excludes them. */
 export interface DbSize {
   readonly total: number
   readonly inUse: number
 }
 
-export type DiskFacts =
+export type DiskEvent =
   | {
       readonly kind: 'written'
       readonly member: Name
       readonly first: number
       readonly last: number
       readonly bytes: number
-      /** The write-ahead log's running CRC behind it, which every byte before has a part in. */
+      /** The WAL's rolling CRC after this write, which covers all earlier bytes. */
       readonly crc: number
       readonly mustSync: boolean
       readonly hardState: boolean
     }
   | { readonly kind: 'synced'; readonly member: Name; readonly durable: number }
-  /** `applied` entries, more than `snapshotCount`, were applied since index `since`: the state at `index` is being saved. */
+  /**
+   * A snapshot at `index` started, because `applied` entries (more than `snapshotCount`) were applied since index
+   * `since`.
+   */
   | {
       readonly kind: 'snapshot-taken'
       readonly member: Name
@@ -30,7 +33,10 @@ export type DiskFacts =
       readonly since: number
       readonly applied: number
     }
-  /** Its file and the WAL's record of it are durable; the log in memory lost its entries up to `compacted`, 0 for none. */
+  /**
+   * The snapshot file and its WAL record are durable. The in-memory log was compacted up to `compacted` (0 if not at
+   * all).
+   */
   | {
       readonly kind: 'snapshot-saved'
       readonly member: Name
@@ -38,7 +44,10 @@ export type DiskFacts =
       readonly term: number
       readonly compacted: number
     }
-  /** What `to` needs is no longer in the leader's log, which begins at `first`: it gets the state at `index`. */
+  /**
+   * The leader sends `to` a snapshot at `index`, because its log starts at `first` and no longer has the entries
+   * needed.
+   */
   | {
       readonly kind: 'snapshot-sent'
       readonly member: Name
@@ -46,10 +55,13 @@ export type DiskFacts =
       readonly index: number
       readonly term: number
       readonly first: number
-      /** Another reason: `to` has confirmed more than the leader's log holds. Only where something committed was lost. */
+      /**
+       * Set if the cause is instead that `to` acknowledged more entries than the leader has. Only happens after
+       * committed data was lost.
+       */
       readonly ahead?: true
     }
-  /** The leader's key space lies on the disk, beside the own one. */
+  /** The leader's db snapshot is on the follower's disk, next to the follower's own db. */
   | {
       readonly kind: 'snapshot-received'
       readonly member: Name
@@ -58,19 +70,19 @@ export type DiskFacts =
       readonly term: number
     }
   /**
-   * It took the place of everything that the member had. `holds`: the last entry that its key space has seen, which a leader that
-   * had just restarted may have held beyond `index`.
+   * A snapshot replaced the member's entire state. `consistentIndex` is the last entry applied to its db, which can
+   * exceed `index` if the leader had just restarted.
    */
   | {
       readonly kind: 'snapshot-restored'
       readonly member: Name
       readonly index: number
       readonly term: number
-      readonly holds: number
+      readonly consistentIndex: number
       readonly revision: number
       readonly db: DbSize
     }
-  /** The backend's file holds everything up to entry `index`, durably. `took`: since the commit began. */
+  /** The backend durably committed everything up to entry `index`. `took` is the duration of the commit. */
   | {
       readonly kind: 'db-committed'
       readonly member: Name
@@ -78,11 +90,14 @@ export type DiskFacts =
       readonly db: DbSize
       readonly took: SimMicros
     }
-  /** A new segment was begun. */
+  /** The WAL rotated to a new segment. */
   | { readonly kind: 'wal-cut'; readonly member: Name; readonly path: string }
-  /** A file that is no longer needed was removed. */
+  /** An obsolete file was purged. */
   | { readonly kind: 'purged'; readonly member: Name; readonly path: string }
-  /** The db is written anew without its free pages, from `before` to `after` bytes; until it is done, reads wait. */
+  /**
+   * Defragmentation rewrites the db without its free pages, from `before` to `after` bytes. Reads block until it
+   * finishes.
+   */
   | {
       readonly kind: 'defragmented'
       readonly member: Name
@@ -91,23 +106,23 @@ export type DiskFacts =
       readonly after: number
     }
 
-/** The write-ahead log and its segments, snapshots, and the backend's file. */
-export const DISKS = {
+/** Specs of storage events: WAL writes and segments, snapshots, and the backend db. */
+export const DISK_EVENT_SPECS = {
   written: { hashed: ['member', 'first', 'last', 'bytes', 'crc', 'mustSync'], learnt: 'drawn' },
   synced: { hashed: ['member', 'durable'], learnt: 'drawn' },
-  'snapshot-taken': { hashed: null, learnt: 'said', rank: 'other' },
-  'snapshot-saved': { hashed: ['member', 'index', 'term', 'compacted'], learnt: 'said', rank: 'other' },
-  'snapshot-sent': { hashed: null, learnt: 'said', rank: 'change' },
-  'snapshot-received': { hashed: ['member', 'index', 'term'], learnt: 'said', rank: 'other' },
+  'snapshot-taken': { hashed: null, learnt: 'said', priority: 'other' },
+  'snapshot-saved': { hashed: ['member', 'index', 'term', 'compacted'], learnt: 'said', priority: 'other' },
+  'snapshot-sent': { hashed: null, learnt: 'said', priority: 'change' },
+  'snapshot-received': { hashed: ['member', 'index', 'term'], learnt: 'said', priority: 'other' },
   'snapshot-restored': {
     hashed: ['member', 'index', 'term', 'revision'],
     learnt: 'news',
-    rank: 'change',
+    priority: 'change',
     why: { scene: 'away-too-long' },
-    mark: { sign: 'M-4-4H4V4H-4ZM0-2V2M-2 0L0 2L2 0' },
+    mark: { icon: 'M-4-4H4V4H-4ZM0-2V2M-2 0L0 2L2 0' },
   },
   'db-committed': { hashed: ['member', 'index'], learnt: 'drawn' },
-  'wal-cut': { hashed: ['member', 'path'], learnt: 'said', rank: 'other' },
-  purged: { hashed: ['member', 'path'], learnt: 'said', rank: 'other' },
-  defragmented: { hashed: null, learnt: 'said', rank: 'change', why: { scene: 'still-as-large' } },
-} satisfies EventTable<DiskFacts>
+  'wal-cut': { hashed: ['member', 'path'], learnt: 'said', priority: 'other' },
+  purged: { hashed: ['member', 'path'], learnt: 'said', priority: 'other' },
+  defragmented: { hashed: null, learnt: 'said', priority: 'change', why: { scene: 'still-as-large' } },
+} satisfies EventSpecTable<DiskEvent>

@@ -1,10 +1,10 @@
-import type { Role, VoteRefusal } from '../pb/raft-state.ts'
+import type { Role, VoteRejectReason } from '../pb/raft-state.ts'
 import type { LogPoint } from '../pb/raft-state.ts'
 import type { MessageType } from '../pb/raftpb.ts'
 import type { Name } from '../name.ts'
-import type { EventTable } from './event-spec.ts'
+import type { EventSpecTable } from './event-spec.ts'
 
-export type ElectionFacts =
+export type ElectionEvent =
   | { readonly kind: 'timer-fired'; readonly member: Name; readonly term: number; readonly ticks: number }
   | {
       readonly kind: 'role'
@@ -23,9 +23,15 @@ export type ElectionFacts =
       readonly message: MessageType | null
     }
   | { readonly kind: 'lead'; readonly member: Name; readonly lead: Name | null; readonly term: number }
-  /** What raft knew at once, the member's server knows now too: status, metrics and leases go by it. */
+  /**
+   * The member's etcd server caught up with Raft's view of the leader. Status, metrics and leases use the server's
+   * view.
+   */
   | { readonly kind: 'believed'; readonly member: Name; readonly lead: Name | null }
-  /** `joint`: it needs a majority of each half of a joint configuration; `quorum` and `voters` are those of the incoming one. */
+  /**
+   * A member starts a campaign. If `joint`, it needs a majority of both halves, and `quorum` and `voters` describe the
+   * incoming half.
+   */
   | {
       readonly kind: 'campaign'
       readonly member: Name
@@ -43,11 +49,11 @@ export type ElectionFacts =
       readonly term: number
       readonly pre: boolean
       readonly granted: boolean
-      readonly reason: VoteRefusal | null
+      readonly reason: VoteRejectReason | null
       readonly own: LogPoint
       readonly theirs: LogPoint
       readonly votedFor: Name | null
-      /** The voter's own term when it answered, and whether it leads that. */
+      /** The voter's own term when it responded; `leads` says whether it is leader in that term. */
       readonly ownTerm: number
       readonly leads: boolean
       readonly leaseTicksLeft: number
@@ -60,7 +66,7 @@ export type ElectionFacts =
       readonly pre: boolean
       readonly granted: boolean
       readonly grants: number
-      readonly refusals: number
+      readonly rejections: number
       readonly quorum: number
     }
   | {
@@ -81,7 +87,7 @@ export type ElectionFacts =
       readonly active: number
       readonly quorum: number
     }
-  /** The leader takes no proposal while it waits for `to` to take over; after an election timeout it gives up. */
+  /** A leadership transfer to `to`. The leader drops proposals meanwhile, and aborts after an election timeout. */
   | {
       readonly kind: 'transfer'
       readonly member: Name
@@ -89,7 +95,7 @@ export type ElectionFacts =
       readonly stage: 'begun' | 'aborted'
     }
 
-const REFUSED_VOTES: Readonly<Record<VoteRefusal, string | null>> = {
+const SCENE_BY_VOTE_REJECTION: Readonly<Record<VoteRejectReason, string | null>> = {
   'stale-log': 'later-term',
   'already-voted': null,
   'has-leader': 'one-bad-link',
@@ -100,13 +106,13 @@ const REFUSED_VOTES: Readonly<Record<VoteRefusal, string | null>> = {
 const stepsDown = ({ from, to }: { readonly from: Role; readonly to: Role }): boolean =>
   from === 'leader' && to === 'follower'
 
-/** Terms, votes, and who leads. */
-export const ELECTIONS = {
-  'timer-fired': { hashed: null, learnt: 'said', rank: 'other' },
+/** Specs of election events: terms, votes and leadership changes. */
+export const ELECTION_EVENT_SPECS = {
+  'timer-fired': { hashed: null, learnt: 'said', priority: 'other' },
   role: {
     hashed: ['member', 'to', 'term'],
     learnt: 'said',
-    rank: (event) => (stepsDown(event) ? 'election' : null),
+    priority: (event) => (stepsDown(event) ? 'election' : null),
     why: { when: stepsDown, scene: 'comes-back' },
   },
   term: { hashed: ['member', 'to'], learnt: 'drawn' },
@@ -115,22 +121,22 @@ export const ELECTIONS = {
   campaign: {
     hashed: null,
     learnt: 'said',
-    rank: 'candidacy',
+    priority: 'candidacy',
     why: { when: ({ type }) => type === 'transfer', scene: 'handover' },
   },
   vote: {
     hashed: ['member', 'candidate', 'term', 'pre', 'granted'],
     learnt: 'said',
-    rank: ({ granted }) => (granted ? 'other' : 'refusal'),
-    why: { scene: ({ reason }) => (reason === null ? 'two-majorities' : REFUSED_VOTES[reason]) },
+    priority: ({ granted }) => (granted ? 'other' : 'refusal'),
+    why: { scene: ({ reason }) => (reason === null ? 'two-majorities' : SCENE_BY_VOTE_REJECTION[reason]) },
   },
   tally: { hashed: null, learnt: 'drawn' },
   election: {
     hashed: null,
     learnt: 'said',
-    rank: 'election',
+    priority: 'election',
     why: { scene: ({ result }) => (result === 'won' ? 'first-election' : null) },
   },
-  'quorum-lost': { hashed: null, learnt: 'said', rank: 'election', why: { scene: null } },
-  transfer: { hashed: null, learnt: 'said', rank: 'election' },
-} satisfies EventTable<ElectionFacts>
+  'quorum-lost': { hashed: null, learnt: 'said', priority: 'election', why: { scene: null } },
+  transfer: { hashed: null, learnt: 'said', priority: 'election' },
+} satisfies EventSpecTable<ElectionEvent>

@@ -1,8 +1,8 @@
 /**
- * How telling an event is, most telling first: while a run plays, its sentence cuts in on those below it (docs/pacing.md). Of `commit`,
- * what a write is all about, the answer comes a moment later, and can wait.
+ * Caption priorities, highest first. During playback, a caption interrupts those of lower priority (docs/pacing.md).
+ * `commit` outranks the response to a write, which follows a moment later and can wait.
  */
-export const RANKS = [
+export const CAPTION_PRIORITIES = [
   'violation',
   'action',
   'refusal',
@@ -13,57 +13,68 @@ export const RANKS = [
   'candidacy',
   'other',
 ] as const
-export type Rank = (typeof RANKS)[number]
+export type CaptionPriority = (typeof CAPTION_PRIORITIES)[number]
 
-/** All that is decided of one kind of trace event, but for its words (`i18n/say`) and the check of what they claim (`tests/support/claims`). */
-export type EventSpec<E> = Drawn<E> | Said<E> | News<E>
+/**
+ * How one kind of trace event is hashed and presented. Its text lives in `i18n/say`, and its checker in
+ * `tests/support/claims`.
+ */
+export type EventSpec<E> = DrawnEventSpec<E> | CaptionedEventSpec<E> | NotableEventSpec<E>
 
-export type EventTable<Facts extends { readonly kind: string }> = {
-  readonly [K in Facts['kind']]: EventSpec<Extract<Facts, { readonly kind: K }>>
+export type EventSpecTable<Events extends { readonly kind: string }> = {
+  readonly [K in Events['kind']]: EventSpec<Extract<Events, { readonly kind: K }>>
 }
 
-/** The picture and the lenses show it. */
-interface Drawn<E> extends Everywhere<E> {
+/** Spec of an event that appears on the stage and in panels but has no caption. */
+interface DrawnEventSpec<E> extends BaseEventSpec<E> {
   readonly learnt: 'drawn'
 }
 
-/** A sentence tells of it. */
-interface Said<E> extends Everywhere<E> {
+/** Spec of an event that has a caption. */
+interface CaptionedEventSpec<E> extends BaseEventSpec<E> {
   readonly learnt: 'said'
-  /** null: it has no sentence, or one for the list of all events alone. What the reader did is told by what came of it, in the same step. */
-  readonly rank: Rank | null | ((event: E) => Rank | null)
-  readonly why?: Why<E>
+  /**
+   * The caption's priority. Null means no caption during playback, though the event log may have one. A user action is
+   * captioned by its effect in the same step.
+   */
+  readonly priority: CaptionPriority | null | ((event: E) => CaptionPriority | null)
+  readonly why?: WhyCardSpec<E>
 }
 
-/** Nobody's hand did it, and it changes what one can do with the cluster: it has a sentence, an answer to *why?*, and stands on the tape. */
-interface News<E> extends Omit<Said<E>, 'learnt'> {
+/**
+ * Spec of an event that the user did not cause but that changes what the cluster can do. It has a caption, a why-card
+ * and a timeline marker.
+ */
+interface NotableEventSpec<E> extends Omit<CaptionedEventSpec<E>, 'learnt'> {
   readonly learnt: 'news'
-  readonly why: Why<E>
+  readonly why: WhyCardSpec<E>
   readonly mark: {
-    /** An SVG path around 0,0, six units each way. */
-    readonly sign: string
-    /** What a client or the reader asked for stands there as an Input. */
+    /** The marker's icon: an SVG path centered on 0,0 that extends six units in each direction. */
+    readonly icon: string
+    /**
+     * Whether to show the marker. Events that a client or the user requested already appear on the timeline as inputs.
+     */
     readonly when?: (event: E) => boolean
   }
 }
 
-interface Everywhere<E> {
+interface BaseEventSpec<E> {
   /**
-   * The fields that say what the run *does*, in the order in which they are hashed: what a stranger could see with a hand on the machines
-   * (processes, messages and their fate, what is on a disk and since when, what clients ask and read), and the state that figure 2 of the
-   * Raft paper gives a server. null: it is only *told* of the run, as are reasons, counts of votes, and what a leader thinks of its
-   * followers: a new one leaves every recording's hash alone. Other fields here change them all; `tests/recordings` says when that is
+   * The fields included in the trace hash, in order. They cover externally observable behavior (processes, messages and
+   * their fate, disk contents and timing, client requests and responses) and the server state of Figure 2 in the Raft
+   * paper. Null marks an informational event, such as a reason, a vote tally or follower progress; adding one leaves
+   * all hashes unchanged. Changing these fields changes every recording's hash; `tests/recordings` says when that is
    * allowed.
    */
   readonly hashed: readonly Exclude<keyof E, 'kind'>[] | null
-  /** Whether it stands in the list of all events; left out: always. */
+  /** Whether the event appears in the event log. Defaults to always. */
   readonly isListed?: (event: E) => boolean
 }
 
-/** *Why?* can be asked, and `why/explain.ts` answers. */
-interface Why<E> {
-  /** Left out: always. */
+/** Marks an event as having a why-card, which `explain/explain.ts` builds. */
+interface WhyCardSpec<E> {
+  /** Whether this particular event has a why-card. Defaults to always. */
   readonly when?: (event: E) => boolean
-  /** The guide's scene that stages the rule behind it; null where none does. */
+  /** The ID of the scene that demonstrates the rule behind the event, or null if there is none. */
   readonly scene: string | null | ((event: E) => string | null)
 }

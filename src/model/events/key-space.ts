@@ -1,9 +1,12 @@
 import type { AlarmType } from '../pb/etcdserverpb.ts'
 import type { Name } from '../name.ts'
-import type { EventTable } from './event-spec.ts'
+import type { EventSpecTable } from './event-spec.ts'
 
-export type KeySpaceFacts =
-  /** A lease ran out on the leader, which proposes its revocation: `keys` keys go with it. `lease`: hex, as etcdctl prints it. */
+export type KeySpaceEvent =
+  /**
+   * A lease expired on the leader, which proposes to revoke it and delete its `keys` keys. `lease` is the ID in hex, as
+   * etcdctl prints it.
+   */
   | {
       readonly kind: 'lease-expired'
       readonly member: Name
@@ -11,11 +14,11 @@ export type KeySpaceFacts =
       readonly ttl: number
       readonly keys: number
     }
-  /** Time for leases runs on the leader alone: a new one gives each its whole time again. */
+  /** A new leader reset every lease to its full TTL, since only the leader tracks lease expiry. */
   | { readonly kind: 'leases-restarted'; readonly member: Name; readonly leases: number }
   /**
-   * Revisions below `revision` can no longer be read. Told once, by the first member that applied it; `auto`: `member` asked
-   * for it by itself.
+   * Revisions below `revision` are no longer readable. Emitted once, by the first member to apply the compaction.
+   * `auto` marks auto-compaction.
    */
   | {
       readonly kind: 'compacted'
@@ -23,7 +26,10 @@ export type KeySpaceFacts =
       readonly revision: number
       readonly auto: boolean
     }
-  /** Told once, by the first member that applied it. `subject`: whose alarm it is, '' when it does not say so; `left`: those that are raised now. */
+  /**
+   * An alarm was raised or cleared. Emitted once, by the first member to apply it. `subject` is the alarm's member (''
+   * if unspecified), and `left` counts the alarms now active.
+   */
   | {
       readonly kind: 'alarm'
       readonly member: Name
@@ -33,36 +39,36 @@ export type KeySpaceFacts =
       readonly left: number
     }
 
-const CLOCK = 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0M0-3V0'
+const CLOCK_ICON = 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0M0-3V0'
 
-/** What becomes of all keys at once: leases, compaction, alarms. */
-export const KEY_SPACE = {
+/** Specs of events that affect the whole key space: leases, compaction and alarms. */
+export const KEY_SPACE_EVENT_SPECS = {
   'lease-expired': {
     hashed: null,
     learnt: 'news',
-    rank: 'change',
+    priority: 'change',
     why: { scene: 'alive' },
-    mark: { sign: `${CLOCK}H3` },
+    mark: { icon: `${CLOCK_ICON}H3` },
   },
   'leases-restarted': {
     hashed: null,
     learnt: 'news',
-    rank: 'change',
+    priority: 'change',
     why: { scene: 'alive' },
-    mark: { sign: `${CLOCK}L-3 0` },
+    mark: { icon: `${CLOCK_ICON}L-3 0` },
   },
   compacted: {
     hashed: null,
     learnt: 'news',
-    rank: 'change',
+    priority: 'change',
     why: { scene: 'still-as-large' },
-    mark: { sign: 'M-5-4V4M5-4V4M-5 0H-1M5 0H1M-3-2L-1 0L-3 2M3-2L1 0L3 2', when: ({ auto }) => auto },
+    mark: { icon: 'M-5-4V4M5-4V4M-5 0H-1M5 0H1M-3-2L-1 0L-3 2M3-2L1 0L3 2', when: ({ auto }) => auto },
   },
   alarm: {
     hashed: null,
     learnt: 'news',
-    rank: 'refusal',
+    priority: 'refusal',
     why: { when: ({ raised, alarm }) => raised && alarm === 'NOSPACE', scene: 'no-space' },
-    mark: { sign: 'M0-5L5 4H-5ZM0-2V1', when: ({ raised }) => raised },
+    mark: { icon: 'M0-5L5 4H-5ZM0-2V1', when: ({ raised }) => raised },
   },
-} satisfies EventTable<KeySpaceFacts>
+} satisfies EventSpecTable<KeySpaceEvent>

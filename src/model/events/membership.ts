@@ -1,12 +1,12 @@
 import type { MemberRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
-import type { EventTable } from './event-spec.ts'
-import type { MemberRefusal } from './member-refusal.ts'
+import type { EventSpecTable } from './event-spec.ts'
+import type { MemberChangeError } from './member-change-error.ts'
 
 export type MemberChangeKind = 'added' | 'learner-added' | 'removed' | 'promoted' | 'updated'
 
-export type MembershipFacts =
-  /** A change of the members took effect, told once: by the first member that applied it. */
+export type MembershipEvent =
+  /** A membership change took effect. Emitted once, by the first member to apply it. */
   | {
       readonly kind: 'configured'
       readonly member: Name
@@ -18,8 +18,8 @@ export type MembershipFacts =
       readonly learners: number
     }
   /**
-   * A joint configuration took effect, or its end, told once: until the end a decision needs a majority of `voters` and one
-   * of `outgoing`, which is empty behind it. `auto`: raft proposes the end by itself.
+   * The cluster entered or left a joint configuration (emitted once). While joint, decisions need a majority of both
+   * `voters` and `outgoing`; afterward `outgoing` is empty. `auto` means that Raft leaves it automatically.
    */
   | {
       readonly kind: 'joint'
@@ -31,8 +31,8 @@ export type MembershipFacts =
       readonly auto: boolean
     }
   /**
-   * A change of the members was not made, told by the member that was asked: before it was proposed (`index` 0), or
-   * when its entry was applied. The numbers are what the rule looked at, as that member had them.
+   * A membership change was rejected, either before it was proposed (`index` 0) or on apply. Emitted by the member that
+   * got the request, with the numbers that its check used.
    */
   | {
       readonly kind: 'member-refused'
@@ -40,26 +40,29 @@ export type MembershipFacts =
       readonly request: number
       readonly what: MemberRequest
       readonly subject: Name
-      readonly reason: MemberRefusal
+      readonly reason: MemberChangeError
       readonly index: number
       readonly voters: number
-      /** Voters as the change would leave them, and how many of them make a quorum. */
+      /** The number of voters after the change; `quorum` is their quorum size. */
       readonly after: number
       readonly quorum: number
-      /** Voters whose process has run, as the change would leave them. */
+      /** The number of voters that would count as started after the change. */
       readonly started: number
-      /** Voters connected for 5 s, the asked member included; the others are `missing`. An addition needs so many. */
+      /**
+       * Voters connected for at least 5 s, including the member that got the request. The others are `missing`. Adding
+       * a member requires `needs` connected voters.
+       */
       readonly connected: readonly Name[]
       readonly needs: number
       readonly missing: readonly Name[]
-      /** For a promotion: up to where the learner's log and the leader's are known to agree, and the leader's last. */
+      /** For a promotion, the learner's match index; `last` is the leader's last index. */
       readonly match: number
       readonly last: number
-      /** Whole hundredths of the leader's log that the learner has. */
+      /** The share of the leader's log that the learner has, in whole percent. */
       readonly percent: number
     }
 
-const CHANGES: Readonly<Record<MemberChangeKind, string | null>> = {
+const SCENE_BY_CHANGE: Readonly<Record<MemberChangeKind, string | null>> = {
   added: 'one-to-two',
   'learner-added': 'learner',
   promoted: 'learner',
@@ -67,7 +70,7 @@ const CHANGES: Readonly<Record<MemberChangeKind, string | null>> = {
   updated: null,
 }
 
-const REFUSALS: Readonly<Record<MemberRefusal, string | null>> = {
+const SCENE_BY_ERROR: Readonly<Record<MemberChangeError, string | null>> = {
   'not-enough-started': null,
   unhealthy: null,
   'learner-not-ready': 'learner',
@@ -79,19 +82,19 @@ const REFUSALS: Readonly<Record<MemberRefusal, string | null>> = {
   'removed-all': null,
 }
 
-/** Members that come and go. */
-export const MEMBERSHIP = {
+/** Specs of membership change events. */
+export const MEMBERSHIP_EVENT_SPECS = {
   configured: {
     hashed: null,
     learnt: 'said',
-    rank: 'action',
-    why: { scene: ({ change }) => CHANGES[change] },
+    priority: 'action',
+    why: { scene: ({ change }) => SCENE_BY_CHANGE[change] },
   },
-  joint: { hashed: null, learnt: 'said', rank: 'action', why: { scene: null } },
+  joint: { hashed: null, learnt: 'said', priority: 'action', why: { scene: null } },
   'member-refused': {
     hashed: null,
     learnt: 'said',
-    rank: 'refusal',
-    why: { scene: ({ reason }) => REFUSALS[reason] },
+    priority: 'refusal',
+    why: { scene: ({ reason }) => SCENE_BY_ERROR[reason] },
   },
-} satisfies EventTable<MembershipFacts>
+} satisfies EventSpecTable<MembershipEvent>

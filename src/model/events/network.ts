@@ -1,14 +1,19 @@
 import type { Name } from '../name.ts'
-import type { EventTable } from './event-spec.ts'
-import type { DropReason, FlightType, SentFacts } from './sent-facts.ts'
+import type { EventSpecTable } from './event-spec.ts'
+import type { DropReason, FlightType, MessageSentEvent } from './sent-event.ts'
 
-export type NetworkFacts =
+export type NetworkEvent =
   | { readonly kind: 'partitioned'; readonly groups: readonly (readonly Name[])[] }
   | { readonly kind: 'healed' }
   | { readonly kind: 'link-cut'; readonly from: Name; readonly to: Name }
-  /** `apart`: a partition still lies between them. */
-  | { readonly kind: 'link-mended'; readonly from: Name; readonly to: Name; readonly apart: boolean }
-  | SentFacts
+  /** A cut link was restored. `stillPartitioned` is true if a partition still separates the two members. */
+  | {
+      readonly kind: 'link-mended'
+      readonly from: Name
+      readonly to: Name
+      readonly stillPartitioned: boolean
+    }
+  | MessageSentEvent
   | {
       readonly kind: 'received'
       readonly msg: number
@@ -27,18 +32,21 @@ export type NetworkFacts =
       readonly why: DropReason
     }
 
-/** Heartbeats are too many for the list of all events. */
-const isNoHeartbeat = ({ type }: { readonly type: FlightType }): boolean =>
+/** Filters heartbeats out of the event log, which they would flood. */
+const isNotHeartbeat = ({ type }: { readonly type: FlightType }): boolean =>
   type !== 'MsgHeartbeat' && type !== 'MsgHeartbeatResp'
 
-/** Links, and messages: `msg` is a message's number, `sent` the id of the event that sent it. */
-export const NETWORK = {
-  partitioned: { hashed: null, learnt: 'said', rank: 'action' },
-  healed: { hashed: null, learnt: 'said', rank: 'action' },
-  'link-cut': { hashed: null, learnt: 'said', rank: 'action' },
-  'link-mended': { hashed: null, learnt: 'said', rank: 'action' },
+/**
+ * Specs of link and message events. In these events, `msg` is the message number and `sent` is the ID of its send
+ * event.
+ */
+export const NETWORK_EVENT_SPECS = {
+  partitioned: { hashed: null, learnt: 'said', priority: 'action' },
+  healed: { hashed: null, learnt: 'said', priority: 'action' },
+  'link-cut': { hashed: null, learnt: 'said', priority: 'action' },
+  'link-mended': { hashed: null, learnt: 'said', priority: 'action' },
   sent: {
-    // The number of one that is sent follows from its place.
+    // The message number is not hashed, because it follows from the send order.
     hashed: [
       'type',
       'from',
@@ -54,13 +62,13 @@ export const NETWORK = {
       'diesAt',
     ],
     learnt: 'drawn',
-    isListed: isNoHeartbeat,
+    isListed: isNotHeartbeat,
   },
-  received: { hashed: ['msg'], learnt: 'drawn', isListed: isNoHeartbeat },
+  received: { hashed: ['msg'], learnt: 'drawn', isListed: isNotHeartbeat },
   dropped: {
     hashed: ['msg'],
     learnt: 'said',
-    rank: ({ why }) => (why === 'reader' || why === 'stranger' ? 'action' : null),
-    isListed: isNoHeartbeat,
+    priority: ({ why }) => (why === 'reader' || why === 'stranger' ? 'action' : null),
+    isListed: isNotHeartbeat,
   },
-} satisfies EventTable<NetworkFacts>
+} satisfies EventSpecTable<NetworkEvent>

@@ -3,17 +3,22 @@ import type { LogPoint } from '../pb/raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { Release } from '../releases/releases.ts'
-import { deathOf } from './death.ts'
-import type { EventTable } from './event-spec.ts'
+import { classifyFatalError } from './fatal-error.ts'
+import type { EventSpecTable } from './event-spec.ts'
 import type { DbSize } from './disks.ts'
 
-/** `removed` from the cluster; `fatal`: it cannot go on; `clean`: asked to. */
+/**
+ * Why a process exited: it was `removed` from the cluster, hit a `fatal` error, or was shut down on request (`clean`).
+ */
 export type StopReason = 'removed' | 'fatal' | 'clean'
 
-/** The torn end of the log, which it cuts off; a snapshot file, which it puts aside. */
-export type Mended = 'log' | 'snapshot'
+/**
+ * A repair made at startup: truncating the WAL's torn tail (`log`) or setting aside a broken snapshot file
+ * (`snapshot`).
+ */
+export type StartupRepair = 'log' | 'snapshot'
 
-export type ProcessFacts =
+export type ProcessEvent =
   | {
       readonly kind: 'started'
       readonly member: Name
@@ -21,9 +26,9 @@ export type ProcessFacts =
       readonly term: number
       readonly last: LogPoint
       readonly commit: number
-      /** What the start found broken on its disk, and could do without. */
-      readonly mended: readonly Mended[]
-      /** What the process is, when it was given another etcd than the cluster began with; else null. */
+      /** Repairs that the process made to its data dir at startup. */
+      readonly repairs: readonly StartupRepair[]
+      /** The etcd release of this process if it differs from the cluster's initial release, otherwise null. */
       readonly release: Release | null
       readonly db: DbSize
       readonly quotaBytes: number
@@ -34,12 +39,12 @@ export type ProcessFacts =
       readonly role: Role
       readonly lostEntries: number
       readonly lostBytes: number
-      /** By how many bytes its files together are smaller now. Recordings go by this number. */
+      /** The total number of bytes that the member's files lost in the crash. Part of the trace hash. */
       readonly shrankBy: number
     }
-  /** A process ended and lost nothing; `text` is the last line that it logged, '' when it ended well. */
+  /** A process exited without losing data. `text` is its last log line, or '' after a clean exit. */
   | { readonly kind: 'stopped'; readonly member: Name; readonly why: StopReason; readonly text: string }
-  /** A process that was told to end waits for clients that watch, or keep a lease alive, but not longer than `until`. */
+  /** A process that is shutting down waits for clients with open watch or keep-alive streams, at most until `until`. */
   | {
       readonly kind: 'closing'
       readonly member: Name
@@ -49,31 +54,31 @@ export type ProcessFacts =
   | { readonly kind: 'paused'; readonly member: Name }
   | { readonly kind: 'resumed'; readonly member: Name }
 
-/** Processes that start, end or stand still. */
-export const PROCESSES = {
+/** Specs of process lifecycle events: start, stop, crash, pause and resume. */
+export const PROCESS_EVENT_SPECS = {
   started: {
     hashed: ['member', 'term', 'last', 'commit'],
     learnt: 'said',
-    rank: ({ restart }) => (restart ? 'action' : null),
+    priority: ({ restart }) => (restart ? 'action' : null),
   },
   crashed: {
     hashed: ['member', 'shrankBy'],
     learnt: 'said',
-    rank: 'action',
+    priority: 'action',
     why: { when: ({ lostEntries }) => lostEntries > 0, scene: 'before-the-promise' },
   },
   stopped: {
     hashed: ['member'],
     learnt: 'news',
-    // Who dies of what is on its disk has only just been started: that is no news any more.
-    rank: ({ why }) => (why === 'fatal' ? 'violation' : 'action'),
+    // A fatal exit caused by the data dir comes right after the start, so it must outrank the caption for that start.
+    priority: ({ why }) => (why === 'fatal' ? 'violation' : 'action'),
     why: {
-      when: ({ why, text }) => why === 'removed' || deathOf(text) !== null,
-      scene: ({ text }) => (deathOf(text) === 'kept-promise' ? 'yesterdays-disk' : null),
+      when: ({ why, text }) => why === 'removed' || classifyFatalError(text) !== null,
+      scene: ({ text }) => (classifyFatalError(text) === 'kept-promise' ? 'yesterdays-disk' : null),
     },
-    mark: { sign: 'M-4-4L4 4M4-4L-4 4M-5 6H5', when: ({ why }) => why !== 'clean' },
+    mark: { icon: 'M-4-4L4 4M4-4L-4 4M-5 6H5', when: ({ why }) => why !== 'clean' },
   },
-  closing: { hashed: null, learnt: 'said', rank: 'action' },
-  paused: { hashed: ['member'], learnt: 'said', rank: 'action' },
-  resumed: { hashed: ['member'], learnt: 'said', rank: 'action' },
-} satisfies EventTable<ProcessFacts>
+  closing: { hashed: null, learnt: 'said', priority: 'action' },
+  paused: { hashed: ['member'], learnt: 'said', priority: 'action' },
+  resumed: { hashed: ['member'], learnt: 'said', priority: 'action' },
+} satisfies EventSpecTable<ProcessEvent>

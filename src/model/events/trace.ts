@@ -1,43 +1,46 @@
 import type { SimMicros } from '../position.ts'
-import type { AboutTheRunFacts } from './about-the-run.ts'
-import type { ClientFacts } from './clients.ts'
-import type { DiskFacts } from './disks.ts'
-import type { ElectionFacts } from './elections.ts'
-import type { KeySpaceFacts } from './key-space.ts'
-import type { LogFacts } from './logs.ts'
-import type { MembershipFacts } from './membership.ts'
-import type { NetworkFacts } from './network.ts'
-import type { ProcessFacts } from './processes.ts'
+import type { RunEvent } from './run-events.ts'
+import type { ClientEvent } from './clients.ts'
+import type { DiskEvent } from './disks.ts'
+import type { ElectionEvent } from './elections.ts'
+import type { KeySpaceEvent } from './key-space.ts'
+import type { ReplicationEvent } from './replication.ts'
+import type { MembershipEvent } from './membership.ts'
+import type { NetworkEvent } from './network.ts'
+import type { ProcessEvent } from './processes.ts'
 
 export type { ReplyStatus } from './clients.ts'
 export type { DbSize } from './disks.ts'
-export type { EntryFacts, EntryKind } from './entry-facts.ts'
+export type { EntrySummary, EntryKind } from './entry-summary.ts'
 export type { MemberChangeKind } from './membership.ts'
-export type { Mended, StopReason } from './processes.ts'
+export type { StartupRepair, StopReason } from './processes.ts'
 
-/** One thing that happened. Feed, narration, why-cards, animation, checkers and the trace hash read this record. */
-export type TraceEvent = TraceStamp & TraceFacts
+/**
+ * One event in a run's trace. The event log, captions, why-cards, animation, checkers and the trace hash all consume
+ * these.
+ */
+export type TraceEvent = TraceEventHeader & TraceEventData
 
-export interface TraceStamp {
-  /** Ordinal in the whole run, from 0; dense. */
+export interface TraceEventHeader {
+  /** The event's sequence number in the run, starting at 0, without gaps. */
   readonly id: number
-  /** Position: the step that this event belongs to. Several events of one step share it. */
+  /** With `seq`, the position of the simulation step that emitted the event. All events of a step share it. */
   readonly at: SimMicros
   readonly seq: number
-  /** `id` of the event that led to this one, -1 for none. Always smaller than `id`. */
+  /** The `id` of the event that caused this one, or -1 for none. Always less than `id`. */
   readonly cause: number
 }
 
-export type TraceFacts =
-  | ProcessFacts
-  | NetworkFacts
-  | ElectionFacts
-  | LogFacts
-  | DiskFacts
-  | KeySpaceFacts
-  | MembershipFacts
-  | ClientFacts
-  | AboutTheRunFacts
+export type TraceEventData =
+  | ProcessEvent
+  | NetworkEvent
+  | ElectionEvent
+  | ReplicationEvent
+  | DiskEvent
+  | KeySpaceEvent
+  | MembershipEvent
+  | ClientEvent
+  | RunEvent
 
-export type TraceKind = TraceFacts['kind']
-export type TraceOf<K extends TraceKind> = Extract<TraceEvent, { readonly kind: K }>
+export type TraceKind = TraceEventData['kind']
+export type TraceEventOf<K extends TraceKind> = Extract<TraceEvent, { readonly kind: K }>

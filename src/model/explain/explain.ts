@@ -1,94 +1,124 @@
 import type { MemberView } from '../protocol/view/world.ts'
-import type { Card, Rule } from '../claims/card.ts'
-import type { Fact, Sends } from '../claims/claim.ts'
-import { deathOf } from '../events/death.ts'
-import { hasCard } from '../events/telling.ts'
-import type { TraceEvent, TraceOf } from '../events/trace.ts'
+import type { WhyCardData, CitedRule } from '../claims/why-card.ts'
+import type { StateFact, PeerProgress } from '../claims/claim.ts'
+import { classifyFatalError } from '../events/fatal-error.ts'
+import { hasWhyCard } from '../events/event-display.ts'
+import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import { isMemberRequest } from '../input/client-request.ts'
-import { card, findBack, sameStep, type Around, type PastEvents } from './around.ts'
-import { isStuck } from './calm.ts'
-import { ofClient } from './of-client.ts'
-import { ballots, connections, holders, matches, processes } from './counts.ts'
-import { entryStands } from './entry-stands.ts'
+import {
+  createWhyCard,
+  findLastEvent,
+  eventsInSameStep,
+  type ExplainContext,
+  type PastEvents,
+} from './explain-context.ts'
+import { isBlockedOnFsync } from './idle-status.ts'
+import { explainFailedRequest } from './explain-failed-request.ts'
+import {
+  tallyElectionVotes,
+  tallyConnectedVoters,
+  tallyEntryHolders,
+  tallyMatchIndexes,
+  tallyRunningVoters,
+} from './voter-tallies.ts'
+import { getEntryStatus } from './entry-status.ts'
 
-/** The answer to *why?* about an event: a function of the run and of what became of it; null where there is nothing to explain. */
-export function explain(event: TraceEvent, around: Around): Card | null {
-  if (!hasCard(event)) return null
+/**
+ * Builds the why-card for an event from the state of the run and later outcomes. Returns null if there is nothing to
+ * explain.
+ */
+export function explainEvent(event: TraceEvent, context: ExplainContext): WhyCardData | null {
+  if (!hasWhyCard(event)) return null
   switch (event.kind) {
     case 'vote':
-      return ofVote(event, around)
+      return explainVote(event, context)
     case 'election':
-      return card(
+      return createWhyCard(
         event,
         event.result === 'lost' ? 'cannot-win' : event.pre ? 'pre-vote' : 'majority-wins',
         [],
-        ballots(event, around),
+        tallyElectionVotes(event, context),
       )
     case 'append-refused':
-      return card(event, 'log-matching')
+      return createWhyCard(event, 'log-matching')
     case 'truncated':
-      return card(event, 'leaders-log', cameOf(event, around))
+      return createWhyCard(event, 'leaders-log', truncatedWriteOutcomes(event, context))
     case 'committed':
-      return ofCommit(event, around)
+      return explainCommit(event, context)
     case 'quorum-lost':
-      return card(event, 'check-quorum', [leftOpen(event.member, around)])
+      return createWhyCard(event, 'check-quorum', [uncommittedEntriesFact(event.member, context)])
     case 'role':
-      return ofStepDown(event, around)
+      return explainStepDown(event, context)
     case 'crashed':
-      return card(event, 'fsync-first')
+      return createWhyCard(event, 'fsync-first')
     case 'stopped':
-      return card(event, event.why === 'removed' ? 'removed' : (deathOf(event.text) ?? 'torn-end'))
+      return createWhyCard(
+        event,
+        event.why === 'removed' ? 'removed' : (classifyFatalError(event.text) ?? 'torn-end'),
+      )
     case 'read-index':
-      return card(event, 'read-index', [readWaits(event, around)])
+      return createWhyCard(event, 'read-index', [readWaitsFact(event, context)])
     case 'lease-expired':
-      return card(event, 'lease', [replaced(event.member, around), ownClock(event.member, around)])
+      return createWhyCard(event, 'lease', [
+        staleLeaderFact(event.member, context),
+        clockSpeedFact(event.member, context),
+      ])
     case 'leases-restarted':
-      return card(event, 'leases-anew')
+      return createWhyCard(event, 'leases-anew')
     case 'compacted':
-      return card(event, 'compaction')
+      return createWhyCard(event, 'compaction')
     case 'defragmented':
-      return card(event, 'defragmentation')
+      return createWhyCard(event, 'defragmentation')
     case 'alarm':
-      return card(event, 'quota')
+      return createWhyCard(event, 'quota')
     case 'snapshot-restored':
-      return card(event, 'snapshot-stands')
+      return createWhyCard(event, 'snapshot-stands')
     case 'configured':
-      return ofChange(event, around)
+      return explainMemberChange(event, context)
     case 'member-refused':
-      return ofRefusal(event, around)
+      return explainRejectedChange(event, context)
     case 'joint':
-      return card(event, 'joint', [], processes(around.world))
+      return createWhyCard(event, 'joint', [], tallyRunningVoters(context.world))
     case 'input':
-      return card(event, 'handover', [handover(event, around)])
+      return createWhyCard(event, 'handover', [transferFact(event, context)])
     case 'campaign':
-      return card(event, 'told-to-campaign')
+      return createWhyCard(event, 'told-to-campaign')
     case 'progress':
-      return explainProgress(event.member, event.peer, around)
+      return explainProgress(event.member, event.peer, context)
     case 'proposed':
-      return card(event, 'leader-appends')
+      return createWhyCard(event, 'leader-appends')
     case 'client-done':
-      return ofClient(event, around)
+      return explainFailedRequest(event, context)
   }
 }
 
-/** How an entry stands at the moment of `around`; null when nobody has it. */
-export function explainEntry(index: number, term: number, { world }: Pick<Around, 'world'>): Card | null {
-  const stands = entryStands(world, index, term)
-  if (stands === null) return null
-  return card(stands, stands.fate === 'old-term' ? 'own-term' : 'commit', [], holders(stands, world))
+/** Builds the why-card for an entry's commit status, or returns null if no member has the entry. */
+export function explainEntry(
+  index: number,
+  term: number,
+  { world }: Pick<ExplainContext, 'world'>,
+): WhyCardData | null {
+  const status = getEntryStatus(world, index, term)
+  if (status === null) return null
+  return createWhyCard(
+    status,
+    status.fate === 'old-term' ? 'own-term' : 'commit',
+    [],
+    tallyEntryHolders(status, world),
+  )
 }
 
-/** How a leader sends to a member at the moment of `around`; null when it leads no more. */
+/** Builds the why-card for a leader's replication progress to a peer, or returns null if it is no longer leader. */
 export function explainProgress(
   member: string,
   peer: string,
-  { world, config }: Pick<Around, 'world' | 'config'>,
-): Card | null {
+  { world, config }: Pick<ExplainContext, 'world' | 'config'>,
+): WhyCardData | null {
   const leader = world.members.find(({ name }) => name === member)
   const known = leader?.progress?.find((one) => one.peer === peer)
   if (known === undefined) return null
   const { state, match, next, paused, inflight } = known
-  return ofProgress({
+  return progressCard({
     kind: 'sends',
     member,
     peer,
@@ -97,17 +127,34 @@ export function explainProgress(
     next,
     paused,
     inflight,
-    most: config.maxInflightMsgs,
+    maxInflight: config.maxInflightMsgs,
   })
 }
 
-const SENDING = { StateProbe: 'probe', StateReplicate: 'replicate', StateSnapshot: 'snapshot' } as const
+const RULE_BY_PROGRESS_STATE = {
+  StateProbe: 'probe',
+  StateReplicate: 'replicate',
+  StateSnapshot: 'snapshot',
+} as const
 
-function ofProgress({ kind, member, peer, state, match, next, paused, inflight, most }: Sends): Card {
-  return card({ kind, member, peer, state, match, next, paused, inflight, most }, SENDING[state])
+function progressCard({
+  kind,
+  member,
+  peer,
+  state,
+  match,
+  next,
+  paused,
+  inflight,
+  maxInflight,
+}: PeerProgress): WhyCardData {
+  return createWhyCard(
+    { kind, member, peer, state, match, next, paused, inflight, maxInflight },
+    RULE_BY_PROGRESS_STATE[state],
+  )
 }
 
-const REFUSED_VOTES = {
+const RULE_BY_VOTE_REJECTION = {
   'stale-log': 'up-to-date',
   'already-voted': 'one-vote',
   'has-leader': 'known-leader',
@@ -115,86 +162,100 @@ const REFUSED_VOTES = {
   'in-lease': 'leaders-lease',
 } as const
 
-function ofVote(event: TraceOf<'vote'>, around: Around): Card {
-  if (event.reason === null) return card(event, event.pre ? 'pre-vote' : 'one-vote')
-  const rose = sameStep(around, event).some((other) => other.kind === 'term' && other.member === event.member)
-  const voter = livesOn(event.member, around)
-  const restarted = event.reason === 'stale-log' && rose && voter !== undefined
-  const waits = event.reason === 'in-lease' && !event.leads && voter !== undefined && isStuck(voter)
-  return card(event, REFUSED_VOTES[event.reason], [
+function explainVote(event: TraceEventOf<'vote'>, context: ExplainContext): WhyCardData {
+  if (event.reason === null) return createWhyCard(event, event.pre ? 'pre-vote' : 'one-vote')
+  const termIncreased = eventsInSameStep(context, event).some(
+    (other) => other.kind === 'term' && other.member === event.member,
+  )
+  const voter = findLiveMember(event.member, context)
+  const restarted = event.reason === 'stale-log' && termIncreased && voter !== undefined
+  const waits = event.reason === 'in-lease' && !event.leads && voter !== undefined && isBlockedOnFsync(voter)
+  return createWhyCard(event, RULE_BY_VOTE_REJECTION[event.reason], [
     restarted ? { kind: 'timer-restarted', member: event.member } : null,
     waits ? { kind: 'loop-stuck', member: event.member } : null,
   ])
 }
 
-/** Its clients may have gone to the new leader long ago. */
-function replaced(member: string, around: Around): Fact | null {
-  const { members, cluster } = around.world
-  const [own, leader] = [livesOn(member, around), members.find(({ name }) => name === cluster.leader)]
+/** Returns a fact if the member is a stale leader, whose clients may have moved to the new leader long ago. */
+function staleLeaderFact(member: string, context: ExplainContext): StateFact | null {
+  const { members, cluster } = context.world
+  const [own, leader] = [findLiveMember(member, context), members.find(({ name }) => name === cluster.leader)]
   if (own?.believesItLeads !== true || leader === undefined || leader === own) return null
   return { kind: 'replaced', member, by: leader.name, term: leader.term }
 }
 
-function ownClock(member: string, { past }: Around): Fact | null {
-  const set = findBack(past, 'input', ({ input }) => input.kind === 'clock' && input.member === member)?.input
+function clockSpeedFact(member: string, { past }: ExplainContext): StateFact | null {
+  const set = findLastEvent(
+    past,
+    'input',
+    ({ input }) => input.kind === 'clock' && input.member === member,
+  )?.input
   return set?.kind === 'clock' && set.percent !== 100
     ? { kind: 'own-clock', member, percent: set.percent }
     : null
 }
 
-/** Of a process that ended in the step that is explained there is nothing more to say: it has no timer, and waits for nothing. */
-function livesOn(member: string, { world }: Around): MemberView | undefined {
+/**
+ * Returns the member unless its process is down. A process that exited in this step has no timers or waits to explain.
+ */
+function findLiveMember(member: string, { world }: ExplainContext): MemberView | undefined {
   return world.members.find(({ name, status }) => name === member && status !== 'down')
 }
 
-function ofCommit(event: TraceOf<'committed'>, around: Around): Card {
-  const counts = matches(event, around)
+function explainCommit(event: TraceEventOf<'committed'>, context: ExplainContext): WhyCardData {
+  const counts = tallyMatchIndexes(event, context)
   const [count, half] = counts
-  const leader = around.world.members.find(({ name }) => name === event.member)
+  const leader = context.world.members.find(({ name }) => name === event.member)
   if (count === undefined || half !== undefined || leader === undefined)
-    return card(event, 'commit', [], counts)
+    return createWhyCard(event, 'commit', [], counts)
   const known = new Map((leader.progress ?? []).map(({ peer, match }) => [peer, match]))
   const logs = count.pips
     .map(({ name }) => (name === event.member ? leader.durable : (known.get(name) ?? 0)))
     .sort((a, b) => b - a)
   const to = logs[count.quorum - 1] ?? 0
-  const reached: Fact = { kind: 'reached', leader: event.member, logs, place: count.quorum, to }
-  return card(event, 'commit', [to >= event.to ? reached : null], counts)
+  const reached: StateFact = { kind: 'reached', leader: event.member, logs, position: count.quorum, to }
+  return createWhyCard(event, 'commit', [to >= event.to ? reached : null], counts)
 }
 
-/** A leader that lost its quorum steps down in the same step: that is the reason. */
-function ofStepDown(event: TraceOf<'role'>, around: Around): Card {
-  const lost = sameStep(around, event).find(
+/** Explains a step-down. If the leader lost its quorum in the same step, that is the reason. */
+function explainStepDown(event: TraceEventOf<'role'>, context: ExplainContext): WhyCardData {
+  const lost = eventsInSameStep(context, event).find(
     (other) => other.kind === 'quorum-lost' && other.member === event.member,
   )
   return lost?.kind === 'quorum-lost'
-    ? card(lost, 'check-quorum', [leftOpen(event.member, around)])
-    : card(event, 'later-term', [leftOpen(event.member, around)])
+    ? createWhyCard(lost, 'check-quorum', [uncommittedEntriesFact(event.member, context)])
+    : createWhyCard(event, 'later-term', [uncommittedEntriesFact(event.member, context)])
 }
 
-/** What it appended in its last term as the leader, and nobody has committed. */
-function leftOpen(member: string, { world }: Around): Fact | null {
+/** Returns the entries that a member appended in its last term as leader and that are still uncommitted. */
+function uncommittedEntriesFact(member: string, { world }: ExplainContext): StateFact | null {
   const own = world.members.find(({ name }) => name === member)
   if (own === undefined) return null
   const { last, runs, commit } = own
   const from = Math.max(world.cluster.committed.last + 1, runs.at(-1)?.index ?? 1)
-  // Where two leaders commit side by side, it may have committed some of them itself.
+  // With two concurrent leaders, this one may have committed some of the entries itself.
   if (last.index < from || commit >= from) return null
   return { kind: 'left-open', member, from, to: last.index, term: last.term }
 }
 
-/** What became of the clients' writes among the entries that were struck. */
-function cameOf({ entries }: TraceOf<'truncated'>, around: Around): readonly (Fact | null)[] {
-  const asked = entries.flatMap((entry) => (entry.asked === undefined ? [] : [entry.asked.request]))
-  return asked.slice(0, 2).map((request) => around.came(request))
+/** Returns the outcomes of the first two client writes among the truncated entries. */
+function truncatedWriteOutcomes(
+  { entries }: TraceEventOf<'truncated'>,
+  context: ExplainContext,
+): readonly (StateFact | null)[] {
+  const requests = entries.flatMap((entry) => (entry.asked === undefined ? [] : [entry.asked.request]))
+  return requests.slice(0, 2).map((request) => context.outcomeOf(request))
 }
 
-function readWaits({ member, index }: TraceOf<'read-index'>, around: Around): Fact | null {
-  const applied = livesOn(member, around)?.applied ?? index
+function readWaitsFact(
+  { member, index }: TraceEventOf<'read-index'>,
+  context: ExplainContext,
+): StateFact | null {
+  const applied = findLiveMember(member, context)?.applied ?? index
   return applied >= index ? null : { kind: 'read-waits', member, applied }
 }
 
-function handover({ input }: TraceOf<'input'>, { world }: Around): Fact | null {
+function transferFact({ input }: TraceEventOf<'input'>, { world }: ExplainContext): StateFact | null {
   if (input.kind !== 'transfer') return null
   const leader = world.members.find(({ name }) => name === world.cluster.leader)
   const match = leader?.progress?.find(({ peer }) => peer === input.member)?.match
@@ -203,13 +264,16 @@ function handover({ input }: TraceOf<'input'>, { world }: Around): Fact | null {
     : { kind: 'handover', to: input.member, match, last: leader.last.index }
 }
 
-/** What is really asked about: who got a no to a change of the members wants to know what the rule said. */
-export function askedOf(event: TraceEvent, past: PastEvents): TraceEvent {
+/**
+ * Returns the event to explain: for a failed membership request, the rejection behind it, and otherwise the event
+ * itself.
+ */
+export function findEventToExplain(event: TraceEvent, past: PastEvents): TraceEvent {
   if (event.kind !== 'client-done' || event.status !== 'error' || !isMemberRequest(event.what)) return event
-  return findBack(past, 'member-refused', ({ request }) => request === event.request) ?? event
+  return findLastEvent(past, 'member-refused', ({ request }) => request === event.request) ?? event
 }
 
-const CHANGES: Readonly<Record<TraceOf<'configured'>['change'], Rule>> = {
+const RULE_BY_CHANGE: Readonly<Record<TraceEventOf<'configured'>['change'], CitedRule>> = {
   added: 'through-the-log',
   'learner-added': 'learner',
   removed: 'removed',
@@ -217,19 +281,24 @@ const CHANGES: Readonly<Record<TraceOf<'configured'>['change'], Rule>> = {
   updated: 'through-the-log',
 }
 
-function ofChange(event: TraceOf<'configured'>, { world }: Around): Card {
+function explainMemberChange(event: TraceEventOf<'configured'>, { world }: ExplainContext): WhyCardData {
   const { running, voters } = world.cluster
-  return card(event, CHANGES[event.change], [{ kind: 'running', running, voters }], processes(world))
+  return createWhyCard(
+    event,
+    RULE_BY_CHANGE[event.change],
+    [{ kind: 'running', running, voters }],
+    tallyRunningVoters(world),
+  )
 }
 
-function ofRefusal(event: TraceOf<'member-refused'>, around: Around): Card {
+function explainRejectedChange(event: TraceEventOf<'member-refused'>, context: ExplainContext): WhyCardData {
   switch (event.reason) {
     case 'not-enough-started':
     case 'unhealthy':
-      return card(event, 'strict-check', [], connections(event, around))
+      return createWhyCard(event, 'strict-check', [], tallyConnectedVoters(event, context))
     case 'learner-not-ready':
-      return card(event, 'ready-learner')
+      return createWhyCard(event, 'ready-learner')
     default:
-      return card(event, 'valid-change')
+      return createWhyCard(event, 'valid-change')
   }
 }

@@ -1,6 +1,6 @@
 import type { MemberView } from '../protocol/view/world.ts'
 
-/** Term of a member's entry at `index`; 0 where it has none. */
+/** Returns the term of a member's log entry at `index`, or 0 if it has no such entry. */
 export function termAt(member: Pick<MemberView, 'runs' | 'firstIndex' | 'last'>, index: number): number {
   if (index < member.firstIndex || index > member.last.index) return 0
   let low = 0

@@ -1,26 +1,26 @@
 import type { PermissionType } from '../pb/authpb.ts'
 
-/** A request as a client sends it and a recording keeps it. Keys and values are text; ids are `%x` of the 64 bits. */
+/** A client request, as stored in a recording. Keys and values are strings, and 64-bit IDs are hex (`%x`). */
 export type ClientRequest =
   | KeyRequest
   | TxnRequest
   | MemberRequest
   | LeaseRequest
   | MaintenanceRequest
-  | ClientAuth
+  | ClientAuthRequest
   | WatchRequest
-  | WatchProgress
+  | WatchProgressRequest
 
-/** Which keys beside the first: those up to an end, those it is a prefix of, or all from it on. */
+/** Extends a key to a range: up to an end key, all keys with it as prefix, or all keys from it onward. */
 export type KeySpan =
   | { readonly kind: 'to'; readonly end: string }
   | { readonly kind: 'prefix' }
   | { readonly kind: 'from-key' }
 
-export type KeyRequest = ClientPut | GetRequest | DelRequest
+export type KeyRequest = ClientPutRequest | GetRequest | DelRequest
 
-/** What is not given is etcd's zero. */
-export interface ClientPut {
+/** A put request. Omitted fields take etcd's zero values. */
+export interface ClientPutRequest {
   readonly verb: 'put'
   readonly key: string
   readonly value: string
@@ -41,7 +41,7 @@ export interface GetRequest {
   readonly sortTarget?: SortTarget
   readonly keysOnly?: true
   readonly countOnly?: true
-  /** By the call that answers in pieces, which filters and sorts nothing. */
+  /** Use the streaming range RPC, which does not support filtering or sorting. */
   readonly streamed?: true
   readonly minModRevision?: number
   readonly maxModRevision?: number
@@ -73,15 +73,15 @@ export interface TxnCompare {
   readonly key: string
   readonly span?: KeySpan
   readonly result: 'EQUAL' | 'GREATER' | 'LESS' | 'NOT_EQUAL'
-  /** Decimal for numbers, hex for a lease. */
+  /** The value to compare with: decimal for numbers, hex for a lease ID. */
   readonly value: string
 }
 
-/** A question to the cluster about itself. */
+/** A request to list or change the cluster's members. */
 export type MemberRequest =
   | {
       readonly verb: 'member-add'
-      /** Of the machine; the server does not learn it before its process starts there. */
+      /** The name of the new member's machine. etcd only learns it when that member starts. */
       readonly name: string
       readonly peerURLs: readonly string[]
       readonly learner: boolean
@@ -89,46 +89,46 @@ export type MemberRequest =
   | { readonly verb: 'member-remove'; readonly id: string }
   | { readonly verb: 'member-update'; readonly id: string; readonly peerURLs: readonly string[] }
   | { readonly verb: 'member-promote'; readonly id: string }
-  /** `linearizable`: as a quorum knows it; a member that is older than the question answers by itself. */
+  /** Lists the members, through a quorum if `linearizable`. Releases that predate the option answer locally. */
   | { readonly verb: 'member-list'; readonly linearizable?: true }
 
 export type LeaseRequest =
-  /** `ttl` in seconds. `id` 0: the member chooses one. */
+  /** Grants a lease with a `ttl` in seconds. If `id` is 0, the member picks an ID. */
   | { readonly verb: 'lease-grant'; readonly ttl: number; readonly id: string }
   | { readonly verb: 'lease-revoke'; readonly id: string }
   | { readonly verb: 'lease-timetolive'; readonly id: string; readonly keys: boolean }
   | { readonly verb: 'lease-list' }
-  /** `once`: one renewal; else the client renews at every third of the time to live, until the lease is gone. */
+  /** Renews a lease, either `once` or every third of its TTL until the lease is gone. */
   | { readonly verb: 'lease-keep-alive'; readonly id: string; readonly once: boolean }
 
 export type MaintenanceRequest =
   | { readonly verb: 'compaction'; readonly revision: number; readonly physical: boolean }
   | { readonly verb: 'status' }
-  /** `revision` 0: the present one. */
+  /** Hashes the key space at `revision`; 0 means the current revision. */
   | { readonly verb: 'hash-kv'; readonly revision: number }
   | { readonly verb: 'defragment' }
   | { readonly verb: 'alarm-list' }
   | { readonly verb: 'alarm-disarm'; readonly id: string; readonly alarm: 'NOSPACE' | 'CORRUPT' }
   | { readonly verb: 'move-leader'; readonly id: string }
-  /** The client keeps the backend's bytes as its file `path`. */
+  /** Downloads a snapshot of the backend to the client's file `path`. */
   | { readonly verb: 'snapshot'; readonly path: string }
-  /** `version`: that of the release to go back to, as the client wrote it; '' to cancel. */
+  /** A downgrade request. `version` is the target version as the client wrote it, or '' when canceling. */
   | { readonly verb: 'downgrade'; readonly action: DowngradeAction; readonly version: string }
 
 export type DowngradeAction = 'validate' | 'enable' | 'cancel'
 
-/** Who there is, and what he may do. */
-export type ClientAuth =
+/** A request to the Auth API: users, roles and permissions. */
+export type ClientAuthRequest =
   | { readonly verb: 'auth-enable' | 'auth-disable' | 'auth-status' | 'user-list' | 'role-list' }
-  /** Of a user or a role. */
+  /** Requests that take only a user or role name. */
   | {
       readonly verb: 'user-get' | 'user-delete' | 'role-add' | 'role-get' | 'role-delete'
       readonly name: string
     }
-  /** What etcdctl does first when it is told who asks: the answer has a token, which it then shows with every request. */
+  /** etcdctl's first request when given credentials. It returns a token that accompanies all later requests. */
   | { readonly verb: 'authenticate'; readonly name: string; readonly password: string }
   | { readonly verb: 'user-passwd'; readonly name: string; readonly password: string }
-  /** `noPassword`: he is known by his certificate alone. */
+  /** Adds a user. With `noPassword`, the user can authenticate only with a certificate. */
   | {
       readonly verb: 'user-add'
       readonly name: string
@@ -140,7 +140,7 @@ export type ClientAuth =
       readonly name: string
       readonly role: string
     }
-  /** `name`: of the role. */
+  /** Grants a permission to the role `name`. */
   | {
       readonly verb: 'role-grant-permission'
       readonly name: string
@@ -159,31 +159,31 @@ export interface WatchRequest {
   readonly verb: 'watch'
   readonly key: string
   readonly span?: KeySpan
-  /** The first revision to tell; 0: the next one. One below 0 is before all that a compaction took. */
+  /** The revision to start watching from; 0 means the next one. A negative value counts as already compacted. */
   readonly revision: number
   readonly prevKv: boolean
   readonly filters: readonly ('NOPUT' | 'NODELETE')[]
   readonly progressNotify: boolean
-  /** It ends when the member has known no leader for a while. `etcdctl watch` asks for it, those who wait for a lock do not. */
+  /** Cancel the watch if the member has had no leader for a while. `etcdctl watch` sets this; lock waiters do not. */
   readonly requireLeader?: true
-  /** Answers that are too large may come in parts. etcdctl never asks for it. */
+  /** Allow oversized responses to be split into fragments. etcdctl never sets this. */
   readonly fragment?: true
 }
 
-/** Asks how far the client's watches are. */
-export interface WatchProgress {
+/** Requests a progress notification for the client's watches. */
+export interface WatchProgressRequest {
   readonly verb: 'watch-progress'
 }
 
-export function isKeyRequest(what: ClientRequest): what is KeyRequest {
-  return what.verb === 'put' || what.verb === 'get' || what.verb === 'del'
+export function isKeyRequest(request: ClientRequest): request is KeyRequest {
+  return request.verb === 'put' || request.verb === 'get' || request.verb === 'del'
 }
 
-export function isMemberRequest(what: ClientRequest): what is MemberRequest {
-  return what.verb.startsWith('member-')
+export function isMemberRequest(request: ClientRequest): request is MemberRequest {
+  return request.verb.startsWith('member-')
 }
 
-/** Its answers come one after the other until one side ends it; it has no deadline. */
-export function isStream(what: ClientRequest): boolean {
-  return what.verb === 'watch' || (what.verb === 'lease-keep-alive' && !what.once)
+/** Returns whether a request opens a stream, which has no deadline and gets responses until either side closes it. */
+export function isStreamingRequest(request: ClientRequest): boolean {
+  return request.verb === 'watch' || (request.verb === 'lease-keep-alive' && !request.once)
 }

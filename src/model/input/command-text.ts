@@ -1,48 +1,48 @@
-import type { ClientAuth, ClientRequest, GetRequest, KeySpan, TxnRequest } from './client-request.ts'
+import type { ClientAuthRequest, ClientRequest, GetRequest, KeySpan, TxnRequest } from './client-request.ts'
 
-/** The command that makes a request, as etcdctl takes it: `put a 1`. */
-export function commandText(what: ClientRequest): string {
-  switch (what.verb) {
+/** Formats a request as etcdctl arguments, such as `put a 1`. */
+export function formatRequest(request: ClientRequest): string {
+  switch (request.verb) {
     case 'put':
       return [
-        `put ${what.key}`,
-        ...(what.ignoreValue === true ? ['--ignore-value'] : [what.value]),
-        ...flag('lease', what.lease),
-        ...truth('prev-kv', what.prevKv),
-        ...truth('ignore-lease', what.ignoreLease),
+        `put ${request.key}`,
+        ...(request.ignoreValue === true ? ['--ignore-value'] : [request.value]),
+        ...flag('lease', request.lease),
+        ...boolFlag('prev-kv', request.prevKv),
+        ...boolFlag('ignore-lease', request.ignoreLease),
       ].join(' ')
     case 'get':
-      return getText(what)
+      return getText(request)
     case 'del':
-      return [`del ${keys(what.key, what.span)}`, ...truth('prev-kv', what.prevKv)].join(' ')
+      return [`del ${keys(request.key, request.span)}`, ...boolFlag('prev-kv', request.prevKv)].join(' ')
     case 'txn':
-      return `txn ${txnText(what)}`
+      return `txn ${txnText(request)}`
     case 'member-add':
-      return `member add ${what.name} --peer-urls=${what.peerURLs.join(',')}${what.learner ? ' --learner' : ''}`
+      return `member add ${request.name} --peer-urls=${request.peerURLs.join(',')}${request.learner ? ' --learner' : ''}`
     case 'member-remove':
-      return `member remove ${what.id}`
+      return `member remove ${request.id}`
     case 'member-update':
-      return `member update ${what.id} --peer-urls=${what.peerURLs.join(',')}`
+      return `member update ${request.id} --peer-urls=${request.peerURLs.join(',')}`
     case 'member-promote':
-      return `member promote ${what.id}`
+      return `member promote ${request.id}`
     case 'member-list':
       return 'member list'
     case 'lease-grant':
-      return `lease grant ${what.ttl}`
+      return `lease grant ${request.ttl}`
     case 'lease-revoke':
-      return `lease revoke ${what.id}`
+      return `lease revoke ${request.id}`
     case 'lease-timetolive':
-      return `lease timetolive ${what.id}${what.keys ? ' --keys' : ''}`
+      return `lease timetolive ${request.id}${request.keys ? ' --keys' : ''}`
     case 'lease-list':
       return 'lease list'
     case 'lease-keep-alive':
-      return `lease keep-alive ${what.id}${what.once ? ' --once' : ''}`
+      return `lease keep-alive ${request.id}${request.once ? ' --once' : ''}`
     case 'compaction':
-      return `compaction ${what.revision}`
+      return `compaction ${request.revision}`
     case 'status':
       return 'endpoint status'
     case 'hash-kv':
-      return `endpoint hashkv${what.revision > 0 ? ` --rev=${what.revision}` : ''}`
+      return `endpoint hashkv${request.revision > 0 ? ` --rev=${request.revision}` : ''}`
     case 'defragment':
       return 'defrag'
     case 'alarm-list':
@@ -50,65 +50,67 @@ export function commandText(what: ClientRequest): string {
     case 'alarm-disarm':
       return 'alarm disarm'
     case 'move-leader':
-      return `move-leader ${what.id}`
+      return `move-leader ${request.id}`
     case 'snapshot':
-      return `snapshot save ${what.path}`
+      return `snapshot save ${request.path}`
     case 'downgrade':
-      return `downgrade ${what.action} ${what.version}`.trimEnd()
+      return `downgrade ${request.action} ${request.version}`.trimEnd()
     case 'watch':
       return [
-        `watch ${keys(what.key, what.span)}`,
-        ...(what.revision > 0 ? [`--rev=${what.revision}`] : []),
-        ...truth('prev-kv', what.prevKv || undefined),
+        `watch ${keys(request.key, request.span)}`,
+        ...(request.revision > 0 ? [`--rev=${request.revision}`] : []),
+        ...boolFlag('prev-kv', request.prevKv || undefined),
       ].join(' ')
     case 'watch-progress':
       return 'progress'
     default:
-      return authText(what)
+      return authText(request)
   }
 }
 
-/** Passwords are not told. */
-function authText(what: ClientAuth): string {
+/** Formats an auth request, omitting passwords. */
+function authText(request: ClientAuthRequest): string {
   return [
-    what.verb.replace('-', ' '),
-    ...('name' in what ? [what.name] : []),
-    ...('role' in what ? [what.role] : []),
-    ...('permission' in what ? [what.permission.toLowerCase()] : []),
-    ...('key' in what ? [keys(what.key, what.span)] : []),
+    request.verb.replace('-', ' '),
+    ...('name' in request ? [request.name] : []),
+    ...('role' in request ? [request.role] : []),
+    ...('permission' in request ? [request.permission.toLowerCase()] : []),
+    ...('key' in request ? [keys(request.key, request.span)] : []),
   ].join(' ')
 }
 
-function getText(what: GetRequest): string {
+function getText(request: GetRequest): string {
   return [
-    `get ${keys(what.key, what.span)}`,
-    ...(what.revision === undefined ? [] : [`--rev=${what.revision}`]),
-    ...(what.limit === undefined ? [] : [`--limit=${what.limit}`]),
-    ...flag('sort-by', what.sortTarget === 'MOD' ? 'MODIFY' : what.sortTarget),
-    ...flag('order', what.sortOrder),
-    ...truth('keys-only', what.keysOnly),
-    ...truth('stream', what.streamed),
-    ...(what.serializable ? ['--consistency=s'] : []),
+    `get ${keys(request.key, request.span)}`,
+    ...(request.revision === undefined ? [] : [`--rev=${request.revision}`]),
+    ...(request.limit === undefined ? [] : [`--limit=${request.limit}`]),
+    ...flag('sort-by', request.sortTarget === 'MOD' ? 'MODIFY' : request.sortTarget),
+    ...flag('order', request.sortOrder),
+    ...boolFlag('keys-only', request.keysOnly),
+    ...boolFlag('stream', request.streamed),
+    ...(request.serializable ? ['--consistency=s'] : []),
   ].join(' ')
 }
 
-/** Of a transaction's lists: it may hold 128, and one line is to be read. */
-const ITEMS_TOLD = 6
+/** Maximum items shown per transaction list. A list can hold 128, but the result must fit on one line. */
+const MAX_ITEMS_SHOWN = 6
 
-/** In words of its own, since etcdctl reads it from stdin: `if …; then …; else …`. */
+/**
+ * Formats a transaction as `if …; then …; else …`. This syntax is ours, because etcdctl reads transactions from stdin.
+ */
 function txnText({ compare, success, failure }: TxnRequest): string {
-  const signs = { EQUAL: '=', NOT_EQUAL: '!=', GREATER: '>', LESS: '<' } as const
+  const operators = { EQUAL: '=', NOT_EQUAL: '!=', GREATER: '>', LESS: '<' } as const
   const tests = compare.map(
-    ({ target, key, result, value }) => `${target.toLowerCase()}("${key}") ${signs[result]} "${value}"`,
+    ({ target, key, result, value }) => `${target.toLowerCase()}("${key}") ${operators[result]} "${value}"`,
   )
   const part = (word: string, items: readonly string[]): string => {
-    const more = items.length > ITEMS_TOLD ? [`… +${items.length - ITEMS_TOLD}`] : []
-    return `${word} ${items.length === 0 ? '-' : [...items.slice(0, ITEMS_TOLD), ...more].join(', ')}`
+    const more = items.length > MAX_ITEMS_SHOWN ? [`… +${items.length - MAX_ITEMS_SHOWN}`] : []
+    return `${word} ${items.length === 0 ? '-' : [...items.slice(0, MAX_ITEMS_SHOWN), ...more].join(', ')}`
   }
   return [
     part('if', tests),
-    part('then', success.map(commandText)),
-    part('else', failure.map(commandText)),
+    part('then', success.map(formatRequest)),
+    part('else', failure.map(formatRequest)),
   ].join('; ')
 }
 
@@ -122,6 +124,6 @@ function flag(name: string, value: string | undefined): readonly string[] {
   return value === undefined ? [] : [`--${name}=${value}`]
 }
 
-function truth(name: string, value: true | undefined): readonly string[] {
+function boolFlag(name: string, value: true | undefined): readonly string[] {
   return value === undefined ? [] : [`--${name}`]
 }

@@ -1,73 +1,82 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
-import type { NameOf } from './input-fields.ts'
-import { isLoop } from './input-parse.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import type { MemberResolver } from './input-fields.ts'
+import { isSelfLink } from './input-parse.ts'
 import { INPUT_KINDS, inputSpec, type Input, type InputKind } from './input.ts'
 
-/** A line of lab script that stands for an Input: `copy-dir {member} as {as}`. */
-interface Form {
+/** A lab script line template for an input, such as `copy-dir {member} as {as}`. */
+interface LineTemplate {
   readonly kind: InputKind
   readonly words: readonly string[]
 }
 
-const FORMS: readonly Form[] = INPUT_KINDS.flatMap((kind) =>
+const TEMPLATES: readonly LineTemplate[] = INPUT_KINDS.flatMap((kind) =>
   inputSpec(kind).lines.map((line) => ({ kind, words: line.split(' ') })),
 )
 
-/** What such lines begin with. */
-export const INPUT_VERBS: readonly string[] = [...new Set(FORMS.map(({ words }) => words[0] ?? ''))]
+/** The lab script verbs that produce an input. */
+export const INPUT_VERBS: readonly string[] = [...new Set(TEMPLATES.map(({ words }) => words[0] ?? ''))]
 
-/** The Input that a line asks for, its members still as the line has them (`leader`). `verb` is one of `INPUT_VERBS`. */
+/**
+ * Parses a lab script line into an input, leaving member references such as `leader` unresolved. `verb` must be in
+ * `INPUT_VERBS`.
+ */
 export function parseInputLine(verb: string, args: readonly string[]): Result<Input> {
-  const forms = FORMS.filter(({ words }) => words[0] === verb)
-  // `n1->n2` is as good as `n1 -> n2`, and `--release=3.7` as `--release 3.7`.
+  const forms = TEMPLATES.filter(({ words }) => words[0] === verb)
+  // Accept `n1->n2` as well as `n1 -> n2`, and `--release=3.7` as well as `--release 3.7`.
   const given = args
     .flatMap((arg) => (arg.startsWith('--') ? arg.replace('=', ' ').split(' ') : arg.split(/(->)/)))
     .filter((word) => word !== '')
   const errors: string[] = []
   for (const form of forms) {
     const input = match(form, [...given], (message) => errors.push(message))
-    if (errors[0] !== undefined) return refuse(errors[0])
-    if (input !== null && !isLoop(input)) return ok(input)
+    if (errors[0] !== undefined) return err(errors[0])
+    if (input !== null && !isSelfLink(input)) return ok(input)
   }
   const notes = new Set(forms.flatMap(({ kind }) => notesOf(kind)))
-  return refuse(['write it: ' + forms.map(example).join(', or '), ...notes].join(', '))
+  return err(['write it: ' + forms.map(example).join(', or '), ...notes].join(', '))
 }
 
-/** The line that asks for the Input; null when there is none. */
-export function inputLine(input: Input): string | null {
+/** Formats an input as a lab script line, or returns null if lab script cannot express it. */
+export function formatInputLine(input: Input): string | null {
   const values = input as unknown as Readonly<Record<string, unknown>>
   const { fields } = inputSpec(input.kind)
-  const form = FORMS.find(({ kind, words }) => {
-    const named = words.flatMap((word) => fieldIn(word) ?? [])
-    const isSaid = (name: string): boolean => values[name] === undefined || named.includes(name)
-    return kind === input.kind && named.every((name) => name in values) && Object.keys(fields).every(isSaid)
+  const form = TEMPLATES.find(({ kind, words }) => {
+    const named = words.flatMap((word) => placeholderName(word) ?? [])
+    const isCovered = (name: string): boolean => values[name] === undefined || named.includes(name)
+    return (
+      kind === input.kind && named.every((name) => name in values) && Object.keys(fields).every(isCovered)
+    )
   })
-  const said = form?.words.map((word) => {
-    const name = fieldIn(word)
-    return name === null ? word : (fields[name]?.say?.(values[name]) ?? String(values[name]))
+  const tokens = form?.words.map((word) => {
+    const name = placeholderName(word)
+    return name === null ? word : (fields[name]?.format?.(values[name]) ?? String(values[name]))
   })
-  return said?.filter((word) => word !== '').join(' ') ?? null
+  return tokens?.filter((word) => word !== '').join(' ') ?? null
 }
 
-/** The same with other names for its members. */
-export function renamed(input: Input, nameOf: NameOf): Input {
+/** Returns a copy of an input with its member references resolved to names. */
+export function resolveInputMembers(input: Input, resolveMember: MemberResolver): Input {
   const { fields } = inputSpec(input.kind)
   const values = Object.entries(input).map(([name, value]: [string, unknown]) => [
     name,
-    fields[name]?.rename?.(value, nameOf) ?? value,
+    fields[name]?.resolveNames?.(value, resolveMember) ?? value,
   ])
   return Object.fromEntries(values) as Input
 }
 
-function match({ kind, words }: Form, given: string[], fail: (message: string) => void): Input | null {
+function match(
+  { kind, words }: LineTemplate,
+  given: string[],
+  fail: (message: string) => void,
+): Input | null {
   const { fields } = inputSpec(kind)
   const values: Record<string, unknown> = {}
   for (const word of words.slice(1)) {
-    const name = fieldIn(word)
+    const name = placeholderName(word)
     if (name === null) {
       if (given.shift() !== word) return null
     } else {
-      const value = fields[name]?.take?.(given, fail) ?? null
+      const value = fields[name]?.parse?.(given, fail) ?? null
       if (value === null) return null
       values[name] = value
     }
@@ -75,16 +84,16 @@ function match({ kind, words }: Form, given: string[], fail: (message: string) =
   return given.length === 0 ? ({ kind, ...values } as Input) : null
 }
 
-function example({ kind, words }: Form): string {
+function example({ kind, words }: LineTemplate): string {
   const { fields } = inputSpec(kind)
-  return words.map((word) => fields[fieldIn(word) ?? '']?.example ?? word).join(' ')
+  return words.map((word) => fields[placeholderName(word) ?? '']?.example ?? word).join(' ')
 }
 
 function notesOf(kind: InputKind): readonly string[] {
   return Object.values(inputSpec(kind).fields).flatMap(({ note }) => (note === undefined ? [] : [note]))
 }
 
-/** `member` of `{member}`. */
-function fieldIn(word: string): string | null {
+/** Returns the field name in a placeholder such as `{member}`, or null for a literal word. */
+function placeholderName(word: string): string | null {
   return word.startsWith('{') ? word.slice(1, -1) : null
 }

@@ -1,8 +1,8 @@
 import { optional } from 'valibot'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { INPUT_KINDS, inputSpec, type Input, type InputKind, type Name } from './input.ts'
-import { machineName } from './machine-name.ts'
+import { uniqueMachineName } from './machine-name.ts'
 import { taggedUnion, validate, where } from './schema.ts'
 
 const fieldSchemas = (kind: InputKind) =>
@@ -15,7 +15,7 @@ const fieldSchemas = (kind: InputKind) =>
 
 const INPUT_SCHEMA = where(
   taggedUnion<Input>('kind', Object.fromEntries(INPUT_KINDS.map((kind) => [kind, fieldSchemas(kind)]))),
-  (input) => !isLoop(input),
+  (input) => !isSelfLink(input),
   'has the same member as from and to',
 )
 
@@ -31,22 +31,20 @@ export function parseInput(value: unknown, path: string, members: readonly Name[
   for (const [field, given] of Object.entries(input.value)) {
     const unknown = fields[field]?.members?.(given).find((name) => !members.includes(name))
     if (unknown !== undefined)
-      return refuse(
-        `${path}.${field} is "${unknown}", which is not a member of the run (${members.join(', ')})`,
-      )
+      return err(`${path}.${field} is "${unknown}", which is not a member of the run (${members.join(', ')})`)
   }
   return ok(input.value)
 }
 
-/** A link from a member to itself, which there is none. */
-export function isLoop(input: Input): boolean {
+/** Returns whether an input refers to a link from a member to itself, which does not exist. */
+export function isSelfLink(input: Input): boolean {
   return 'from' in input && input.from === input.to
 }
 
-/** The names that an Input may make members of; `names` are those that there may be already. */
-export function newMembersOf(input: Input, names: readonly Name[]): readonly Name[] {
+/** Returns the names of members that an input may add. `names` are those that may already exist. */
+export function newMemberNames(input: Input, names: readonly Name[]): readonly Name[] {
   if (input.kind === 'reconfigure') return input.voters
   if (input.kind !== 'client' || input.request.verb !== 'member-add') return []
   const { name } = input.request
-  return [name, machineName(name, (one) => names.includes(one))]
+  return [name, uniqueMachineName(name, (one) => names.includes(one))]
 }

@@ -1,11 +1,16 @@
-import { commandText } from './command-text.ts'
-import { inputLine } from './input-line.ts'
+import { formatRequest } from './command-text.ts'
+import { formatInputLine } from './input-line.ts'
 import type { Input } from './input.ts'
 
-/** What was done, as somebody would have typed it: `crash n2`, `etcdctl put a 1`. To be read, not to be played. */
-export function inputText(input: Input): string {
-  if (input.kind === 'client') return `etcdctl ${commandText(input.request)}`
+/**
+ * Describes an input as a command, such as `crash n2` or `etcdctl put a 1`. For display only; it may not parse as lab
+ * script.
+ */
+export function describeInput(input: Input): string {
+  if (input.kind === 'client') return `etcdctl ${formatRequest(input.request)}`
   if (input.kind === 'launch') return `etcd --name ${input.name ?? input.member}`
   if (input.kind === 'restore-files') return `etcdutl snapshot restore ${input.path}`
-  return inputLine(input) ?? ('message' in input ? `${input.kind} message ${input.message}` : input.kind)
+  return (
+    formatInputLine(input) ?? ('message' in input ? `${input.kind} message ${input.message}` : input.kind)
+  )
 }

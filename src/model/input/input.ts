@@ -1,76 +1,76 @@
 import {
-  client,
-  clientWord,
-  copy,
-  diskFile,
-  flag,
-  groups,
-  member,
-  messageType,
-  micros,
-  oneOf,
-  optional,
-  path,
-  percent,
-  permille,
-  release,
-  request,
-  serverFlags,
-  targets,
-  text,
-  truth,
-  voters,
-  whole,
+  clientField,
+  scriptClientField,
+  copyNameField,
+  diskFileField,
+  flagField,
+  groupsField,
+  memberField,
+  messageTypeField,
+  durationField,
+  enumField,
+  optionalField,
+  pathField,
+  percentField,
+  permilleField,
+  releaseField,
+  requestField,
+  serverFlagsField,
+  targetsField,
+  textField,
+  keywordField,
+  votersField,
+  integerField,
   type InputField,
   type OptionalField,
 } from './input-fields.ts'
 
 export type { Name } from '../name.ts'
 
-/** One kind of Input. */
+/** The definition of one kind of input: its fields, lab script syntax and fuzzing weight. */
 export interface InputSpec {
-  /** What it carries in a recording. */
+  /** The fields that the input stores in a recording. */
   readonly fields: Readonly<Record<string, InputField<unknown>>>
-  /** How lab script says it, its fields in braces; none when only the page or an etcdctl line makes one. */
+  /** Lab script templates, with fields in braces. Empty if only the UI or an etcdctl command creates this input. */
   readonly lines: readonly string[]
   /**
-   * How often the swarm does it, relative to the others. 0 is never: for damage to a disk, since no promise of etcd holds when
-   * somebody tampers with what it wrote, and for what the swarm does in another way or could not undo by itself.
+   * The relative frequency of this input in fuzzing. It is 0 for disk tampering, which voids etcd's guarantees, and for
+   * inputs that the fuzzer produces another way or cannot undo.
    */
-  readonly swarm: number
-  /** For what lasts: the fields with which it is over. */
-  readonly calm?: Readonly<Record<string, unknown>>
+  readonly fuzzWeight: number
+  /** For a persistent fault, the field values that clear it. */
+  readonly reset?: Readonly<Record<string, unknown>>
 }
 
-const MOST = Number.MAX_SAFE_INTEGER
+const MAX_INTEGER = Number.MAX_SAFE_INTEGER
 
 /**
- * What changes the world, and is recorded with its position. Typed and resolved: `crash leader` is recorded as the member it
- * meant. Members are named, never indexed.
+ * All kinds of input. An input changes the simulation and is recorded with its position. It is stored resolved:
+ * `crash leader` records the actual member, by name and never by index.
  *
- * A kind is described here; the types, the parser of recordings, lab script, its completion and the swarm follow. The compiler
- * then asks for its effect (`engine/sim/faults`) and for its words and sign (`i18n/inputs`), and a test for its line in
- * `docs/lab-script.md`.
+ * The types, recording parser, lab script syntax, completion and fuzzer all derive from this table. For a new kind, the
+ * compiler requires its effect (`engine/sim/faults`) and its label and icon (`i18n/inputs`), and a test requires an
+ * entry in `docs/lab-script.md`.
  */
-export const INPUTS = {
-  // processes
-  /** The process dies at once. What no fsync had covered is lost. */
+export const INPUT_SPECS = {
+  // Processes
+  /** Kills the process immediately. Writes that were not fsynced are lost. */
   crash: {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['crash {member}'],
-    swarm: 5,
+    fuzzWeight: 5,
   },
-  /** A new process on the same disk. With `--force-new-cluster` it makes itself the only member of its cluster. */
+  /** Starts a new process on the same disk. With `--force-new-cluster`, it becomes the only member of its cluster. */
   restart: {
     fields: {
-      member: member(),
-      /** Its --quota-backend-bytes from now on. */
-      quotaBytes: optional(whole(1_000_000_000_000, '2147483648')),
-      forceNewCluster: flag('--force-new-cluster'),
-      /** What it is from now on. */
-      release: optional(release),
-      /** What only its server is told from now on, in the place of all that it was told so far. */
-      flags: optional(serverFlags),
+      member: memberField(),
+      /** The member's --quota-backend-bytes from now on. */
+      quotaBytes: optionalField(integerField(1_000_000_000_000, '2147483648')),
+      forceNewCluster: flagField('--force-new-cluster'),
+      /** The etcd release that the member runs from now on. */
+      release: optionalField(releaseField),
+      /** Flags for this server only. They replace all of its previous per-server flags. */
+      flags: optionalField(serverFlagsField),
     },
     lines: [
       'restart {member}',
@@ -83,299 +83,305 @@ export const INPUTS = {
       'start {member} {flags}',
       'restart {member} {flags}',
     ],
-    swarm: 9,
+    fuzzWeight: 9,
   },
-  /** A process of a member that is down: of one that was added while the cluster ran it may be the first. */
+  /** Starts a member that is down, including the first start of a newly added member. */
   start: {
-    fields: { member: member('n6') },
+    fields: { member: memberField('n6') },
     lines: ['start {member}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
   /**
-   * A process is started by hand, `etcd --name n4 …`. On a disk without a log its flags decide which cluster it begins, or joins; on any
-   * other the log does.
+   * Starts a process from a command line such as `etcd --name n4 …`. On a disk without a WAL, the flags decide which
+   * cluster it creates or joins; otherwise the WAL does.
    */
   launch: {
     fields: {
-      member: member('n4'),
-      /** Its --name, when that is not the machine's. */
-      name: optional(text(256)),
-      /** --initial-advertise-peer-urls, when --initial-cluster says something else. */
-      peerURLs: optional(text(1024)),
-      /** --initial-cluster, and its token. */
-      cluster: text(4096),
-      token: text(256),
-      /** --initial-cluster-state existing */
-      joins: flag('existing'),
-      /** --advertise-client-urls, when they are not what they were. */
-      clientURLs: optional(text(1024)),
-      /** Another --data-dir than the last; files that `client` has there are its. */
-      dir: optional(path),
-      client: optional(client),
-      quotaBytes: optional(whole(1_000_000_000_000)),
-      flags: optional(serverFlags),
-      forceNewCluster: flag('--force-new-cluster'),
+      member: memberField('n4'),
+      /** The --name flag, if it differs from the machine name. */
+      name: optionalField(textField(256)),
+      /** The --initial-advertise-peer-urls flag, if it differs from the entry in --initial-cluster. */
+      peerURLs: optionalField(textField(1024)),
+      /** The --initial-cluster flag; `token` is --initial-cluster-token. */
+      cluster: textField(4096),
+      token: textField(256),
+      /** Set for --initial-cluster-state existing. */
+      joins: flagField('existing'),
+      /** The --advertise-client-urls flag, if it changed. */
+      clientURLs: optionalField(textField(1024)),
+      /** The --data-dir flag, if it changed. The member takes over any files that `client` has in that directory. */
+      dir: optionalField(pathField),
+      client: optionalField(clientField),
+      quotaBytes: optionalField(integerField(1_000_000_000_000)),
+      flags: optionalField(serverFlagsField),
+      forceNewCluster: flagField('--force-new-cluster'),
     },
     lines: [],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** A clean end (SIGTERM): a leader hands over first. */
+  /** Shuts a process down gracefully (SIGTERM). A leader transfers leadership first. */
   stop: {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['stop {member}'],
-    swarm: 1,
+    fuzzWeight: 1,
   },
-  /** Its etcd is replaced: the process ends cleanly, and the next one, of that release, starts on its disk. */
+  /** Stops a process gracefully and restarts it on the same disk with another etcd release. */
   upgrade: {
-    fields: { member: member(), release },
+    fields: { member: memberField(), release: releaseField },
     lines: ['upgrade {member} {release}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** The process stands still (SIGSTOP): its timers stop, and messages wait. */
+  /** Suspends a process (SIGSTOP). Its timers stop, and incoming messages queue up. */
   pause: {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['pause {member}'],
-    swarm: 3,
+    fuzzWeight: 3,
   },
-  /** A paused process goes on (SIGCONT). */
+  /** Resumes a paused process (SIGCONT). */
   resume: {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['resume {member}'],
-    swarm: 6,
+    fuzzWeight: 6,
   },
-  // raft
-  /** The member asks for votes now, as if its election timer had fired. */
+  // Raft
+  /** Makes a member start an election now, as if its election timeout had elapsed. */
   campaign: {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['campaign {member}'],
-    swarm: 2,
+    fuzzWeight: 2,
   },
   /**
-   * Every election timer that runs has been drawn from the longer half of its range, as chance does now and then. So a story can
-   * wait until the old leader is no longer trusted and then say who stands first. The next draw is by chance again.
+   * Sets all running election timeouts to values from the upper half of their range, as can happen by chance. A story
+   * can then wait for the old leader's lease to expire and choose who campaigns first. Later timeouts are random again.
    */
   'long-timers': {
     fields: {},
     lines: ['long-timers'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** The leader hands over to this member. */
+  /** Transfers leadership to the given member. */
   transfer: {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['transfer {member}'],
-    swarm: 2,
+    fuzzWeight: 2,
   },
-  /** Ends a joint configuration that was to stand until then. */
+  /** Leaves a joint configuration that was entered with `explicit`. */
   'leave-joint': {
     fields: {},
     lines: ['reconfigure leave'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
   /**
-   * The cluster goes to these voters at once, by joint consensus; etcd 3.4 has no command for it. `explicit`: the joint
-   * configuration stands until `leave-joint`.
+   * Switches to the given voters in one change, using joint consensus; etcd 3.4 has no command for this. With
+   * `explicit`, the joint configuration lasts until `leave-joint`.
    */
   reconfigure: {
-    fields: { voters, explicit: truth('--explicit') },
+    fields: { voters: votersField, explicit: keywordField('--explicit') },
     lines: ['reconfigure {voters} {explicit}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  // network
-  /** Only members of one group reach each other. Replaces an earlier partition. */
+  // Network
+  /** Partitions the network so that members reach only their own group. Replaces any earlier partition. */
   partition: {
-    fields: { groups },
+    fields: { groups: groupsField },
     lines: ['partition {groups}'],
-    swarm: 3,
+    fuzzWeight: 3,
   },
-  /** Ends the partition and every single cut. */
+  /** Removes the partition and restores all cut links. */
   heal: {
     fields: {},
     lines: ['heal'],
-    swarm: 4,
+    fuzzWeight: 4,
   },
-  /** Messages from the one to the other are lost; those the other way are not. */
+  /** Cuts a link in one direction: messages from `from` to `to` are dropped. */
   cut: {
-    fields: { from: member('n1'), to: member('n2') },
+    fields: { from: memberField('n1'), to: memberField('n2') },
     lines: ['cut {from} -> {to}'],
-    swarm: 4,
+    fuzzWeight: 4,
   },
-  /** Ends a single cut. */
+  /** Restores one cut link. */
   mend: {
-    fields: { from: member('n1'), to: member('n2') },
+    fields: { from: memberField('n1'), to: memberField('n2') },
     lines: ['mend {from} -> {to}'],
-    swarm: 5,
+    fuzzWeight: 5,
   },
-  /** One message that is under way is lost. */
+  /** Drops one in-flight message. */
   drop: {
-    /** Its number in the run: the `msg` of the event that sent it. */
-    fields: { message: whole(MOST) },
+    /** `message` is the message number: the `msg` of its send event. */
+    fields: { message: integerField(MAX_INTEGER) },
     lines: [],
-    swarm: 4,
+    fuzzWeight: 4,
   },
-  /** The next message of that type on that link is lost. */
+  /** Drops the next message of the given type on the given link. */
   'drop-next': {
-    fields: { type: messageType, from: member('n1'), to: member('n3') },
+    fields: { type: messageTypeField, from: memberField('n1'), to: memberField('n3') },
     lines: ['drop next {type} from {from} to {to}'],
-    swarm: 4,
+    fuzzWeight: 4,
   },
-  /** One message that is under way arrives a second time. */
+  /** Delivers one in-flight message twice. */
   duplicate: {
-    fields: { message: whole(MOST) },
+    fields: { message: integerField(MAX_INTEGER) },
     lines: [],
-    swarm: 3,
+    fuzzWeight: 3,
   },
-  /** The next message of that type on that link arrives twice. */
+  /** Delivers the next message of the given type on the given link twice. */
   'duplicate-next': {
-    fields: { type: messageType, from: member('n1'), to: member('n3') },
+    fields: { type: messageTypeField, from: memberField('n1'), to: memberField('n3') },
     lines: ['duplicate next {type} from {from} to {to}'],
-    swarm: 3,
+    fuzzWeight: 3,
   },
-  /** One message that is under way arrives later. */
+  /** Delays one in-flight message. */
   delay: {
-    fields: { message: whole(MOST), micros: micros('50ms') },
+    fields: { message: integerField(MAX_INTEGER), micros: durationField('50ms') },
     lines: [],
-    swarm: 3,
+    fuzzWeight: 3,
   },
-  /** The network loses that share of the messages between members. */
+  /** Sets the fraction of messages between members that the network drops. */
   loss: {
-    fields: { permille: permille('5%') },
+    fields: { permille: permilleField('5%') },
     lines: ['loss {permille}'],
-    swarm: 2,
-    calm: { permille: 0 },
+    fuzzWeight: 2,
+    reset: { permille: 0 },
   },
-  /** Messages from the one to the other take that long. */
+  /** Sets the latency of a link in one direction. */
   latency: {
-    fields: { from: member('n1'), to: member('n2'), micros: micros('80ms', 60, 60, 60, 400, 4000) },
+    fields: {
+      from: memberField('n1'),
+      to: memberField('n2'),
+      micros: durationField('80ms', 60, 60, 60, 400, 4000),
+    },
     lines: ['latency {from} -> {to} {micros}'],
-    swarm: 2,
+    fuzzWeight: 2,
   },
-  /** Every message takes up to that much longer. */
+  /** Adds a random delay of up to the given duration to every message. */
   jitter: {
-    fields: { micros: micros('20ms', 40) },
+    fields: { micros: durationField('20ms', 40) },
     lines: ['jitter {micros}'],
-    swarm: 1,
+    fuzzWeight: 1,
   },
-  /** The member's clock goes that fast: its heartbeats, and its patience. */
+  /** Sets the speed of a member's clock, which affects its heartbeats and election timeout. */
   clock: {
-    fields: { member: member(), percent: percent('150%') },
+    fields: { member: memberField(), percent: percentField('150%') },
     lines: ['clock {member} {percent}'],
-    swarm: 2,
-    calm: { percent: 100 },
+    fuzzWeight: 2,
+    reset: { percent: 100 },
   },
-  // disks
-  /** Every fsync of the member ends at once, and writes nothing: whatever is not on the disk yet is lost with the power. */
+  // Disks
+  /** Makes a member's fsyncs return immediately without persisting anything, so a power failure loses those writes. */
   'fsync-lies': {
-    fields: { member: member(), lies: truth('off', false) },
+    fields: { member: memberField(), lies: keywordField('off', false) },
     lines: ['fsync-lies {member} {lies}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** Every fsync of the member takes that long. */
+  /** Sets the duration of every fsync on a member. */
   'slow-disk': {
-    fields: { member: member(), micros: micros('200ms', 8, 8, 400, 400, 6000) },
+    fields: { member: memberField(), micros: durationField('200ms', 8, 8, 400, 400, 6000) },
     lines: ['slow-disk {member} {micros}'],
-    swarm: 3,
+    fuzzWeight: 3,
   },
-  /** The power goes in the middle of the next write of the member. */
+  /** Cuts the power in the middle of a member's next write. */
   'torn-write': {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['torn-write {member}'],
-    swarm: 2,
+    fuzzWeight: 2,
   },
-  /** No file of the member can grow, until `off`. */
+  /** Prevents a member's files from growing, until turned `off`. */
   'disk-full': {
-    fields: { member: member(), full: truth('off', false) },
+    fields: { member: memberField(), full: keywordField('off', false) },
     lines: ['disk-full {member} {full}'],
-    swarm: 1,
-    calm: { full: false },
+    fuzzWeight: 1,
+    reset: { full: false },
   },
-  /** The byte at that offset turns over. Nobody notices before it is read. */
+  /** Flips the byte at the given offset. The damage goes unnoticed until it is read. */
   'flip-byte': {
-    fields: { member: member(), file: diskFile('wal'), offset: whole(MOST, '4100') },
+    fields: { member: memberField(), file: diskFileField('wal'), offset: integerField(MAX_INTEGER, '4100') },
     lines: ['flip-byte {member} {file} {offset}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** One bit somewhere in a file turns over. */
+  /** Flips one random bit in a file. */
   'bit-rot': {
-    fields: { member: member(), file: diskFile('db') },
+    fields: { member: memberField(), file: diskFileField('db') },
     lines: ['bit-rot {member} {file}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** The data dir of a member that is down is deleted. */
+  /** Deletes the data dir of a member that is down. */
   wipe: {
-    fields: { member: member() },
+    fields: { member: memberField() },
     lines: ['wipe {member}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** Copies the data dir of a member under a name. */
+  /** Saves a named copy of a member's data dir. */
   'copy-dir': {
-    fields: { member: member(), as: copy },
+    fields: { member: memberField(), as: copyNameField },
     lines: ['copy-dir {member} as {as}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** Replaces the data dir of a member that is down by such a copy. */
+  /** Replaces the data dir of a member that is down with a copy saved by `copy-dir`. */
   'put-back': {
-    fields: { member: member(), copy },
+    fields: { member: memberField(), copy: copyNameField },
     lines: ['put-back {member} {copy}'],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  // clients
-  /** A client sends a request. */
+  // Clients
+  /** Sends a request from a client. */
   client: {
     fields: {
-      client,
-      request,
-      to: targets,
-      /** etcdctl's --command-timeout; not given: 5 s. */
-      timeoutMicros: optional(micros('5s')),
-      /** Who asks: what `authenticate` answered. */
-      token: optional(text(64)),
+      client: clientField,
+      request: requestField,
+      to: targetsField,
+      /** etcdctl's --command-timeout. Defaults to 5 s. */
+      timeoutMicros: optionalField(durationField('5s')),
+      /** The auth token returned by `authenticate`. */
+      token: optionalField(textField(64)),
     },
     lines: [],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** A client's process stands still: it renews nothing and hears nothing, until `off`. */
+  /** Suspends a client until turned `off`. It renews no leases and receives no responses. */
   stall: {
-    fields: { client: clientWord, stalled: truth('off', false) },
+    fields: { client: scriptClientField, stalled: keywordField('off', false) },
     lines: ['stall {client} {stalled}'],
-    swarm: 3,
+    fuzzWeight: 3,
   },
-  /** A client ends one of its open requests: by Ctrl-C, or because its program has ended. */
+  /** Cancels one of a client's open requests, because of Ctrl-C or because its program exited. */
   interrupt: {
-    fields: { client, request: whole(MOST) },
+    fields: { client: clientField, request: integerField(MAX_INTEGER) },
     lines: [],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** A client makes the data directory `dir` of its file `path` (snapshot restore). */
+  /** Creates the data dir `dir` from the client's snapshot file `path` (snapshot restore). */
   'restore-files': {
     fields: {
-      client,
-      path,
-      dir: path,
-      /** Whose it is to be, of `cluster`, written as on the command line; without these only the db is there. */
-      name: optional(text(64)),
-      cluster: optional(text(4096)),
-      token: optional(text(256)),
-      /** --bump-revision, with --mark-compacted. */
-      bump: optional(whole(MOST)),
+      client: clientField,
+      path: pathField,
+      dir: pathField,
+      /**
+       * The --name of the restored member, with `cluster` as on the command line. Without them, only the db is created.
+       */
+      name: optionalField(textField(64)),
+      cluster: optionalField(textField(4096)),
+      token: optionalField(textField(256)),
+      /** The --bump-revision amount, used with --mark-compacted. */
+      bump: optionalField(integerField(MAX_INTEGER)),
     },
     lines: [],
-    swarm: 0,
+    fuzzWeight: 0,
   },
-  /** A client opens a db of its own to write to it (etcdutl hashkv, defrag and migrate). */
+  /** Opens a client's local db file for writing (etcdutl hashkv, defrag and migrate). */
   'write-db': {
     fields: {
-      client,
-      path,
-      does: oneOf(['open', 'defragment', 'mark']),
-      /** Of the layout that it is marked with; not given: none. */
-      version: optional(text(32)),
+      client: clientField,
+      path: pathField,
+      does: enumField(['open', 'defragment', 'mark']),
+      /** The storage version to write to the db, or absent for none. */
+      version: optionalField(textField(32)),
     },
     lines: [],
-    swarm: 0,
+    fuzzWeight: 0,
   },
 } as const satisfies Readonly<Record<string, InputSpec>>
 
-type Fields<K extends InputKind> = (typeof INPUTS)[K]['fields']
+type Fields<K extends InputKind> = (typeof INPUT_SPECS)[K]['fields']
 type Flat<T> = { readonly [F in keyof T]: T[F] }
 type ValueOf<F> = F extends InputField<infer T> ? T : never
 type RequiredFields<F> = {
@@ -385,14 +391,14 @@ type OptionalFields<F> = {
   readonly [N in keyof F as F[N] extends OptionalField<unknown> ? N : never]?: ValueOf<F[N]>
 }
 
-export type InputKind = keyof typeof INPUTS
+export type InputKind = keyof typeof INPUT_SPECS
 export type InputOf<K extends InputKind> = Flat<
   { readonly kind: K } & RequiredFields<Fields<K>> & OptionalFields<Fields<K>>
 >
 export type Input = { readonly [K in InputKind]: InputOf<K> }[InputKind]
 
-export const INPUT_KINDS = Object.keys(INPUTS) as [InputKind, ...InputKind[]]
+export const INPUT_KINDS = Object.keys(INPUT_SPECS) as [InputKind, ...InputKind[]]
 
 export function inputSpec(kind: InputKind): InputSpec {
-  return INPUTS[kind]
+  return INPUT_SPECS[kind]
 }

@@ -1,7 +1,7 @@
 /** Valibot schemas for untrusted data. Each error message completes a sentence that starts with the path of the field. */
 import * as v from 'valibot'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 
 export type Schema<T> = v.GenericSchema<unknown, T>
 
@@ -14,7 +14,7 @@ export function validate<T>(schema: Schema<T>, value: unknown, name: string): Re
   if (result.success) return ok(result.output)
   const [{ path = [], message }] = result.issues
   const keys = path.map(({ key }) => (typeof key === 'number' ? `[${key}]` : `.${truncate(String(key))}`))
-  return refuse(`${name}${keys.join('')}${message.startsWith(':') ? '' : ' '}${message}`)
+  return err(`${name}${keys.join('')}${message.startsWith(':') ? '' : ' '}${message}`)
 }
 
 /** An object with exactly these keys, because an ignored key could mean a different run. Drops optional keys that are undefined. */

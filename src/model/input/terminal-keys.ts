@@ -1,8 +1,13 @@
-/** Ctrl-C; a line's number after it ends that one, else the line in front, or the newest that is open. */
-export const INTERRUPT = '\u0003'
-/** Ctrl-D: the end of what the line in front reads. */
-export const END_OF_INPUT = '\u0004'
-/** The line in front goes on behind the others, as with `&`. */
-export const TO_BACKGROUND = '\u001a'
-/** Characters of a line: a recording with a longer one is refused, so none is made. */
-export const LONGEST_LINE = 65_536
+/**
+ * Ctrl-C. Interrupts the command whose number follows, or else the foreground command, or else the newest running one.
+ */
+export const CTRL_C = '\u0003'
+/** Ctrl-D. Ends the standard input of the foreground command. */
+export const CTRL_D = '\u0004'
+/** Ctrl-Z. Moves the foreground command to the background, as with `&`. */
+export const CTRL_Z = '\u001a'
+/**
+ * The maximum length of a command line. Recordings with longer lines are rejected, so the terminal does not create
+ * them.
+ */
+export const MAX_COMMAND_LENGTH = 65_536

@@ -1,12 +1,12 @@
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { Code, Method } from './grpc.ts'
-import { CALLS } from './grpc.ts'
-import { REQUEST } from './histogram.ts'
-import type { ScrapeHistory } from './past.ts'
+import type { GrpcCode, GrpcMethod } from './grpc.ts'
+import { GRPC_METHODS } from './grpc.ts'
+import { EMPTY_REQUEST_HISTOGRAM } from './histogram.ts'
+import type { ScrapeHistory } from './scrape-history.ts'
 import type { ProcessMetrics } from './process-metrics.ts'
 
-export type Severity = 'warning' | 'critical'
+export type AlertSeverity = 'warning' | 'critical'
 
 export type AlertName =
   | 'etcdMembersDown'
@@ -22,31 +22,37 @@ export type AlertName =
   | 'etcdBackendQuotaLowSpace'
   | 'etcdExcessiveDatabaseGrowth'
 
-/** What a condition holds for, and the number that it compares. */
-export interface Breach {
-  /** null: of the whole cluster. */
+/**
+ * One match of an alert's condition: the member, peer or method it applies to, and the value that crossed the
+ * threshold.
+ */
+export interface AlertMatch {
+  /** The affected member, or null for a cluster-wide alert. */
   readonly member: Name | null
   readonly peer?: Name
-  readonly method?: Method
+  readonly method?: GrpcMethod
   readonly value: number
 }
 
-/** One condition in two forms, which `npm run test:conformance -- alerts` holds against each other with Prometheus' own tool. */
+/**
+ * An alert rule, written both as PromQL and as a function. `npm run test:conformance -- alerts` verifies with promtool
+ * that they agree.
+ */
 export interface AlertRule {
   readonly name: AlertName
-  readonly severity: Severity
-  /** So long it has to hold. */
-  readonly lasts: SimMicros
+  readonly severity: AlertSeverity
+  /** How long the condition must hold before the alert fires (Prometheus's `for`). */
+  readonly forDuration: SimMicros
   readonly expr: string
-  readonly holds: (past: ScrapeHistory) => readonly Breach[]
+  readonly evaluate: (history: ScrapeHistory) => readonly AlertMatch[]
 }
 
 const MINUTE: SimMicros = 60_000_000
 const HOUR = 60 * MINUTE
 const JOB = '{job="etcd"}'
 
-/** Codes for which the server is to blame, or the cluster. */
-export const FAILED_CODES: readonly Code[] = [
+/** gRPC status codes that indicate a server or cluster failure rather than a client error. */
+export const FAILED_GRPC_CODES: readonly GrpcCode[] = [
   'Unknown',
   'FailedPrecondition',
   'ResourceExhausted',
@@ -55,42 +61,43 @@ export const FAILED_CODES: readonly Code[] = [
   'DeadlineExceeded',
 ]
 
-/** The alerts that people run for etcd: names, conditions and times as its monitoring mixin has them. */
+/** The standard etcd alerts, with the names, conditions and durations of etcd's monitoring mixin. */
 export const ALERT_RULES: readonly AlertRule[] = [
   {
     name: 'etcdMembersDown',
     severity: 'critical',
-    lasts: 10 * MINUTE,
+    forDuration: 10 * MINUTE,
     expr: `sum(up${JOB} == bool 0) > 0 or count(sum by (To) (rate(etcd_network_peer_sent_failures_total${JOB}[2m])) > 0.01) > 0`,
-    holds: (past) => {
-      const silent = [...past.now.values()].filter((process) => process === null).length
-      return ofCluster(silent > 0 ? silent : unreached(past), (value) => value > 0)
+    evaluate: (history) => {
+      const silent = [...history.now.values()].filter((process) => process === null).length
+      return clusterMatch(silent > 0 ? silent : countUnreachablePeers(history), (value) => value > 0)
     },
   },
   {
     name: 'etcdInsufficientMembers',
     severity: 'critical',
-    lasts: 3 * MINUTE,
+    forDuration: 3 * MINUTE,
     expr: `sum(up${JOB} == bool 1) < (count(up${JOB}) + 1) / 2`,
-    holds: (past) => ofCluster(past.answering().length, (value) => value < (past.now.size + 1) / 2),
+    evaluate: (history) =>
+      clusterMatch(history.respondingMembers().length, (value) => value < (history.now.size + 1) / 2),
   },
   {
     name: 'etcdNoLeader',
     severity: 'critical',
-    lasts: MINUTE,
+    forDuration: MINUTE,
     expr: `etcd_server_has_leader${JOB} == 0`,
-    holds: byMember(({ lead }) => (lead === null ? 0 : null)),
+    evaluate: byMember(({ lead }) => (lead === null ? 0 : null)),
   },
   {
     name: 'etcdHighNumberOfLeaderChanges',
     severity: 'warning',
-    lasts: 5 * MINUTE,
+    forDuration: 5 * MINUTE,
     expr: `max(increase(etcd_server_leader_changes_seen_total${JOB}[15m])) >= 4`,
-    holds: (past) => {
-      const seen = past
-        .answering(15 * MINUTE)
-        .map(({ name }) => past.increase(name, 15 * MINUTE, ({ leaderChanges }) => leaderChanges) ?? 0)
-      return ofCluster(Math.max(0, ...seen), (value) => value >= 4)
+    evaluate: (history) => {
+      const seen = history
+        .respondingMembers(15 * MINUTE)
+        .map(({ name }) => history.increase(name, 15 * MINUTE, ({ leaderChanges }) => leaderChanges) ?? 0)
+      return clusterMatch(Math.max(0, ...seen), (value) => value >= 4)
     },
   },
   ...(
@@ -98,42 +105,47 @@ export const ALERT_RULES: readonly AlertRule[] = [
       ['warning', 10 * MINUTE, 1],
       ['critical', 5 * MINUTE, 5],
     ] as const
-  ).map(([severity, lasts, percent]): AlertRule => ({
+  ).map(([severity, forDuration, percent]): AlertRule => ({
     name: 'etcdHighNumberOfFailedGRPCRequests',
     severity,
-    lasts,
+    forDuration,
     expr:
-      `100 * sum by (instance, grpc_method) (rate(grpc_server_handled_total{job="etcd", grpc_code=~"${FAILED_CODES.join('|')}"}[5m]))` +
+      `100 * sum by (instance, grpc_method) (rate(grpc_server_handled_total{job="etcd", grpc_code=~"${FAILED_GRPC_CODES.join('|')}"}[5m]))` +
       ` / sum by (instance, grpc_method) (rate(grpc_server_handled_total${JOB}[5m])) > ${percent}`,
-    holds: byMethod((past, member, method) => {
-      const rateOf = (counts: (code: Code) => boolean): number =>
-        past.rate(member, 5 * MINUTE, ({ calls }) => {
+    evaluate: byMethod((history, member, method) => {
+      const rateOf = (counts: (code: GrpcCode) => boolean): number =>
+        history.rate(member, 5 * MINUTE, ({ calls }) => {
           const codes = [...(calls.get(method)?.codes ?? [])]
           return codes.reduce((sum, [code, count]) => (counts(code) ? sum + count : sum), 0)
         }) ?? 0
-      const value = (100 * rateOf((code) => FAILED_CODES.includes(code))) / rateOf(() => true)
+      const value = (100 * rateOf((code) => FAILED_GRPC_CODES.includes(code))) / rateOf(() => true)
       return value > percent ? value : null
     }),
   })),
   {
     name: 'etcdGRPCRequestsSlow',
     severity: 'critical',
-    lasts: 10 * MINUTE,
+    forDuration: 10 * MINUTE,
     expr: `histogram_quantile(0.99, sum by (instance, grpc_method, le) (rate(grpc_server_handling_seconds_bucket{job="etcd", grpc_method!="Defragment", grpc_type="unary"}[5m]))) > 0.15`,
-    holds: byMethod((past, member, method) => {
-      if (method === 'Defragment' || CALLS[method].type !== 'unary') return null
-      return past.quantile(0.99, member, 5 * MINUTE, ({ calls }) => calls.get(method)?.took ?? REQUEST)
+    evaluate: byMethod((history, member, method) => {
+      if (method === 'Defragment' || GRPC_METHODS[method].type !== 'unary') return null
+      return history.quantile(
+        0.99,
+        member,
+        5 * MINUTE,
+        ({ calls }) => calls.get(method)?.took ?? EMPTY_REQUEST_HISTOGRAM,
+      )
     }, 0.15),
   },
   {
     name: 'etcdMemberCommunicationSlow',
     severity: 'warning',
-    lasts: 10 * MINUTE,
+    forDuration: 10 * MINUTE,
     expr: `histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket${JOB}[5m])) > 0.15`,
-    holds: (past) =>
-      past.answering(5 * MINUTE).flatMap(({ name: member, peers }) =>
+    evaluate: (history) =>
+      history.respondingMembers(5 * MINUTE).flatMap(({ name: member, peers }) =>
         [...peers.keys()].flatMap((peer) => {
-          const value = past.quantile(
+          const value = history.quantile(
             0.99,
             member,
             5 * MINUTE,
@@ -146,9 +158,13 @@ export const ALERT_RULES: readonly AlertRule[] = [
   {
     name: 'etcdHighNumberOfFailedProposals',
     severity: 'warning',
-    lasts: 15 * MINUTE,
+    forDuration: 15 * MINUTE,
     expr: `rate(etcd_server_proposals_failed_total${JOB}[15m]) > 5`,
-    holds: byMember(({ name }, past) => past.rate(name, 15 * MINUTE, ({ failed }) => failed), 5, 15 * MINUTE),
+    evaluate: byMember(
+      ({ name }, history) => history.rate(name, 15 * MINUTE, ({ failed }) => failed),
+      5,
+      15 * MINUTE,
+    ),
   },
   ...(
     [
@@ -158,20 +174,20 @@ export const ALERT_RULES: readonly AlertRule[] = [
   ).map(([severity, seconds]): AlertRule => ({
     name: 'etcdHighFsyncDurations',
     severity,
-    lasts: 10 * MINUTE,
+    forDuration: 10 * MINUTE,
     expr: `histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket${JOB}[5m])) > ${seconds}`,
-    holds: byMember(
-      ({ name }, past) => past.quantile(0.99, name, 5 * MINUTE, ({ walFsync }) => walFsync),
+    evaluate: byMember(
+      ({ name }, history) => history.quantile(0.99, name, 5 * MINUTE, ({ walFsync }) => walFsync),
       seconds,
     ),
   })),
   {
     name: 'etcdHighCommitDurations',
     severity: 'warning',
-    lasts: 10 * MINUTE,
+    forDuration: 10 * MINUTE,
     expr: `histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket${JOB}[5m])) > 0.25`,
-    holds: byMember(
-      ({ name }, past) => past.quantile(0.99, name, 5 * MINUTE, ({ backendCommit }) => backendCommit),
+    evaluate: byMember(
+      ({ name }, history) => history.quantile(0.99, name, 5 * MINUTE, ({ backendCommit }) => backendCommit),
       0.25,
       5 * MINUTE,
     ),
@@ -179,58 +195,58 @@ export const ALERT_RULES: readonly AlertRule[] = [
   {
     name: 'etcdBackendQuotaLowSpace',
     severity: 'critical',
-    lasts: 10 * MINUTE,
+    forDuration: 10 * MINUTE,
     expr: `100 * etcd_mvcc_db_total_size_in_bytes${JOB} / etcd_server_quota_backend_bytes${JOB} > 95`,
-    holds: byMember(({ db, quotaBytes }) => (100 * db.total) / quotaBytes, 95),
+    evaluate: byMember(({ db, quotaBytes }) => (100 * db.total) / quotaBytes, 95),
   },
   {
     name: 'etcdExcessiveDatabaseGrowth',
     severity: 'warning',
-    lasts: 10 * MINUTE,
+    forDuration: 10 * MINUTE,
     expr: `predict_linear(etcd_mvcc_db_total_size_in_bytes${JOB}[4h], 4 * 60 * 60) > etcd_server_quota_backend_bytes${JOB}`,
-    holds: byMember(({ name, quotaBytes }, past) => {
-      const value = past.predicted(name, 4 * HOUR, 4 * HOUR, ({ db }) => db.total)
+    evaluate: byMember(({ name, quotaBytes }, history) => {
+      const value = history.predictLinear(name, 4 * HOUR, 4 * HOUR, ({ db }) => db.total)
       return value !== null && value > quotaBytes ? value : null
     }),
   },
 ]
 
-function ofCluster(value: number, holds: (value: number) => boolean): readonly Breach[] {
+function clusterMatch(value: number, holds: (value: number) => boolean): readonly AlertMatch[] {
   return holds(value) ? [{ member: null, value }] : []
 }
 
-/** `of` gives null where there is nothing to compare. */
+/** Builds a per-member condition that matches values over `above`. `measure` returns null if a member has no value. */
 function byMember(
-  of: (process: ProcessMetrics, past: ScrapeHistory) => number | null,
+  measure: (process: ProcessMetrics, history: ScrapeHistory) => number | null,
   above = -Infinity,
   range: SimMicros = 0,
-): AlertRule['holds'] {
-  return (past) =>
-    past.answering(range).flatMap((process) => {
-      const value = of(process, past)
+): AlertRule['evaluate'] {
+  return (history) =>
+    history.respondingMembers(range).flatMap((process) => {
+      const value = measure(process, history)
       return value !== null && value > above ? [{ member: process.name, value }] : []
     })
 }
 
 function byMethod(
-  of: (past: ScrapeHistory, member: Name, method: Method) => number | null,
+  measure: (history: ScrapeHistory, member: Name, method: GrpcMethod) => number | null,
   above = -Infinity,
-): AlertRule['holds'] {
-  return (past) =>
-    past.answering(5 * MINUTE).flatMap(({ name: member, calls }) =>
+): AlertRule['evaluate'] {
+  return (history) =>
+    history.respondingMembers(5 * MINUTE).flatMap(({ name: member, calls }) =>
       [...calls.keys()].flatMap((method) => {
-        const value = of(past, member, method)
+        const value = measure(history, member, method)
         return value !== null && value > above ? [{ member, method, value }] : []
       }),
     )
 }
 
-/** Peers to which sending fails, counted once however many say so. */
-function unreached(past: ScrapeHistory): number {
+/** Counts the distinct peers to which sends are failing. */
+function countUnreachablePeers(history: ScrapeHistory): number {
   const failing = new Map<Name, number>()
-  for (const { name, peers } of past.answering(2 * MINUTE)) {
+  for (const { name, peers } of history.respondingMembers(2 * MINUTE)) {
     for (const peer of peers.keys()) {
-      const rate = past.rate(name, 2 * MINUTE, ({ peers: now }) => now.get(peer)?.sentFailures ?? null)
+      const rate = history.rate(name, 2 * MINUTE, ({ peers: now }) => now.get(peer)?.sentFailures ?? null)
       failing.set(peer, (failing.get(peer) ?? 0) + (rate ?? 0))
     }
   }

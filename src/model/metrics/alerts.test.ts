@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 
-import { cluster, leader, runFor, runTo, runUntilLeader } from '../../../tests/support/runs.ts'
-import { Alerts, firing } from './alerts.ts'
-import { Scrapes } from './scrapes.ts'
+import { createCluster, leaderOf, runFor, runTo, runUntilLeader } from '../../../tests/support/runs.ts'
+import { AlertEvaluator, firingAlerts } from './alerts.ts'
+import { MetricsScraper } from './metrics-scraper.ts'
 
-// The conditions themselves are held against Prometheus by `npm run test:conformance -- alerts`.
-it('rings when nobody has led for a minute, and no longer once somebody does', () => {
-  const sim = cluster(3)
+// `npm run test:conformance -- alerts` verifies the conditions themselves against Prometheus.
+it('etcdNoLeader fires after a minute without a leader and resolves once one is elected', () => {
+  const sim = createCluster(3)
   const { name } = runUntilLeader(sim)
   runTo(sim, 5)
   const others = sim.members.map((member) => member.name).filter((other) => other !== name)
@@ -14,30 +14,30 @@ it('rings when nobody has led for a minute, and no longer once somebody does', (
   runTo(sim, 80)
   for (const member of others) sim.apply({ kind: 'restart', member })
   runFor(sim, 30)
-  expect(leader(sim).name).toBeTruthy()
-  const scrapes = new Scrapes(sim.config)
+  expect(leaderOf(sim).name).toBeTruthy()
+  const scrapes = new MetricsScraper(sim.config)
   for (const event of sim.trace.since(0)) scrapes.observe(event)
-  scrapes.takeBefore(sim.pos.at)
-  const alerts = new Alerts()
-  alerts.look(scrapes.taken)
-  const ringing = (second: number): readonly string[] =>
-    firing(alerts, second * 1_000_000).map((alert) => `${alert.name} ${alert.member ?? ''}`)
-  expect(ringing(74)).toEqual([])
-  expect(ringing(75)).toEqual([`etcdNoLeader ${name}`])
-  expect(ringing(105)).toEqual([])
+  scrapes.scrapeUntil(sim.pos.at)
+  const alerts = new AlertEvaluator()
+  alerts.update(scrapes.taken)
+  const firingAt = (second: number): readonly string[] =>
+    firingAlerts(alerts, second * 1_000_000).map((alert) => `${alert.name} ${alert.member ?? ''}`)
+  expect(firingAt(74)).toEqual([])
+  expect(firingAt(75)).toEqual([`etcdNoLeader ${name}`])
+  expect(firingAt(105)).toEqual([])
 })
 
-it('is the same whether it looks after every event or once at the end', () => {
-  const sim = cluster(3, 2, { workload: 2, fsyncMs: 600 })
+it('gives the same alerts whether it evaluates after every event or once at the end', () => {
+  const sim = createCluster(3, 2, { workload: 2, fsyncMs: 600 })
   runTo(sim, 100)
   const [often, once] = [0, 1].map((way) => {
-    const scrapes = new Scrapes(sim.config)
-    const alerts = new Alerts()
+    const scrapes = new MetricsScraper(sim.config)
+    const alerts = new AlertEvaluator()
     for (const event of sim.trace.since(0)) {
       scrapes.observe(event)
-      if (way === 0) alerts.look(scrapes.taken)
+      if (way === 0) alerts.update(scrapes.taken)
     }
-    alerts.look(scrapes.taken)
+    alerts.update(scrapes.taken)
     return [45, 60, 75, 90].flatMap((second) => alerts.at(second * 1_000_000))
   })
   expect(once?.map(({ name }) => name)).toContain('etcdHighFsyncDurations')

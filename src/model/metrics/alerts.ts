@@ -1,60 +1,62 @@
 import type { SimMicros } from '../position.ts'
-import { ALERT_RULES, type AlertName, type Breach, type Severity } from './alert-rules.ts'
-import { ScrapeHistory, ROUND_MICROS } from './past.ts'
-import type { Scrape } from './scrapes.ts'
+import { ALERT_RULES, type AlertName, type AlertMatch, type AlertSeverity } from './alert-rules.ts'
+import { ScrapeHistory, EVALUATION_INTERVAL_MICROS } from './scrape-history.ts'
+import type { MetricsScrape } from './metrics-scraper.ts'
 
-/** A rule's condition that holds for something. */
-export interface Alert extends Breach {
+/** A pending or firing alert: a rule whose condition currently holds. */
+export interface Alert extends AlertMatch {
   readonly name: AlertName
-  readonly severity: Severity
+  readonly severity: AlertSeverity
   readonly since: SimMicros
-  /** When it fires, if the condition still holds then. */
+  /** When the alert fires, if its condition holds until then. */
   readonly firesAt: SimMicros
 }
 
-/** The rules over a run, looked at every 15 virtual seconds as a Prometheus does. Grows with the run. */
-export class Alerts {
-  /** One list a round; the first round is at 15 s. */
+/**
+ * Evaluates the alert rules every 15 simulated seconds, as Prometheus does, and keeps the results for the whole run.
+ */
+export class AlertEvaluator {
+  /** The active alerts of each evaluation round. The first round is at 15 s. */
   private rounds: readonly (readonly Alert[])[] = []
 
-  /** Looks at what was scraped since the last time. */
-  look(scrapes: readonly Scrape[]): void {
-    while ((scrapes.at(-1)?.at ?? 0) >= (this.rounds.length + 1) * ROUND_MICROS) {
-      const past = new ScrapeHistory(scrapes, this.rounds.length + 1)
-      this.rounds = [...this.rounds, this.holding(past)]
+  /** Evaluates the rounds that were scraped since the last call. */
+  update(scrapes: readonly MetricsScrape[]): void {
+    while ((scrapes.at(-1)?.at ?? 0) >= (this.rounds.length + 1) * EVALUATION_INTERVAL_MICROS) {
+      const history = new ScrapeHistory(scrapes, this.rounds.length + 1)
+      this.rounds = [...this.rounds, this.evaluateRound(history)]
     }
   }
 
-  /** As of the last round until then. */
+  /** Returns the pending and firing alerts of the latest round at or before `now`. */
   at(now: SimMicros): readonly Alert[] {
-    return this.rounds[Math.floor(now / ROUND_MICROS) - 1] ?? []
+    return this.rounds[Math.floor(now / EVALUATION_INTERVAL_MICROS) - 1] ?? []
   }
 
-  clone(): Alerts {
-    const copy = new Alerts()
+  clone(): AlertEvaluator {
+    const copy = new AlertEvaluator()
     copy.rounds = this.rounds
     return copy
   }
 
-  private holding(past: ScrapeHistory): readonly Alert[] {
-    const before = new Map(this.rounds.at(-1)?.map((alert) => [keyOf(alert), alert.since]))
-    const now = (this.rounds.length + 1) * ROUND_MICROS
-    return ALERT_RULES.flatMap(({ name, severity, lasts, holds }) =>
-      holds(past).map((held) => {
-        const since = before.get(keyOf({ name, severity, ...held })) ?? now
-        return { name, severity, ...held, since, firesAt: since + lasts }
+  private evaluateRound(history: ScrapeHistory): readonly Alert[] {
+    const before = new Map(this.rounds.at(-1)?.map((alert) => [alertKey(alert), alert.since]))
+    const now = (this.rounds.length + 1) * EVALUATION_INTERVAL_MICROS
+    return ALERT_RULES.flatMap(({ name, severity, forDuration, evaluate }) =>
+      evaluate(history).map((match) => {
+        const since = before.get(alertKey({ name, severity, ...match })) ?? now
+        return { name, severity, ...match, since, firesAt: since + forDuration }
       }),
     )
   }
 }
 
-/** Tells an alert from every other of its round. */
-export function keyOf(alert: Breach & Pick<Alert, 'name' | 'severity'>): string {
+/** Returns a key that uniquely identifies an alert within an evaluation round. */
+export function alertKey(alert: AlertMatch & Pick<Alert, 'name' | 'severity'>): string {
   const { name, severity, member, peer, method } = alert
   return [name, severity, member, peer, method].join(' ')
 }
 
-/** Those that ring then; the others only hold. */
-export function firing(alerts: Alerts, now: SimMicros): readonly Alert[] {
+/** Returns the alerts that are firing at `now`, excluding pending ones. */
+export function firingAlerts(alerts: AlertEvaluator, now: SimMicros): readonly Alert[] {
   return alerts.at(now).filter(({ firesAt }) => firesAt <= now)
 }

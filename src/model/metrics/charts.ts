@@ -1,41 +1,52 @@
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import { FAILED_CODES } from './alert-rules.ts'
-import { quantile, type Histogram } from './histogram.ts'
+import { FAILED_GRPC_CODES } from './alert-rules.ts'
+import { histogramQuantile, type Histogram } from './histogram.ts'
 import type { ProcessMetrics } from './process-metrics.ts'
-import type { Scrape } from './scrapes.ts'
+import type { MetricsScrape } from './metrics-scraper.ts'
 
 /**
- * What a dashboard asks first. `leader`: 0 for none, 1 for another, 2 for itself; `writes` (those that were done), `failed`, `sends`: a second; `puts`, `fsync`:
- * the 99th percentile in seconds; `size`: the backend's bytes.
+ * A chart on the metrics dashboard.
+ * - `leader`: 0 for no leader, 1 for another member, 2 for the member itself.
+ * - `writes` (successful), `failed`, `sends` (failed peer sends): per second.
+ * - `puts`, `fsync`: 99th percentile latency in seconds.
+ * - `size`: backend size in bytes.
  */
 export type ChartId = 'leader' | 'writes' | 'failed' | 'puts' | 'fsync' | 'sends' | 'size'
 
-/** A value over time, one a column; null: nobody was there to tell it, or there was nothing to measure. */
-export interface Series {
-  /** null: of the whole cluster. */
+/**
+ * One line of a chart, with a value per column. A null value means that the member was down or there was nothing to
+ * measure.
+ */
+export interface ChartSeries {
+  /** The member measured, or null for a cluster-wide series. */
   readonly member: Name | null
-  /** Of the way to that member. */
+  /** For a per-link series, the receiving peer. */
   readonly peer?: Name
   readonly values: readonly (number | null)[]
 }
 
 export interface ChartData {
-  /** Where each column ends; it begins where the one before it does. */
+  /** The end time of each column. A column starts where the previous one ends. */
   readonly ends: readonly SimMicros[]
-  /** Of ways to peers only those on which something failed. */
-  readonly lines: Readonly<Record<ChartId, readonly Series[]>>
+  /** The series of each chart. Per-link series are included only for links with failures. */
+  readonly lines: Readonly<Record<ChartId, readonly ChartSeries[]>>
 }
 
-/** Of a process now, and as it was a column before; null when it has begun since. */
+/**
+ * Computes a column's value from a process's current metrics and those of the previous column (null if it started
+ * since).
+ */
 type Measure = (now: ProcessMetrics, before: ProcessMetrics | null, seconds: number) => number | null
 
-/** The whole run in at most so many columns of equal width; only the last may be narrower. */
-export function chartsOf(scrapes: readonly Scrape[], columns: number): ChartData {
+/**
+ * Builds the dashboard charts for a whole run, with at most `columns` columns of equal width. The last may be narrower.
+ */
+export function buildCharts(scrapes: readonly MetricsScrape[], columns: number): ChartData {
   const width = Math.ceil(scrapes.length / columns)
   const chosen = scrapes.filter((_, i) => (i + 1) % width === 0 || i === scrapes.length - 1)
   const members = [...new Set(chosen.flatMap(({ readings }) => [...readings.keys()]))]
-  const valuesOf = (member: Name, measure: Measure): Series['values'] =>
+  const valuesOf = (member: Name, measure: Measure): ChartSeries['values'] =>
     chosen.map(({ at, readings }, i) => {
       const now = readings.get(member)
       if (now == null) return null
@@ -47,7 +58,7 @@ export function chartsOf(scrapes: readonly Scrape[], columns: number): ChartData
         (at - (last?.at ?? 0)) / 1_000_000,
       )
     })
-  const byMember = (measure: Measure): readonly Series[] =>
+  const byMember = (measure: Measure): readonly ChartSeries[] =>
     members.map((member) => ({ member, values: valuesOf(member, measure) }))
   return {
     ends: chosen.map(({ at }) => at),
@@ -56,10 +67,10 @@ export function chartsOf(scrapes: readonly Scrape[], columns: number): ChartData
         member,
         values: valuesOf(member, ({ lead }) => (lead === null ? 0 : lead === member ? 2 : 1)),
       })),
-      writes: [{ member: null, values: sumOf(byMember(perSecond(writes))) }],
-      failed: [{ member: null, values: sumOf(byMember(perSecond(failedCalls))) }],
-      puts: byMember(slowest(({ calls }) => calls.get('Put')?.took)),
-      fsync: byMember(slowest(({ walFsync }) => walFsync)),
+      writes: [{ member: null, values: sumSeries(byMember(perSecond(writes))) }],
+      failed: [{ member: null, values: sumSeries(byMember(perSecond(failedCalls))) }],
+      puts: byMember(p99(({ calls }) => calls.get('Put')?.took)),
+      fsync: byMember(p99(({ walFsync }) => walFsync)),
       sends: members
         .flatMap((member) =>
           members.map((peer) => ({
@@ -77,7 +88,7 @@ export function chartsOf(scrapes: readonly Scrape[], columns: number): ChartData
   }
 }
 
-function hasFailed({ values }: Series): boolean {
+function hasFailed({ values }: ChartSeries): boolean {
   return values.some((value) => value !== null && value > 0)
 }
 
@@ -85,13 +96,13 @@ function perSecond(of: (process: ProcessMetrics) => number): Measure {
   return (now, before, seconds) => (of(now) - (before === null ? 0 : of(before))) / seconds
 }
 
-function slowest(of: (process: ProcessMetrics) => Histogram | undefined): Measure {
+function p99(of: (process: ProcessMetrics) => Histogram | undefined): Measure {
   return (now, before) => {
     const all = of(now)
     const old = before === null ? undefined : of(before)
     return all === undefined
       ? null
-      : quantile(
+      : histogramQuantile(
           0.99,
           all.bounds,
           all.counts.map((n, i) => n - (old?.counts[i] ?? 0)),
@@ -101,7 +112,7 @@ function slowest(of: (process: ProcessMetrics) => Histogram | undefined): Measur
 
 function failedCalls({ calls }: ProcessMetrics): number {
   let failed = 0
-  for (const { codes } of calls.values()) for (const code of FAILED_CODES) failed += codes.get(code) ?? 0
+  for (const { codes } of calls.values()) for (const code of FAILED_GRPC_CODES) failed += codes.get(code) ?? 0
   return failed
 }
 
@@ -111,8 +122,8 @@ function writes({ calls }: ProcessMetrics): number {
   return done
 }
 
-/** null where nobody answers. */
-function sumOf(lines: readonly Series[]): Series['values'] {
+/** Sums series column by column. A column is null if no series has a value in it. */
+function sumSeries(lines: readonly ChartSeries[]): ChartSeries['values'] {
   return (lines[0]?.values ?? []).map((_, i) =>
     lines.reduce<number | null>((sum, { values }) => {
       const value = values[i] ?? null

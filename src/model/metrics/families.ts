@@ -1,48 +1,53 @@
 import type { Name } from '../name.ts'
-import { CALLS, type Method } from './grpc.ts'
+import { GRPC_METHODS, type GrpcMethod } from './grpc.ts'
 import type { Histogram } from './histogram.ts'
 import type { PeerMetrics, ProcessMetrics } from './process-metrics.ts'
 
-export type Labels = Readonly<Record<string, string>>
+export type MetricLabels = Readonly<Record<string, string>>
 
-export interface Sample {
-  readonly labels: Labels
+export interface LabeledSample {
+  readonly labels: MetricLabels
   readonly value: number | Histogram
 }
 
-/** Hex ids by name, as etcd's labels have them. */
-export type IdOf = (member: Name) => string
+/** Returns a member's ID in hex, as used in etcd's metric labels. */
+export type MemberIdLookup = (member: Name) => string
 
-interface Family {
+interface MetricFamily {
   readonly type: 'gauge' | 'counter' | 'histogram'
-  readonly of: (process: ProcessMetrics, idOf: IdOf) => readonly Sample[]
+  readonly collect: (process: ProcessMetrics, idOf: MemberIdLookup) => readonly LabeledSample[]
 }
 
-const alone = (value: number | Histogram, labels: Labels = {}): readonly Sample[] => [{ labels, value }]
+const single = (value: number | Histogram, labels: MetricLabels = {}): readonly LabeledSample[] => [
+  { labels, value },
+]
 
-const gauge = (of: (process: ProcessMetrics) => number): Family => ({
+const gauge = (of: (process: ProcessMetrics) => number): MetricFamily => ({
   type: 'gauge',
-  of: (process) => alone(of(process)),
+  collect: (process) => single(of(process)),
 })
-const counter = (of: (process: ProcessMetrics) => number): Family => ({ ...gauge(of), type: 'counter' })
-const durations = (of: (process: ProcessMetrics) => Histogram): Family => ({
+const counter = (of: (process: ProcessMetrics) => number): MetricFamily => ({ ...gauge(of), type: 'counter' })
+const durations = (of: (process: ProcessMetrics) => Histogram): MetricFamily => ({
   type: 'histogram',
-  of: (process) => alone(of(process)),
+  collect: (process) => single(of(process)),
 })
-const byPeer = (type: Family['type'], of: (peer: PeerMetrics) => Sample['value'] | null): Family => ({
+const byPeer = (
+  type: MetricFamily['type'],
+  of: (peer: PeerMetrics) => LabeledSample['value'] | null,
+): MetricFamily => ({
   type,
-  of: ({ peers }, idOf) =>
+  collect: ({ peers }, idOf) =>
     [...peers].flatMap(([name, peer]) => {
       const value = of(peer)
-      return value === null ? [] : alone(value, { To: idOf(name) })
+      return value === null ? [] : single(value, { To: idOf(name) })
     }),
 })
 
 /**
- * The series of a real etcd that this one has, by name: types, labels and buckets are those of 3.7.1. Those of the calls' durations a real
- * server has with `--metrics=extensive` only.
+ * The metric families that the simulator implements, with the types, labels and buckets of etcd 3.7.1. A real server
+ * exposes the gRPC latency histograms only with `--metrics=extensive`.
  */
-export const FAMILIES = {
+export const METRIC_FAMILIES = {
   etcd_debugging_mvcc_watcher_total: gauge(({ watchers }) => watchers),
   etcd_disk_backend_commit_duration_seconds: durations(({ backendCommit }) => backendCommit),
   etcd_disk_wal_fsync_duration_seconds: durations(({ walFsync }) => walFsync),
@@ -62,11 +67,11 @@ export const FAMILIES = {
   etcd_server_slow_apply_total: counter(({ slowApplies }) => slowApplies),
   etcd_server_version: {
     type: 'gauge',
-    of: ({ etcd }) => alone(1, { server_version: etcd.version }),
+    collect: ({ etcd }) => single(1, { server_version: etcd.version }),
   },
   grpc_server_handled_total: {
     type: 'counter',
-    of: ({ calls }) =>
+    collect: ({ calls }) =>
       METHODS.flatMap((method) => {
         const codes = new Map([['OK', 0], ...(calls.get(method)?.codes ?? [])])
         return [...codes].map(([grpc_code, value]) => ({
@@ -77,17 +82,18 @@ export const FAMILIES = {
   },
   grpc_server_handling_seconds: {
     type: 'histogram',
-    of: ({ calls }) => [...calls].map(([method, { took }]) => ({ labels: labelsOf(method), value: took })),
+    collect: ({ calls }) =>
+      [...calls].map(([method, { took }]) => ({ labels: labelsOf(method), value: took })),
   },
-} as const satisfies Readonly<Record<string, Family>>
+} as const satisfies Readonly<Record<string, MetricFamily>>
 
-export type FamilyName = keyof typeof FAMILIES
+export type MetricFamilyName = keyof typeof METRIC_FAMILIES
 
-export const FAMILY_NAMES = Object.keys(FAMILIES) as readonly FamilyName[]
+export const METRIC_FAMILY_NAMES = Object.keys(METRIC_FAMILIES) as readonly MetricFamilyName[]
 
-const METHODS = Object.keys(CALLS) as readonly Method[]
+const METHODS = Object.keys(GRPC_METHODS) as readonly GrpcMethod[]
 
-function labelsOf(method: Method): Labels {
-  const { service, type } = CALLS[method]
+function labelsOf(method: GrpcMethod): MetricLabels {
+  const { service, type } = GRPC_METHODS[method]
   return { grpc_method: method, grpc_service: service, grpc_type: type }
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 
-import { ERRORS } from '../../etcd/server/rpc/errors.ts'
-import { codeOf } from './grpc.ts'
+import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
+import { errorToGrpcCode } from './grpc.ts'
 
-it('gives an error the code under which a real etcd counts it', () => {
-  // Asked of a 3.4.23, one request each.
-  const asked = {
+it('maps errors to the same gRPC codes as a real etcd', () => {
+  // Observed on etcd 3.4.23, with one request per error.
+  const expected = {
     'etcdserver: mvcc: required revision is a future revision': 'OutOfRange',
     'etcdserver: mvcc: required revision has been compacted': 'OutOfRange',
     'etcdserver: mvcc: database space exceeded': 'ResourceExhausted',
@@ -16,10 +16,13 @@ it('gives an error the code under which a real etcd counts it', () => {
     'etcdserver: key not found': 'InvalidArgument',
     'rpc error: code = Unknown desc = context deadline exceeded': 'Unknown',
   }
-  expect(Object.fromEntries(Object.keys(asked).map((text) => [text, codeOf(text)]))).toEqual(asked)
+  expect(Object.fromEntries(Object.keys(expected).map((text) => [text, errorToGrpcCode(text)]))).toEqual(
+    expected,
+  )
 })
 
-it('knows a code for everything that the server refuses with, unless that says itself that it has none', () => {
-  const isUnknown = (text: string): boolean => codeOf(text) === 'Unknown' && !text.includes('code = Unknown')
-  expect(Object.values(ERRORS).filter(isUnknown)).toEqual([])
+it('has a gRPC code for every server error, except those explicitly marked Unknown', () => {
+  const isUnknown = (text: string): boolean =>
+    errorToGrpcCode(text) === 'Unknown' && !text.includes('code = Unknown')
+  expect(Object.values(RPC_ERRORS).filter(isUnknown)).toEqual([])
 })

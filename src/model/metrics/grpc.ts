@@ -1,14 +1,14 @@
 import type { ClientRequest } from '../input/client-request.ts'
 
-/** A call of etcd's API, as gRPC's own metrics name it. */
-export interface GrpcCall {
+/** The service and streaming type of an etcd RPC, as they appear in gRPC metric labels. */
+export interface GrpcMethodInfo {
   readonly service: string
   readonly type: 'unary' | 'server_stream' | 'bidi_stream'
 }
 
-const unary = (service: string): GrpcCall => ({ service: `etcdserverpb.${service}`, type: 'unary' })
+const unary = (service: string): GrpcMethodInfo => ({ service: `etcdserverpb.${service}`, type: 'unary' })
 
-export const CALLS = {
+export const GRPC_METHODS = {
   Put: unary('KV'),
   Range: unary('KV'),
   RangeStream: { service: 'etcdserverpb.KV', type: 'server_stream' },
@@ -50,11 +50,11 @@ export const CALLS = {
   RoleDelete: unary('Auth'),
   RoleGrantPermission: unary('Auth'),
   RoleRevokePermission: unary('Auth'),
-} as const satisfies Readonly<Record<string, GrpcCall>>
+} as const satisfies Readonly<Record<string, GrpcMethodInfo>>
 
-export type Method = keyof typeof CALLS
+export type GrpcMethod = keyof typeof GRPC_METHODS
 
-const METHODS: Readonly<Record<ClientRequest['verb'], Method>> = {
+const METHOD_BY_VERB: Readonly<Record<ClientRequest['verb'], GrpcMethod>> = {
   put: 'Put',
   get: 'Range',
   del: 'DeleteRange',
@@ -99,11 +99,11 @@ const METHODS: Readonly<Record<ClientRequest['verb'], Method>> = {
   'role-revoke-permission': 'RoleRevokePermission',
 }
 
-export function methodOf(what: ClientRequest): Method {
-  return what.verb === 'get' && what.streamed === true ? 'RangeStream' : METHODS[what.verb]
+export function requestToGrpcMethod(request: ClientRequest): GrpcMethod {
+  return request.verb === 'get' && request.streamed === true ? 'RangeStream' : METHOD_BY_VERB[request.verb]
 }
 
-export type Code =
+export type GrpcCode =
   | 'OK'
   | 'Canceled'
   | 'Unknown'
@@ -119,8 +119,8 @@ export type Code =
   | 'PermissionDenied'
   | 'Unauthenticated'
 
-/** The code that etcd gives an error (rpctypes), by a part of its words; the first that fits. */
-const CODES: readonly (readonly [Code, RegExp])[] = [
+/** Patterns that map etcd error messages to their gRPC codes (rpctypes). The first match wins. */
+const CODES: readonly (readonly [GrpcCode, RegExp])[] = [
   ['Canceled', /^interrupted$|downgrade canceled/],
   ['ResourceExhausted', /database space exceeded|too many requests/],
   ['OutOfRange', /required revision|too large lease TTL/],
@@ -139,9 +139,9 @@ const CODES: readonly (readonly [Code, RegExp])[] = [
   ],
 ]
 
-/** `text`: of the error, without what etcdctl puts before it. */
-export function codeOf(text: string): Code {
-  const told = /^rpc error: code = (\w+) /.exec(text)?.[1]
-  if (told !== undefined) return told as Code
-  return CODES.find(([, words]) => words.test(text))?.[0] ?? 'Unknown'
+/** Returns the gRPC code for an etcd error message, given without etcdctl's prefix. */
+export function errorToGrpcCode(text: string): GrpcCode {
+  const explicitCode = /^rpc error: code = (\w+) /.exec(text)?.[1]
+  if (explicitCode !== undefined) return explicitCode as GrpcCode
+  return CODES.find(([, pattern]) => pattern.test(text))?.[0] ?? 'Unknown'
 }

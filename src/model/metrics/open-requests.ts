@@ -1,45 +1,48 @@
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { TraceOf } from '../events/trace.ts'
-import { codeOf, methodOf, type Code } from './grpc.ts'
-import { observed, REQUEST } from './histogram.ts'
+import type { TraceEventOf } from '../events/trace.ts'
+import { errorToGrpcCode, requestToGrpcMethod, type GrpcCode } from './grpc.ts'
+import { addObservation, EMPTY_REQUEST_HISTOGRAM } from './histogram.ts'
 import type { MetricsChange, ProcessMetrics } from './process-metrics.ts'
 
-export type OfRequests = TraceOf<
+export type RequestTraceEvent = TraceEventOf<
   'client-sent' | 'sent' | 'received' | 'proposed' | 'client-again' | 'client-done'
 >
 
-/** What a member counts of a request. */
-interface Counted {
+/** A change to one member's metrics, caused by a client request. */
+interface MemberMetricsChange {
   readonly member: Name
   readonly change: MetricsChange
 }
 
 interface OpenRequest {
   readonly what: ClientRequest
-  /** Who has it; null while it is on its way there. */
+  /** The member handling the request, or null while it is in flight. */
   readonly member: Name | null
   readonly arrivedAt: SimMicros
-  /** When the last answer left. */
+  /** When the last response was sent. */
   readonly answeredAt: SimMicros | null
-  /** `held`: no leader was known to propose it to. */
+  /** Whether the request was proposed. `held` means that no leader was known. */
   readonly proposal: 'none' | 'held' | 'made'
 }
 
-/** Clients' requests between their arrival at a member and their end. DIFF(etcd): an answer counts when it has reached the client. */
-export class OpenRequests {
+/**
+ * Tracks client requests from arrival at a member to completion, for metrics. DIFF(etcd): a response is counted when it
+ * reaches the client.
+ */
+export class OpenRequestTracker {
   constructor(
     private readonly open = new Map<number, OpenRequest>(),
-    /** The request that a message on its way to a member carries, by the message's number. */
+    /** Maps the number of an in-flight client message to the request it carries. */
     private readonly carried = new Map<number, number>(),
   ) {}
 
-  clone(): OpenRequests {
-    return new OpenRequests(new Map(this.open), new Map(this.carried))
+  clone(): OpenRequestTracker {
+    return new OpenRequestTracker(new Map(this.open), new Map(this.carried))
   }
 
-  observe(event: OfRequests): readonly Counted[] {
+  observe(event: RequestTraceEvent): readonly MemberMetricsChange[] {
     switch (event.kind) {
       case 'client-sent':
         this.open.set(event.request, {
@@ -59,20 +62,20 @@ export class OpenRequests {
       case 'proposed':
         return this.proposed(event)
       case 'client-again':
-        return this.again(event)
+        return this.retried(event)
       case 'client-done':
         return this.done(event)
     }
   }
 
-  /** Its process ended, and its counters with it. */
-  gone(member: Name): void {
+  /** Detaches all requests from a member whose process exited, since its counters are gone. */
+  processExited(member: Name): void {
     for (const [request, open] of this.open)
       if (open.member === member) this.open.set(request, { ...open, member: null })
   }
 
-  /** A member may hand a request on: it stays that of the first. */
-  private arrived({ msg, to, at }: TraceOf<'received'>): readonly Counted[] {
+  /** Assigns a request to the first member that receives it, even if that member forwards it. */
+  private arrived({ msg, to, at }: TraceEventOf<'received'>): readonly MemberMetricsChange[] {
     const request = this.carried.get(msg) ?? 0
     this.carried.delete(msg)
     const open = this.open.get(request)
@@ -82,29 +85,29 @@ export class OpenRequests {
     return [{ member: to, change: ({ watchers }) => ({ watchers: watchers + 1 }) }]
   }
 
-  private proposed({ request, member, outcome }: TraceOf<'proposed'>): readonly Counted[] {
+  private proposed({ request, member, outcome }: TraceEventOf<'proposed'>): readonly MemberMetricsChange[] {
     const open = this.open.get(request)
     if (open?.member !== member || open.proposal === 'made') return []
     this.update(request, { proposal: outcome === 'waiting' ? 'held' : 'made' })
     return outcome === 'waiting' ? [] : [{ member, change: ({ pending }) => ({ pending: pending + 1 }) }]
   }
 
-  /** Its time ran out at a member that knew no leader, and it is asked again; or the connection broke. */
-  private again({ request, unled, at }: TraceOf<'client-again'>): readonly Counted[] {
+  /** Handles a retry, after a timeout on a leaderless member or a broken connection. */
+  private retried({ request, noLeader, at }: TraceEventOf<'client-again'>): readonly MemberMetricsChange[] {
     const open = this.open.get(request)
     if (open === undefined) return []
     this.update(request, { member: null })
-    return unled ? ended(open, null, at) : []
+    return noLeader ? ended(open, null, at) : []
   }
 
-  private done({ request, status, text, at }: TraceOf<'client-done'>): readonly Counted[] {
+  private done({ request, status, text, at }: TraceEventOf<'client-done'>): readonly MemberMetricsChange[] {
     const open = this.open.get(request)
     this.open.delete(request)
     if (open === undefined) return []
     if (status === 'ok') return ended(open, 'OK', at)
     return ended(
       open,
-      status === 'error' ? codeOf(text.replace(/^Error: /, '')) : null,
+      status === 'error' ? errorToGrpcCode(text.replace(/^Error: /, '')) : null,
       at,
       text.endsWith('raft proposal dropped'),
     )
@@ -116,18 +119,18 @@ export class OpenRequests {
   }
 }
 
-/** etcd's `--warning-apply-duration`. */
+/** The default of etcd's `--warning-apply-duration`. */
 const SLOW_MICROS = 100_000
 
-/** `code` null: its time ran out. */
+/** Returns the metric updates for a finished request. A null `code` means that it timed out. */
 function ended(
   { member, what, arrivedAt, answeredAt, proposal }: OpenRequest,
-  code: Code | null,
+  code: GrpcCode | null,
   at: SimMicros,
   isDropped = false,
-): readonly Counted[] {
+): readonly MemberMetricsChange[] {
   if (member === null) return []
-  const method = methodOf(what)
+  const method = requestToGrpcMethod(what)
   const change = ({
     etcd,
     calls,
@@ -136,12 +139,13 @@ function ended(
     slowApplies,
     watchers,
   }: ProcessMetrics): Partial<ProcessMetrics> => {
-    const late = proposal === 'made' ? 'Unavailable' : etcd.countsDeadlines ? 'DeadlineExceeded' : 'Unknown'
-    const before = calls.get(method) ?? { codes: new Map<Code, number>(), took: REQUEST }
-    const own = code ?? late
-    const codes = new Map(before.codes).set(own, (before.codes.get(own) ?? 0) + 1)
+    const timeoutCode =
+      proposal === 'made' ? 'Unavailable' : etcd.countsDeadlines ? 'DeadlineExceeded' : 'Unknown'
+    const before = calls.get(method) ?? { codes: new Map<GrpcCode, number>(), took: EMPTY_REQUEST_HISTOGRAM }
+    const finalCode = code ?? timeoutCode
+    const codes = new Map(before.codes).set(finalCode, (before.codes.get(finalCode) ?? 0) + 1)
     const micros = (code === null ? at : (answeredAt ?? at)) - arrivedAt
-    const took = observed(before.took, micros)
+    const took = addObservation(before.took, micros)
     return {
       calls: new Map(calls).set(method, { codes, took }),
       pending: proposal === 'made' ? pending - 1 : pending,

@@ -1,53 +1,56 @@
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { ReleaseFacts } from '../releases/releases.ts'
+import type { ReleaseBehavior } from '../releases/releases.ts'
 import type { DbSize } from '../events/trace.ts'
-import type { Code, Method } from './grpc.ts'
-import { DISK, type Histogram } from './histogram.ts'
+import type { GrpcCode, GrpcMethod } from './grpc.ts'
+import { EMPTY_DISK_HISTOGRAM, type Histogram } from './histogram.ts'
 
-/** What one etcd process has counted since it started, as its `/metrics` tells it. Never changed in place. */
+/** An immutable snapshot of one etcd process's metrics since it started, as exposed on `/metrics`. */
 export interface ProcessMetrics {
-  /** Of the member that it is. */
+  /** The name of the member that the process runs. */
   readonly name: Name
-  readonly etcd: ReleaseFacts
+  readonly etcd: ReleaseBehavior
   readonly startedAt: SimMicros
   readonly quotaBytes: number
   readonly db: DbSize
   readonly lead: Name | null
   readonly leaderChanges: number
-  /** Heartbeats that left later than they should. */
+  /** The number of heartbeats that were sent late. */
   readonly lateHeartbeats: number
-  /** Indexes in the log. */
+  /** The commit index; `applied` is the applied index. */
   readonly committed: number
   readonly applied: number
-  /** Clients' proposals that are under way, and those that nothing came of in time. */
+  /** The number of client proposals in progress; `failed` counts those that were dropped or timed out. */
   readonly pending: number
   readonly failed: number
-  /** Reads that took over 100 ms, with their wait for the read index. DIFF(etcd): applying a write takes no time here. */
+  /**
+   * The number of reads that took over 100 ms, including the ReadIndex wait. DIFF(etcd): applying a write takes no time
+   * here.
+   */
   readonly slowApplies: number
   readonly watchers: number
   readonly walFsync: Histogram
   readonly backendCommit: Histogram
   readonly peers: ReadonlyMap<Name, PeerMetrics>
-  readonly calls: ReadonlyMap<Method, CallMetrics>
+  readonly calls: ReadonlyMap<GrpcMethod, GrpcMethodMetrics>
 }
 
-/** null until there is something to count. */
+/** Metrics for the connection to one peer. Each field is null until its first observation. */
 export interface PeerMetrics {
   readonly roundTrip: Histogram | null
   readonly sentFailures: number | null
 }
 
-/** Of the calls of one kind that are over. */
-export interface CallMetrics {
-  readonly codes: ReadonlyMap<Code, number>
+/** Status code counts and latencies of the completed calls to one gRPC method. */
+export interface GrpcMethodMetrics {
+  readonly codes: ReadonlyMap<GrpcCode, number>
   readonly took: Histogram
 }
 
 export type MetricsChange = (before: ProcessMetrics) => Partial<ProcessMetrics>
 
-/** Of a process that has just started. */
-export function fresh(
+/** Returns the metrics of a process that has just started. */
+export function initialProcessMetrics(
   facts: Pick<ProcessMetrics, 'name' | 'etcd' | 'startedAt' | 'quotaBytes' | 'db'>,
 ): ProcessMetrics {
   return {
@@ -61,8 +64,8 @@ export function fresh(
     failed: 0,
     slowApplies: 0,
     watchers: 0,
-    walFsync: DISK,
-    backendCommit: DISK,
+    walFsync: EMPTY_DISK_HISTOGRAM,
+    backendCommit: EMPTY_DISK_HISTOGRAM,
     peers: new Map(),
     calls: new Map(),
   }

@@ -1,36 +1,40 @@
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import { ALERT_RULES, type AlertName } from './alert-rules.ts'
-import { firing, keyOf, type Alert, type Alerts } from './alerts.ts'
-import { expose, seriesLine } from './expose.ts'
-import type { IdOf, Labels } from './families.ts'
-import { ROUND_MICROS } from './past.ts'
-import { SCRAPE_EVERY, type Scrape } from './scrapes.ts'
+import { firingAlerts, alertKey, type Alert, type AlertEvaluator } from './alerts.ts'
+import { formatMetrics, formatSampleLine } from './format-metrics.ts'
+import type { MemberIdLookup, MetricLabels } from './families.ts'
+import { EVALUATION_INTERVAL_MICROS } from './scrape-history.ts'
+import { SCRAPE_INTERVAL_MICROS, type MetricsScrape } from './metrics-scraper.ts'
 
-/** How a member is called in labels: its hex id, and the address where it is asked. */
-export interface Targets {
-  readonly idOf: IdOf
+/** Lookups for a member's label values: its hex ID and its scrape address. */
+export interface ScrapeTargetLabels {
+  readonly idOf: MemberIdLookup
   readonly instanceOf: (member: Name) => string
 }
 
-/** The rules as a file for Prometheus. YAML is a superset of JSON. */
-export function ruleFile(): string {
-  const rules = ALERT_RULES.map(({ name, severity, lasts, expr }) => ({
+/** Returns the alert rules as a Prometheus rule file. It is JSON, which is valid YAML. */
+export function formatAlertRuleFile(): string {
+  const rules = ALERT_RULES.map(({ name, severity, forDuration, expr }) => ({
     alert: name,
     expr,
-    for: duration(lasts),
+    for: duration(forDuration),
     labels: { severity },
   }))
   return `${JSON.stringify({ groups: [{ name: 'etcd', rules }] }, null, 2)}\n`
 }
 
 /**
- * A run as a test for `promtool test rules`: what its members told every 15 s, and which alerts fire when. Whoever has rules of his own
- * puts their file in the place of `rules.yml`.
+ * Exports a run as a test for `promtool test rules`: the members' metrics every 15 s, and which alerts fire when. Users
+ * can test their own rules by replacing `rules.yml`.
  */
-export function testFile(scrapes: readonly Scrape[], alerts: Alerts, targets: Targets): string {
-  const rounds = scrapes.filter(({ at }) => at % ROUND_MICROS === 0)
-  const interval = duration(ROUND_MICROS)
+export function formatPromtoolTest(
+  scrapes: readonly MetricsScrape[],
+  alerts: AlertEvaluator,
+  targets: ScrapeTargetLabels,
+): string {
+  const rounds = scrapes.filter(({ at }) => at % EVALUATION_INTERVAL_MICROS === 0)
+  const interval = duration(EVALUATION_INTERVAL_MICROS)
   const test = {
     interval,
     input_series: seriesOf(rounds, targets),
@@ -39,25 +43,25 @@ export function testFile(scrapes: readonly Scrape[], alerts: Alerts, targets: Ta
   return `${JSON.stringify({ rule_files: ['rules.yml'], evaluation_interval: interval, tests: [test] }, null, 1)}\n`
 }
 
-/** Values of each series, one a round, the first at time 0. */
-function seriesOf(rounds: readonly Scrape[], targets: Targets): readonly object[] {
+/** Builds promtool's `input_series`: one value per round for each series, starting at time 0. */
+function seriesOf(rounds: readonly MetricsScrape[], targets: ScrapeTargetLabels): readonly object[] {
   const all = new Map<string, Map<number, string>>()
   const members = new Set(rounds.flatMap(({ readings }) => [...readings.keys()]))
   const processes = new Map<string, ReadonlySet<number>>()
   for (const member of members) {
     const target = { instance: targets.instanceOf(member), job: 'etcd' }
-    const told = new Set<number>()
+    const upRounds = new Set<number>()
     for (const [i, { readings }] of rounds.entries()) {
       const process = readings.get(member)
       if (process === undefined) continue
-      const text = process === null ? '' : expose(process, targets.idOf, target)
-      if (process !== null) told.add(i + 1)
-      for (const line of [seriesLine('up', target, process === null ? 0 : 1), ...text.split('\n')]) {
+      const text = process === null ? '' : formatMetrics(process, targets.idOf, target)
+      if (process !== null) upRounds.add(i + 1)
+      for (const line of [formatSampleLine('up', target, process === null ? 0 : 1), ...text.split('\n')]) {
         const [, series, value] = /^([a-z].*) (\S+)$/.exec(line) ?? []
         if (series === undefined || value === undefined) continue
         const values = all.get(series) ?? new Map<number, string>()
         all.set(series, values.set(i + 1, value))
-        processes.set(series, told)
+        processes.set(series, upRounds)
       }
     }
   }
@@ -67,43 +71,57 @@ function seriesOf(rounds: readonly Scrape[], targets: Targets): readonly object[
   }))
 }
 
-/** gRPC's counters are there from a process's start; whatever else is not told is gone at once, not after five minutes. */
+/**
+ * Formats a series' values. gRPC counters are 0 from process start; any other missing series goes stale at once rather
+ * than after five minutes.
+ */
 function valuesOf(
   series: string,
   values: ReadonlyMap<number, string>,
-  told: ReadonlySet<number>,
+  upRounds: ReadonlySet<number>,
   rounds: number,
 ): string {
-  const isThere = (i: number): boolean => values.has(i) || (series.startsWith('grpc_') && told.has(i))
+  const isThere = (i: number): boolean => values.has(i) || (series.startsWith('grpc_') && upRounds.has(i))
   return Array.from({ length: rounds + 1 }, (_, i) =>
     isThere(i) ? (values.get(i) ?? '0') : i > 0 && isThere(i - 1) ? 'stale' : '_',
   ).join(' ')
 }
 
-/** What rings at each round at which something begins or ends to ring, at the round before, and at the end. */
-function expectations(alerts: Alerts, rounds: number, targets: Targets): readonly object[] {
-  const ringing = Array.from({ length: rounds + 1 }, (_, round) => firing(alerts, round * ROUND_MICROS))
-  const turns = ringing.flatMap((now, round) =>
-    now.map(keyOf).join() === (ringing[round - 1] ?? []).map(keyOf).join() ? [] : [round - 1, round],
+/** Builds the expected firing alerts for each round in which they change, the round before it, and the last round. */
+function expectations(
+  alerts: AlertEvaluator,
+  rounds: number,
+  targets: ScrapeTargetLabels,
+): readonly object[] {
+  const firingByRound = Array.from({ length: rounds + 1 }, (_, round) =>
+    firingAlerts(alerts, round * EVALUATION_INTERVAL_MICROS),
+  )
+  const changedRounds = firingByRound.flatMap((now, round) =>
+    now.map(alertKey).join() === (firingByRound[round - 1] ?? []).map(alertKey).join()
+      ? []
+      : [round - 1, round],
   )
   const names = [...new Set(ALERT_RULES.map(({ name }) => name))]
-  return [...new Set([...turns, rounds])]
+  return [...new Set([...changedRounds, rounds])]
     .filter((round) => round > 0)
     .flatMap((round) =>
       names.map((alertname) => ({
-        eval_time: duration(round * ROUND_MICROS),
+        eval_time: duration(round * EVALUATION_INTERVAL_MICROS),
         alertname,
-        exp_alerts: (ringing[round] ?? [])
+        exp_alerts: (firingByRound[round] ?? [])
           .filter(({ name }) => name === alertname)
           .map((alert) => ({ exp_labels: { severity: alert.severity, ...labelsOf(alert, targets) } })),
       })),
     )
 }
 
-/** Sums have only the labels that they are by. */
+/** Alerts whose expression uses `sum by`, which drops the `job` label. */
 const SUMMED: readonly AlertName[] = ['etcdHighNumberOfFailedGRPCRequests', 'etcdGRPCRequestsSlow']
 
-function labelsOf({ name, member, peer, method }: Alert, { idOf, instanceOf }: Targets): Labels {
+function labelsOf(
+  { name, member, peer, method }: Alert,
+  { idOf, instanceOf }: ScrapeTargetLabels,
+): MetricLabels {
   if (member === null) return {}
   return {
     instance: instanceOf(member),
@@ -114,5 +132,5 @@ function labelsOf({ name, member, peer, method }: Alert, { idOf, instanceOf }: T
 }
 
 function duration(micros: SimMicros): string {
-  return `${micros / SCRAPE_EVERY}s`
+  return `${micros / SCRAPE_INTERVAL_MICROS}s`
 }

@@ -3,8 +3,8 @@ import type { TraceEvent } from '../events/trace.ts'
 const CHUNK = 4096
 
 /**
- * The root of every event's cause chain, within the cluster: chains begin at a timer, at a client's request, at the
- * reader's hand or at a process start, and do not reach through them to what came before.
+ * Maps each event to the root of its causal chain. A chain starts at a timer, a client request, a user action or a
+ * process start, and never extends back past one.
  */
 export class CauseRoots {
   private readonly chunks: Int32Array[]
@@ -17,18 +17,18 @@ export class CauseRoots {
     if (last !== undefined) this.chunks[this.chunks.length - 1] = last.slice()
   }
 
-  /** Events come in id order, without gaps. */
+  /** Records an event and returns its root. Events must arrive in ID order, without gaps. */
   observe(event: TraceEvent): number {
-    const root = event.cause < 0 || beginsChain(event) ? event.id : this.of(event.cause)
-    const place = event.id % CHUNK
-    if (place === 0) this.chunks.push(new Int32Array(CHUNK))
+    const root = event.cause < 0 || beginsChain(event) ? event.id : this.rootOf(event.cause)
+    const offset = event.id % CHUNK
+    if (offset === 0) this.chunks.push(new Int32Array(CHUNK))
     const chunk = this.chunks.at(-1)
-    if (chunk !== undefined) chunk[place] = root
+    if (chunk !== undefined) chunk[offset] = root
     this.length = event.id + 1
     return root
   }
 
-  of(id: number): number {
+  rootOf(id: number): number {
     return id < this.length ? (this.chunks[Math.floor(id / CHUNK)]?.[id % CHUNK] ?? id) : id
   }
 

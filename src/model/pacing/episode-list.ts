@@ -4,29 +4,29 @@ import type { Name } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEvent } from '../events/trace.ts'
 
-/** Episodes in order of their first events. Records are replaced, never edited, so that copies may share them. */
+/** A list of episodes ordered by first event. Episodes are immutable, so clones can share them. */
 export class EpisodeList {
   private list: Episode[] = []
   private electionSeen = false
 
-  /** Begins an episode at `event`; returns its place for `close`. */
+  /** Starts an episode at `event` and returns its index, for use with `close`. */
   open(
     kind: EpisodeKind,
     event: TraceEvent,
     root: number,
     member: Name | null,
-    { byReader = false }: { readonly byReader?: boolean } = {},
+    { byUser = false }: { readonly byUser?: boolean } = {},
   ): number {
     const first = kind === 'election' && !this.electionSeen
     this.electionSeen ||= kind === 'election'
-    this.list.push({ kind, a: event.at, b: null, id: event.id, root, member, first, byReader })
+    this.list.push({ kind, start: event.at, end: null, id: event.id, root, member, first, byUser })
     return this.list.length - 1
   }
 
-  close(place: number, at: SimMicros): void {
-    const episode = this.list[place]
-    assert(episode !== undefined && at >= episode.a, 'an episode ends after its start')
-    this.list[place] = { ...episode, b: at }
+  close(index: number, at: SimMicros): void {
+    const episode = this.list[index]
+    assert(episode !== undefined && at >= episode.start, 'an episode ends after its start')
+    this.list[index] = { ...episode, end: at }
   }
 
   episodes(): readonly Episode[] {

@@ -12,33 +12,36 @@ export type EpisodeKind =
   | 'handover'
   | 'snapshot'
 
-/** A stretch of virtual time that deserves the viewer's time (docs/pacing.md). */
+/**
+ * An interval of simulated time in which something noteworthy happens, so that playback slows down for it
+ * (docs/pacing.md).
+ */
 export interface Episode {
   readonly kind: EpisodeKind
-  readonly a: SimMicros
-  /** End; null while unknown (it then counts as a + 1 s). */
-  readonly b: SimMicros | null
-  /** Trace id of its first event. */
+  readonly start: SimMicros
+  /** The end time, or null while unknown, in which case it counts as 1 s after the start. */
+  readonly end: SimMicros | null
+  /** The trace ID of the episode's first event. */
   readonly id: number
-  /** Trace id at the root of its cause chain, within the cluster: episodes of one chain nest. */
+  /** The trace ID of the root of its causal chain. Episodes with the same root can nest. */
   readonly root: number
   readonly member: Name | null
-  /** An election: the first of the run. A write: sent by the reader. */
+  /** Whether this is the run's first election. For a write, `byUser` says whether the user sent it. */
   readonly first: boolean
-  readonly byReader: boolean
+  readonly byUser: boolean
 }
 
 /**
- * What pacing may know while the playhead is in [from, to): the episodes of the run that holds only the Inputs
- * up to `from`, simulated at least 1 s beyond the part that is read.
+ * The data that pacing may use while the playhead is in [from, to): the episodes of the run with only the inputs up to
+ * `from`, simulated at least 1 s ahead of the part in use.
  */
 export interface PacingSegment {
   readonly from: Pos
-  /** The next Input's position; null in the last segment. */
+  /** The position of the next input, or null for the last segment. */
   readonly to: Pos | null
   readonly episodes: readonly Episode[]
-  /** Stretches [from, to) in which a leader hears a quorum; the last may be open (to null). */
-  readonly led: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
-  /** How far this segment's run was simulated. */
+  /** Intervals [from, to) in which a leader hears from a quorum. The last may be open-ended (`to` is null). */
+  readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
+  /** The time up to which this segment's run has been simulated. */
   readonly simulatedTo: SimMicros
 }

@@ -6,7 +6,7 @@ import type { Episode, EpisodeKind } from './episode.ts'
 import { EpisodeBuilder } from './episodes.ts'
 import type { Input } from '../input/input.ts'
 import { makePacing } from './pacing.ts'
-import { endOf, START, type SimMicros } from '../position.ts'
+import { endOfInstant, START_POS, type SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 
 const SECOND = 1_000_000
@@ -16,7 +16,12 @@ function recordingOf(
   more: Partial<ClusterConfig> = {},
 ): Recording {
   const config = { ...defaultConfig(3), ...more }
-  return { version: 1, seed: 2, config, inputs: inputs.map(([at, input]) => ({ pos: endOf(at), input })) }
+  return {
+    version: 1,
+    seed: 2,
+    config,
+    inputs: inputs.map(([at, input]) => ({ pos: endOfInstant(at), input })),
+  }
 }
 
 function watch(
@@ -25,7 +30,7 @@ function watch(
 ): { builder: EpisodeBuilder; kinds: (kind: EpisodeKind) => Episode[] } {
   const builder = new EpisodeBuilder(recording.config)
   let seen = 0
-  Player.start(recording).runTo(endOf(until), (sim) => {
+  Player.start(recording).runTo(endOfInstant(until), (sim) => {
     for (const event of sim.trace.since(seen)) builder.observe(event)
     seen = sim.trace.length
   })
@@ -34,56 +39,56 @@ function watch(
 
 const leaderOf = (recording: Recording, at: SimMicros): string => {
   const player = Player.start(recording)
-  player.runTo(endOf(at))
+  player.runTo(endOfInstant(at))
   return player.sim.leader()?.name ?? ''
 }
 
-test('the first election runs from its first vote request to the winner’s first commit', () => {
+test('the first election lasts from its first vote request to the winner’s first commit', () => {
   const { builder, kinds } = watch(recordingOf([]), 4 * SECOND)
   const [election, ...others] = kinds('election')
   expect(others).toEqual([])
   expect(election).toMatchObject({ first: true })
-  const length = (election?.b ?? 0) - (election?.a ?? 0)
+  const length = (election?.end ?? 0) - (election?.start ?? 0)
   expect(length).toBeGreaterThan(50_000)
   expect(length).toBeLessThan(200_000)
-  expect(builder.led()).toEqual([{ from: expect.any(Number) as number, to: null }])
-  expect(builder.led()[0]?.from).toBeGreaterThan(election?.a ?? 0)
-  expect(builder.led()[0]?.from).toBeLessThan(election?.b ?? 0)
+  expect(builder.leaderIntervals()).toEqual([{ from: expect.any(Number) as number, to: null }])
+  expect(builder.leaderIntervals()[0]?.from).toBeGreaterThan(election?.start ?? 0)
+  expect(builder.leaderIntervals()[0]?.from).toBeLessThan(election?.end ?? 0)
 })
 
-test('the opening election takes 4 to 8 viewer’s seconds', () => {
+test('the first election takes 4 to 8 seconds of playback', () => {
   for (const seed of [1, 2, 3, 4, 5]) {
     const recording = { ...recordingOf([]), seed, config: defaultConfig(5) }
     const { builder, kinds } = watch(recording, 6 * SECOND)
     const segment = {
-      from: START,
+      from: START_POS,
       to: null,
       episodes: builder.episodes(),
-      led: builder.led(),
+      leaderIntervals: builder.leaderIntervals(),
       simulatedTo: 6 * SECOND,
     }
     const pacing = makePacing([segment], recording, 1)
     const [election] = kinds('election')
-    const took = pacing.viewMs(election?.b ?? 0) - pacing.viewMs(election?.a ?? 0)
+    const took = pacing.viewMs(election?.end ?? 0) - pacing.viewMs(election?.start ?? 0)
     expect(took).toBeGreaterThan(4000)
     expect(took).toBeLessThan(8000)
   }
 })
 
-test('a crash of the leader is a fault, then an election; its restart is a replay', () => {
+test('a leader crash yields a fault and an election, and the restart yields a replay', () => {
   const leader = leaderOf(recordingOf([]), 4 * SECOND)
   const crash = [4 * SECOND, { kind: 'crash', member: leader }] as const
   const restart = [8 * SECOND, { kind: 'restart', member: leader }] as const
   const { builder, kinds } = watch(recordingOf([crash, restart]), 12 * SECOND)
-  expect(kinds('fault')).toMatchObject([{ a: 4 * SECOND, b: 4 * SECOND + 5000, member: leader }])
+  expect(kinds('fault')).toMatchObject([{ start: 4 * SECOND, end: 4 * SECOND + 5000, member: leader }])
   expect(kinds('election').length).toBeGreaterThan(1)
   expect(kinds('election').at(-1)).toMatchObject({ first: false })
-  expect(kinds('replay')).toMatchObject([{ a: 8 * SECOND, member: leader }])
-  expect(kinds('replay')[0]?.b).not.toBeNull()
-  expect(builder.led()).toMatchObject([{ to: 4 * SECOND }, { to: null }])
+  expect(kinds('replay')).toMatchObject([{ start: 8 * SECOND, member: leader }])
+  expect(kinds('replay')[0]?.end).not.toBeNull()
+  expect(builder.leaderIntervals()).toMatchObject([{ to: 4 * SECOND }, { to: null }])
 })
 
-test('a write runs from its sending to its reply, and closes after 300 ms without one', () => {
+test('a write lasts from request to reply, or 300 ms if there is no reply', () => {
   const request = { verb: 'put', key: 'k', value: 'v' } as const
   const put = { kind: 'client', client: 'c1', request, to: ['n1'] } as const
   const { kinds } = watch(
@@ -95,23 +100,23 @@ test('a write runs from its sending to its reply, and closes after 300 ms withou
     12 * SECOND,
   )
   const [answered, unanswered] = kinds('write')
-  expect(answered).toMatchObject({ a: 4 * SECOND, byReader: true })
-  expect((answered?.b ?? 0) - 4 * SECOND).toBeLessThan(200_000)
-  expect(unanswered).toMatchObject({ a: 9 * SECOND, b: 9 * SECOND + 300_000 })
+  expect(answered).toMatchObject({ start: 4 * SECOND, byUser: true })
+  expect((answered?.end ?? 0) - 4 * SECOND).toBeLessThan(200_000)
+  expect(unanswered).toMatchObject({ start: 9 * SECOND, end: 9 * SECOND + 300_000 })
 })
 
-test('a cut-off leader is led no longer than it hears a quorum, and its step-down is told', () => {
+test('an isolated leader’s interval ends when it stops hearing a quorum, and its step-down is an episode', () => {
   const leader = leaderOf(recordingOf([]), 4 * SECOND)
   const rest = ['n1', 'n2', 'n3'].filter((name) => name !== leader)
   const cut = { kind: 'partition', groups: [[leader], rest] } as const
   const { builder, kinds } = watch(recordingOf([[4 * SECOND, cut]]), 8 * SECOND)
   expect(kinds('step-down')).toMatchObject([{ member: leader }])
-  const [first] = builder.led()
+  const [first] = builder.leaderIntervals()
   expect(first?.to).toBeGreaterThan(4 * SECOND)
   expect(first?.to).toBeLessThan(4.5 * SECOND)
 })
 
-test('a stale candidate’s refusals belong to its election’s chain', () => {
+test('rejections of a stale candidate share the causal root of its election', () => {
   const leader = leaderOf(recordingOf([]), 4 * SECOND)
   const stale = ['n1', 'n2', 'n3'].find((name) => name !== leader) ?? ''
   const others = ['n1', 'n2', 'n3'].filter((name) => name !== stale)
@@ -131,18 +136,18 @@ test('a stale candidate’s refusals belong to its election’s chain', () => {
   expect(refusals.some(({ root }) => roots.has(root))).toBe(true)
 })
 
-test('a copy of the builder goes on without the other noticing', () => {
+test('a cloned builder continues independently of the original', () => {
   const recording = recordingOf([[4 * SECOND, { kind: 'crash', member: 'n1' }]])
   const player = Player.start(recording)
-  player.runTo(endOf(10 * SECOND))
+  player.runTo(endOfInstant(10 * SECOND))
   const events = player.sim.trace.since(0)
   const whole = new EpisodeBuilder(recording.config)
   for (const event of events) whole.observe(event)
   const half = new EpisodeBuilder(recording.config)
   for (const event of events.slice(0, events.length / 3)) half.observe(event)
-  const before = [half.episodes(), half.led()]
+  const before = [half.episodes(), half.leaderIntervals()]
   const copy = half.clone()
   for (const event of events.slice(events.length / 3)) copy.observe(event)
-  expect([copy.episodes(), copy.led()]).toEqual([whole.episodes(), whole.led()])
-  expect([half.episodes(), half.led()]).toEqual(before)
+  expect([copy.episodes(), copy.leaderIntervals()]).toEqual([whole.episodes(), whole.leaderIntervals()])
+  expect([half.episodes(), half.leaderIntervals()]).toEqual(before)
 })

@@ -1,20 +1,20 @@
 import type { ClusterConfig } from '../recording/config.ts'
 import { CauseRoots } from './cause-roots.ts'
-import { ElectionWatch } from './election-watch.ts'
+import { ElectionTracker } from './election-tracker.ts'
 import { EpisodeList } from './episode-list.ts'
 import type { Episode } from './episode.ts'
 import type { InputKind, Name } from '../input/input.ts'
-import { LedStretches, type LedStretch } from './led-stretches.ts'
+import { LeaderIntervalTracker, type LeaderInterval } from './leader-intervals.ts'
 import type { SimMicros } from '../position.ts'
-import type { TraceEvent, TraceOf } from '../events/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 
-/** A write's episode closes here, answered or not. */
-const WRITE_MOST: SimMicros = 300_000
-/** What is but a moment lasts so long. */
-const MOMENT: SimMicros = 5000
+/** The maximum length of a write episode, with or without a response. */
+const MAX_WRITE_MICROS: SimMicros = 300_000
+/** The length given to episodes for instantaneous events. */
+const INSTANT_MICROS: SimMicros = 5000
 
-/** What the reader's hand does that is no episode of its own kind: a fault, or its end. */
-const NO_FAULT: ReadonlySet<InputKind> = new Set<InputKind>([
+/** Input kinds that do not open a `fault` episode. Every other input counts as a fault or the end of one. */
+const NON_FAULT_INPUTS: ReadonlySet<InputKind> = new Set<InputKind>([
   'client',
   'campaign',
   'restart',
@@ -23,45 +23,48 @@ const NO_FAULT: ReadonlySet<InputKind> = new Set<InputKind>([
 ])
 
 /**
- * Finds the episodes of a run (docs/pacing.md) and the stretches in which a leader hears a quorum, from its
- * trace events in order. Data with `clone()`: a copy goes on without the other noticing.
+ * Consumes a run's trace events in order to find its episodes (docs/pacing.md) and the intervals in which a leader
+ * hears from a quorum. Clones are independent.
  */
 export class EpisodeBuilder {
   private list: EpisodeList
   private roots = new CauseRoots()
-  private elections: ElectionWatch
-  private stretches: LedStretches
-  private writes = new Map<number, { place: number; until: SimMicros }>()
-  /** Messages that are episodes of their own: a refusal, a handover, a snapshot. */
+  private elections: ElectionTracker
+  private leaderTracker: LeaderIntervalTracker
+  private writes = new Map<number, { index: number; until: SimMicros }>()
+  /**
+   * In-flight messages that are episodes themselves (rejection, leadership transfer, snapshot), mapped to their episode
+   * index.
+   */
   private flights = new Map<number, number>()
   private truncations = new Map<Name, number>()
   private replays = new Map<Name, number>()
 
   constructor(private readonly config: ClusterConfig) {
     this.list = new EpisodeList()
-    this.elections = new ElectionWatch(this.list)
-    this.stretches = new LedStretches(config)
+    this.elections = new ElectionTracker(this.list)
+    this.leaderTracker = new LeaderIntervalTracker(config)
   }
 
   observe(event: TraceEvent): void {
     const root = this.roots.observe(event)
-    for (const [request, { place, until }] of this.writes) {
+    for (const [request, { index, until }] of this.writes) {
       if (event.at < until) break
-      this.list.close(place, until)
+      this.list.close(index, until)
       this.writes.delete(request)
     }
-    this.stretches.observe(event)
+    this.leaderTracker.observe(event)
     this.elections.observe(event, root)
     this.observeOthers(event, root)
   }
 
-  /** In order of their first events; an open one has no end yet. */
+  /** Returns the episodes ordered by first event. Open episodes have a null end. */
   episodes(): readonly Episode[] {
     return this.list.episodes()
   }
 
-  led(): readonly LedStretch[] {
-    return this.stretches.stretches()
+  leaderIntervals(): readonly LeaderInterval[] {
+    return this.leaderTracker.intervals()
   }
 
   clone(): EpisodeBuilder {
@@ -69,7 +72,7 @@ export class EpisodeBuilder {
     copy.list = this.list.clone()
     copy.roots = this.roots.clone()
     copy.elections = this.elections.clone(copy.list)
-    copy.stretches = this.stretches.clone()
+    copy.leaderTracker = this.leaderTracker.clone()
     copy.writes = new Map(this.writes)
     copy.flights = new Map(this.flights)
     copy.truncations = new Map(this.truncations)
@@ -82,21 +85,24 @@ export class EpisodeBuilder {
       case 'input':
         if (event.input.kind === 'restart')
           this.replays.set(event.input.member, this.list.open('replay', event, root, event.input.member))
-        else if (!NO_FAULT.has(event.input.kind)) {
-          this.list.close(this.list.open('fault', event, root, memberOf(event.input)), event.at + MOMENT)
+        else if (!NON_FAULT_INPUTS.has(event.input.kind)) {
+          this.list.close(
+            this.list.open('fault', event, root, memberOf(event.input)),
+            event.at + INSTANT_MICROS,
+          )
         }
         return
       case 'started':
         this.end(this.replays, event.member, event.at)
         return
       case 'client-sent': {
-        const place = this.list.open('write', event, root, event.to, { byReader: event.byReader })
-        this.writes.set(event.request, { place, until: event.at + WRITE_MOST })
+        const index = this.list.open('write', event, root, event.to, { byUser: event.byUser })
+        this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
         return
       }
       case 'client-done': {
         const write = this.writes.get(event.request)
-        if (write !== undefined) this.list.close(write.place, event.at)
+        if (write !== undefined) this.list.close(write.index, event.at)
         this.writes.delete(event.request)
         return
       }
@@ -120,16 +126,16 @@ export class EpisodeBuilder {
         return
       case 'role':
         if (event.from === 'leader')
-          this.list.close(this.list.open('step-down', event, root, event.member), event.at + MOMENT)
+          this.list.close(this.list.open('step-down', event, root, event.member), event.at + INSTANT_MICROS)
         return
       default:
     }
   }
 
   private end<K>(open: Map<K, number>, key: K, at: SimMicros): void {
-    const place = open.get(key)
-    if (place === undefined) return
-    this.list.close(place, at)
+    const index = open.get(key)
+    if (index === undefined) return
+    this.list.close(index, at)
     open.delete(key)
   }
 }
@@ -139,7 +145,7 @@ function memberOf(input: object): Name | null {
   return 'from' in input && typeof input.from === 'string' ? input.from : null
 }
 
-function flightKind({ type, reject }: TraceOf<'sent'>): 'refusal' | 'handover' | 'snapshot' | null {
+function flightKind({ type, reject }: TraceEventOf<'sent'>): 'refusal' | 'handover' | 'snapshot' | null {
   if (reject) return 'refusal'
   if (type === 'MsgTimeoutNow') return 'handover'
   return type === 'MsgSnap' ? 'snapshot' : null

@@ -1,17 +1,17 @@
 import { assert } from '../../base/assert.ts'
 
 /**
- * Natural logarithm and exponential from +, −, × and ÷ alone, which every JavaScript engine rounds the same:
- * a link must show the same tape everywhere. Exact to a few units in the last place.
+ * Natural logarithm and exponential built only from +, −, × and ÷, which all JavaScript engines round identically, so
+ * that a link shows the same timeline everywhere. Accurate to a few ULPs.
  */
 
 export const LN2 = 0.6931471805599453
 export const LN10 = 2.302585092994046
 const SQRT2 = 1.4142135623730951
 
-/** ln x of a finite x > 0: x = m · 2^e, and the artanh series for m. */
+/** Returns the natural logarithm of a finite x > 0, by writing x = m · 2^e and using the artanh series for m. */
 export function ln(x: number): number {
-  assert(x > 0 && x < Infinity, 'a logarithm is asked of a finite number above 0')
+  assert(x > 0 && x < Infinity, 'ln takes a finite number above 0')
   let m = x
   let e = 0
   for (; m > SQRT2; m /= 2) e++
@@ -23,9 +23,9 @@ export function ln(x: number): number {
   return e * LN2 + 2 * z * sum
 }
 
-/** e^y for |y| ≤ 700: y = k · ln 2 + r, and the power series for r. */
+/** Returns e^y for |y| ≤ 700, by writing y = k · ln 2 + r and using the power series for r. */
 export function exp(y: number): number {
-  assert(y >= -700 && y <= 700, 'an exponential is asked of a number from -700 to 700')
+  assert(y >= -700 && y <= 700, 'exp takes a number from -700 to 700')
   const k = Math.round(y / LN2)
   const r = y - k * LN2
   let sum = 1

@@ -1,33 +1,41 @@
 import { LN10 } from './ln-exp.ts'
-import type { DirectorReason, Plateau } from './pace-target.ts'
+import type { PacingReason, SpeedPlateau } from './pace-target.ts'
 import type { SimMicros } from '../position.ts'
 
 /**
- * log(speed) moves at most one decade in 0.3 viewer's seconds. With s = dt/du and |d ln s / du| ≤ c,
- * ds/dt = d ln s / du: in *virtual* time the speed itself moves by at most c, so the paced speed is the highest
- * c-Lipschitz function below the target: flat pieces joined by straight ones.
+ * The slew rate limit: playback speed changes by at most a factor of 10 per 0.3 s of playback time.
+ *
+ * With speed s = dt/du and |d ln s / du| ≤ c, we get ds/dt = d ln s / du, so in simulated time the speed itself changes
+ * at a rate of at most c. The paced speed is therefore the highest c-Lipschitz function below the target: constant
+ * pieces joined by linear ramps.
  */
 export const SLEW_PER_MICRO = LN10 / 0.3 / 1_000_000
 
-/** Speed runs straight from `s0` at `t0` to `s1` at `t1`. Only the last piece of a run may be endless. */
+/**
+ * A linear piece of the playback speed curve, from speed `s0` at time `t0` to `s1` at `t1`. Only the last piece may be
+ * infinite.
+ */
 export interface SpeedPiece {
   readonly t0: SimMicros
   readonly t1: SimMicros
   readonly s0: number
   readonly s1: number
-  readonly reason: DirectorReason
+  readonly reason: PacingReason
 }
 
 /**
- * The paced speed over the plateaus' stretch. `anchor` is the speed before it: from there it may drop at once,
- * but rises at the slew's rate; null: it starts where the target is.
+ * Smooths target speeds into a slew-rate-limited curve. `anchor` is the preceding speed, from which the curve may drop
+ * at once but must ramp up. If it is null, the curve starts at the target.
  */
-export function slew(plateaus: readonly Plateau[], anchor: number | null): readonly SpeedPiece[] {
+export function limitSlewRate(
+  plateaus: readonly SpeedPlateau[],
+  anchor: number | null,
+): readonly SpeedPiece[] {
   return limitFalls(limitRises(plateaus, anchor))
 }
 
-/** The part of the pieces before `until`. */
-export function cutAt(pieces: readonly SpeedPiece[], until: SimMicros): readonly SpeedPiece[] {
+/** Truncates a speed curve at time `until`. */
+export function truncateSpeedCurve(pieces: readonly SpeedPiece[], until: SimMicros): readonly SpeedPiece[] {
   const before = pieces.filter(({ t0 }) => t0 < until)
   const last = before.at(-1)
   if (last === undefined || last.t1 <= until) return before
@@ -36,23 +44,23 @@ export function cutAt(pieces: readonly SpeedPiece[], until: SimMicros): readonly
   return [...before.slice(0, -1), { ...last, t1: until, s1 }]
 }
 
-function limitRises(plateaus: readonly Plateau[], anchor: number | null): SpeedPiece[] {
+function limitRises(plateaus: readonly SpeedPlateau[], anchor: number | null): SpeedPiece[] {
   const pieces: SpeedPiece[] = []
   let speed = anchor ?? plateaus[0]?.speed ?? 1
-  for (const { from, to, speed: aim, reason } of plateaus) {
+  for (const { from, to, speed: target, reason } of plateaus) {
     let at = from
-    if (speed < aim - 1e-12) {
-      at = Math.min(to, from + (aim - speed) / SLEW_PER_MICRO)
-      const reached = at < to ? aim : Math.min(aim, speed + (to - from) * SLEW_PER_MICRO)
+    if (speed < target - 1e-12) {
+      at = Math.min(to, from + (target - speed) / SLEW_PER_MICRO)
+      const reached = at < to ? target : Math.min(target, speed + (to - from) * SLEW_PER_MICRO)
       pieces.push({ t0: from, t1: at, s0: speed, s1: reached, reason })
       speed = reached
-    } else speed = aim
-    if (at < to) pieces.push({ t0: at, t1: to, s0: aim, s1: aim, reason })
+    } else speed = target
+    if (at < to) pieces.push({ t0: at, t1: to, s0: target, s1: target, reason })
   }
   return pieces
 }
 
-/** From right to left: no piece may end higher than a fall at the slew's rate allows. */
+/** Works backward, lowering each piece so that it can ramp down to the next one within the slew rate. */
 function limitFalls(rising: readonly SpeedPiece[]): readonly SpeedPiece[] {
   const out: SpeedPiece[] = []
   let next: SpeedPiece | null = null
@@ -65,7 +73,7 @@ function limitFalls(rising: readonly SpeedPiece[]): readonly SpeedPiece[] {
   return out.reverse()
 }
 
-/** The piece, lowered where it must fall to the start of `next`; the right part comes first. */
+/** Lowers the end of a piece to ramp down to the start of `next`. Returns the resulting pieces in reverse order. */
 function fallInto(piece: SpeedPiece, next: SpeedPiece): readonly SpeedPiece[] {
   const { t0, t1, s0, s1 } = piece
   const floor = next.s0

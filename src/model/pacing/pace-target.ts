@@ -1,27 +1,27 @@
 import type { Episode, EpisodeKind, PacingSegment } from './episode.ts'
 import type { SimMicros } from '../position.ts'
 
-/** Why time passes as fast as it does. */
-export type DirectorReason = EpisodeKind | 'calm' | 'leaderless' | 'after-action'
+/** The reason for the current automatic playback speed. */
+export type PacingReason = EpisodeKind | 'calm' | 'leaderless' | 'after-action'
 
-/** From `from` to `to` the director aims at one speed, in virtual seconds a viewer's second. */
-export interface Plateau {
+/** An interval with a constant target playback speed, in simulated seconds per second of playback. */
+export interface SpeedPlateau {
   readonly from: SimMicros
   readonly to: SimMicros
   readonly speed: number
-  readonly reason: DirectorReason
+  readonly reason: PacingReason
 }
 
 const SECOND = 1_000_000
-/** An end still unknown so long after its start counts as this. */
-const KNOWN_WITHIN = SECOND
+/** The maximum length of an episode. One that is still open after this long is treated as ending then. */
+const MAX_EPISODE_MICROS = SECOND
 const SLOWEST = 1 / 2000
 const FASTEST = 1 / 2
-const CALM_LED = 1 / 10
-const CALM_LEADERLESS = 1 / 2
-const CALM_AFTER_ACTION = 1 / 5
+const IDLE_SPEED_WITH_LEADER = 1 / 10
+const IDLE_SPEED_LEADERLESS = 1 / 2
+const IDLE_SPEED_AFTER_ACTION = 1 / 5
 const AFTER_ACTION = 2 * SECOND
-/** How long an episode of each kind takes to watch, in the viewer's microseconds. */
+/** The playback time allotted to an episode of each kind, in microseconds. */
 const BUDGETS: Readonly<Record<EpisodeKind, number>> = {
   election: 5 * SECOND,
   write: 5 * SECOND,
@@ -34,61 +34,72 @@ const BUDGETS: Readonly<Record<EpisodeKind, number>> = {
   snapshot: 4 * SECOND,
 }
 const FIRST_ELECTION = 7 * SECOND
-/** What strangers inside the first election or write since an action may add to it at most. */
-const ELECTION_MOST = 7.6 * SECOND
-const WRITE_MOST = 5.5 * SECOND
+/**
+ * The maximum playback time of the first election or write after a user action, including slowdowns from unrelated
+ * episodes.
+ */
+const MAX_ELECTION_PLAYBACK = 7.6 * SECOND
+const MAX_WRITE_PLAYBACK = 5.5 * SECOND
 
-/** An episode that has a budget of its own: it is the `k`-th of its kind since the reader's last action. */
-interface Budgeted {
-  readonly a: SimMicros
-  readonly b: SimMicros
+/** An episode with its own playback budget, which shrinks with each repeat of its kind since the last user action. */
+interface BudgetedEpisode {
+  readonly start: SimMicros
+  readonly end: SimMicros
   readonly kind: EpisodeKind
   readonly speed: number
-  /** Viewer's µs that slower strangers may add; Infinity where it does not matter. */
+  /** Playback microseconds that slower, unrelated episodes may add to this one. Infinity if there is no limit. */
   readonly slack: number
 }
 
-/** Numbers of the episodes that earlier segments counted, by trace id: an open one keeps its number at an Input. */
-export type Numbers = Map<number, number>
+/**
+ * Each counted episode's ordinal within its kind, by trace ID, so that an episode that spans an input keeps its
+ * ordinal.
+ */
+export type EpisodeOrdinals = Map<number, number>
 
 /**
- * The speeds aimed at in one segment, from its start to `until` (Infinity: for ever), without gaps.
- * `actedAt` is when the reader last acted, null for never. Adds what it counts before `countUntil` to `numbers`.
+ * Computes the target playback speeds of a segment, without gaps, from its start to `until` (which may be Infinity).
+ * `actedAt` is the time of the last user action, or null. Adds the episodes that start before `countUntil` to
+ * `ordinals`.
  */
 export function targetSpeeds(
   segment: PacingSegment,
   until: SimMicros,
   countUntil: SimMicros,
   actedAt: SimMicros | null,
-  numbers: Numbers,
-): readonly Plateau[] {
+  ordinals: EpisodeOrdinals,
+): readonly SpeedPlateau[] {
   const from = segment.from.at
-  const open = budgeted(segment, countUntil, numbers).filter(({ a, b }) => b > from && a < until)
-  const calmUntil = actedAt === null ? from : actedAt + AFTER_ACTION
+  const open = budgeted(segment, countUntil, ordinals).filter(({ start, end }) => end > from && start < until)
+  const afterActionUntil = actedAt === null ? from : actedAt + AFTER_ACTION
   const edges = new Set<SimMicros>([from])
   const mark = (at: SimMicros | null): void => {
     if (at !== null && at > from && at < until) edges.add(at)
   }
-  for (const { a, b } of open) [a, b].forEach(mark)
-  for (const led of segment.led) [led.from, led.to].forEach(mark)
-  mark(calmUntil)
+  for (const { start, end } of open) [start, end].forEach(mark)
+  for (const led of segment.leaderIntervals) [led.from, led.to].forEach(mark)
+  mark(afterActionUntil)
   const sorted = [...edges].sort((x, y) => x - y)
-  const plateaus: Plateau[] = []
-  let active: Budgeted[] = []
+  const plateaus: SpeedPlateau[] = []
+  let active: BudgetedEpisode[] = []
   let nextOpen = 0
   let nextLed = 0
-  const added = new Map<Budgeted, number>()
+  const added = new Map<BudgetedEpisode, number>()
   for (const [i, at] of sorted.entries()) {
-    active = active.filter(({ b }) => b > at)
-    for (; nextOpen < open.length && (open[nextOpen] as Budgeted).a <= at; nextOpen++) {
-      const episode = open[nextOpen] as Budgeted
-      if (episode.b > at) active.push(episode)
+    active = active.filter(({ end }) => end > at)
+    for (; nextOpen < open.length && (open[nextOpen] as BudgetedEpisode).start <= at; nextOpen++) {
+      const episode = open[nextOpen] as BudgetedEpisode
+      if (episode.end > at) active.push(episode)
     }
-    while (nextLed < segment.led.length && (segment.led[nextLed]?.to ?? Infinity) <= at) nextLed++
-    const led = (segment.led[nextLed]?.from ?? Infinity) <= at
-    const calm = calmSpeed(led, at < calmUntil)
+    while (
+      nextLed < segment.leaderIntervals.length &&
+      (segment.leaderIntervals[nextLed]?.to ?? Infinity) <= at
+    )
+      nextLed++
+    const led = (segment.leaderIntervals[nextLed]?.from ?? Infinity) <= at
+    const idle = idleSpeed(led, at < afterActionUntil)
     const slowest = slowestOf(active, at, added)
-    const pace = slowest ?? calm
+    const pace = slowest ?? idle
     const to = sorted[i + 1] ?? until
     for (const one of active) {
       added.set(one, (added.get(one) ?? 0) + (to - at) * (1 / pace.speed - 1 / one.speed))
@@ -99,21 +110,21 @@ export function targetSpeeds(
 }
 
 /**
- * The least speed of the open episodes; null without any. One that would stretch another beyond its slack runs
- * faster while both are open. An election is never hurried by a write.
+ * Returns the lowest speed among the active episodes, or null if there are none. An episode is sped up if it would
+ * stretch another beyond its slack, except that a write never speeds up an election.
  */
 function slowestOf(
-  active: readonly Budgeted[],
+  active: readonly BudgetedEpisode[],
   at: SimMicros,
-  added: ReadonlyMap<Budgeted, number>,
-): { speed: number; reason: DirectorReason } | null {
-  let least: { speed: number; reason: DirectorReason } | null = null
+  added: ReadonlyMap<BudgetedEpisode, number>,
+): { speed: number; reason: PacingReason } | null {
+  let least: { speed: number; reason: PacingReason } | null = null
   for (const one of active) {
     let { speed } = one
     for (const other of active) {
       if (other.slack === Infinity || speed >= other.speed) continue
       if (one.kind === 'election' && other.kind === 'write') continue
-      const both = Math.min(one.b, other.b) - at
+      const both = Math.min(one.end, other.end) - at
       const left = Math.max(0, other.slack - (added.get(other) ?? 0))
       speed = Math.max(speed, rounded(both / (both / other.speed + left)))
     }
@@ -122,22 +133,26 @@ function slowestOf(
   return least
 }
 
-function calmSpeed(led: boolean, afterAction: boolean): { speed: number; reason: DirectorReason } {
-  if (led) return { speed: CALM_LED, reason: 'calm' }
+function idleSpeed(led: boolean, afterAction: boolean): { speed: number; reason: PacingReason } {
+  if (led) return { speed: IDLE_SPEED_WITH_LEADER, reason: 'calm' }
   return afterAction
-    ? { speed: CALM_AFTER_ACTION, reason: 'after-action' }
-    : { speed: CALM_LEADERLESS, reason: 'leaderless' }
+    ? { speed: IDLE_SPEED_AFTER_ACTION, reason: 'after-action' }
+    : { speed: IDLE_SPEED_LEADERLESS, reason: 'leaderless' }
 }
 
-function push(plateaus: Plateau[], next: Plateau): void {
+function push(plateaus: SpeedPlateau[], next: SpeedPlateau): void {
   const last = plateaus.at(-1)
   if (last !== undefined && last.speed === next.speed && last.reason === next.reason) {
     plateaus[plateaus.length - 1] = { ...last, to: next.to }
   } else plateaus.push(next)
 }
 
-function budgeted(segment: PacingSegment, countUntil: SimMicros, numbers: Numbers): readonly Budgeted[] {
-  const episodes = [...segment.episodes].sort((x, y) => x.a - y.a || x.id - y.id)
+function budgeted(
+  segment: PacingSegment,
+  countUntil: SimMicros,
+  ordinals: EpisodeOrdinals,
+): readonly BudgetedEpisode[] {
+  const episodes = [...segment.episodes].sort((x, y) => x.start - y.start || x.id - y.id)
   const byRoot = new Map<number, Episode[]>()
   for (const episode of episodes) {
     const chain = byRoot.get(episode.root)
@@ -145,50 +160,53 @@ function budgeted(segment: PacingSegment, countUntil: SimMicros, numbers: Number
     else chain.push(episode)
   }
   const counts = new Map<EpisodeKind, number>()
-  const out: Budgeted[] = []
+  const out: BudgetedEpisode[] = []
   for (const episode of episodes) {
     if ((byRoot.get(episode.root) ?? []).some((outer) => isInside(episode, outer))) continue
-    let k = numbers.get(episode.id) ?? 1
-    if (episode.a >= segment.from.at) {
+    let k = ordinals.get(episode.id) ?? 1
+    if (episode.start >= segment.from.at) {
       k = (counts.get(episode.kind) ?? 0) + 1
       counts.set(episode.kind, k)
-      if (episode.a < countUntil) numbers.set(episode.id, k)
+      if (episode.start < countUntil) ordinals.set(episode.id, k)
     }
-    const b = endOf(episode)
-    const speed = rounded(Math.min(FASTEST, Math.max(SLOWEST, (b - episode.a) / budget(episode, k))))
-    out.push({ a: episode.a, b, kind: episode.kind, speed, slack: slack(episode, k) })
+    const end = endOf(episode)
+    const speed = rounded(Math.min(FASTEST, Math.max(SLOWEST, (end - episode.start) / budget(episode, k))))
+    out.push({ start: episode.start, end, kind: episode.kind, speed, slack: slack(episode, k) })
   }
   return out
 }
 
-/** Speeds are equal or differ by more than rounding. */
+/** Rounds a speed so that values differing only by floating-point error compare equal. */
 function rounded(speed: number): number {
   return Math.round(speed * 1e9) / 1e9
 }
 
 function slack({ kind, first }: Episode, k: number): number {
   if (k > 1) return Infinity
-  if (kind === 'write') return WRITE_MOST - BUDGETS.write
-  return kind === 'election' ? ELECTION_MOST - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
+  if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
+  return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
 }
 
 function budget(episode: Episode, k: number): number {
-  const whole = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
-  let part = whole
-  for (let i = 1; i < k && part > whole / 5; i++) part *= 0.6
-  return Math.max(part, whole / 5)
+  const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
+  let part = fullBudget
+  for (let i = 1; i < k && part > fullBudget / 5; i++) part *= 0.6
+  return Math.max(part, fullBudget / 5)
 }
 
 function endOf(episode: Episode): SimMicros {
-  const latest = episode.a + KNOWN_WITHIN
-  return Math.max(episode.a + 1, Math.min(episode.b ?? latest, latest))
+  const latest = episode.start + MAX_EPISODE_MICROS
+  return Math.max(episode.start + 1, Math.min(episode.end ?? latest, latest))
 }
 
-/** What is a moment only (step-down, fault) lies inside when it begins inside. */
+/**
+ * Returns whether one episode is nested in another. An instantaneous episode (step-down, fault) only has to start
+ * inside it.
+ */
 function isInside(inner: Episode, outer: Episode): boolean {
-  if (inner === outer || inner.a < outer.a || inner.a >= endOf(outer)) return false
+  if (inner === outer || inner.start < outer.start || inner.start >= endOf(outer)) return false
   const moment = inner.kind === 'step-down' || inner.kind === 'fault'
   if (!moment && endOf(inner) > endOf(outer)) return false
-  const same = inner.a === outer.a && endOf(inner) === endOf(outer)
+  const same = inner.start === outer.start && endOf(inner) === endOf(outer)
   return !same || outer.id < inner.id
 }

@@ -4,32 +4,44 @@ import { defaultConfig } from '../recording/config.ts'
 import type { Episode, EpisodeKind, PacingSegment } from './episode.ts'
 import { makePacing, type Pacing } from './pacing.ts'
 import { SLEW_PER_MICRO } from './pace-slew.ts'
-import { endOf, START, type SimMicros } from '../position.ts'
+import { endOfInstant, START_POS, type SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 
 const SECOND = 1_000_000
 const MS = 1000
 
 function recordingWith(...actedAt: SimMicros[]): Recording {
-  const inputs = actedAt.map((at) => ({ pos: endOf(at), input: { kind: 'heal' } as const }))
+  const inputs = actedAt.map((at) => ({ pos: endOfInstant(at), input: { kind: 'heal' } as const }))
   return { version: 1, seed: 1, config: defaultConfig(5), inputs }
 }
 
 let ids = 0
-function episode(kind: EpisodeKind, a: SimMicros, b: SimMicros | null, more: Partial<Episode> = {}): Episode {
+function episode(
+  kind: EpisodeKind,
+  start: SimMicros,
+  end: SimMicros | null,
+  more: Partial<Episode> = {},
+): Episode {
   const id = ++ids
-  return { kind, a, b, id, root: id, member: 'n1', first: false, byReader: false, ...more }
+  return { kind, start, end, id, root: id, member: 'n1', first: false, byUser: false, ...more }
 }
 
 function segment(episodes: readonly Episode[], more: Partial<PacingSegment> = {}): PacingSegment {
-  return { from: START, to: null, episodes, led: [{ from: 0, to: null }], simulatedTo: 100 * SECOND, ...more }
+  return {
+    from: START_POS,
+    to: null,
+    episodes,
+    leaderIntervals: [{ from: 0, to: null }],
+    simulatedTo: 100 * SECOND,
+    ...more,
+  }
 }
 
-function seconds(pacing: Pacing, { a, b }: Episode): number {
-  return (pacing.viewMs(b ?? a) - pacing.viewMs(a)) / 1000
+function seconds(pacing: Pacing, { start, end }: Episode): number {
+  return (pacing.viewMs(end ?? start) - pacing.viewMs(start)) / 1000
 }
 
-/** Several kinds, near and far, inside each other and not. */
+/** A segment with episodes of several kinds: close together and far apart, nested and not. */
 const BUSY = segment(
   [
     episode('election', SECOND, SECOND + 80 * MS, { first: true, root: 5000 }),
@@ -41,7 +53,7 @@ const BUSY = segment(
     episode('election', 6 * SECOND, null),
   ],
   {
-    led: [
+    leaderIntervals: [
       { from: SECOND + 60 * MS, to: 4 * SECOND },
       { from: 6.2 * SECOND, to: null },
     ],
@@ -63,7 +75,7 @@ test('viewMs is strictly increasing, and atViewMs is its inverse', () => {
   }
 })
 
-test('one microsecond more is always later to the viewer', () => {
+test('each simulated microsecond advances playback time', () => {
   const pacing = makePacing([BUSY], recordingWith(), 1)
   for (const { t0 } of pacing.pieces) {
     for (let at = Math.max(1, Math.floor(t0) - 3); at < t0 + 3; at++) {
@@ -72,7 +84,7 @@ test('one microsecond more is always later to the viewer', () => {
   }
 })
 
-test('an election takes 5 viewer’s seconds, the first 7, and repeats decay to a fifth', () => {
+test('an election gets 5 s of playback, the first gets 7 s, and repeats decay to a fifth', () => {
   const elections = [0, 1, 2, 3, 4, 5].map((i) =>
     episode('election', (i + 1) * 3 * SECOND, (i + 1) * 3 * SECOND + 80 * MS, { first: i === 0 }),
   )
@@ -81,33 +93,33 @@ test('an election takes 5 viewer’s seconds, the first 7, and repeats decay to 
   ;[7, 3, 1.8, 1.08, 1, 1].forEach((budget, i) => expect(taken[i]).toBeCloseTo(budget, 1))
 })
 
-test('a reader’s action gives the next of each kind its whole budget again', () => {
+test('a user action restores the full budget for the next episode of each kind', () => {
   const before = [1, 2, 3].map((i) => episode('write', i * SECOND, i * SECOND + 100 * MS))
   const after = episode('write', 6 * SECOND, 6 * SECOND + 100 * MS)
   const segments = [
-    segment(before, { to: endOf(5 * SECOND) }),
-    segment([...before, after], { from: endOf(5 * SECOND) }),
+    segment(before, { to: endOfInstant(5 * SECOND) }),
+    segment([...before, after], { from: endOfInstant(5 * SECOND) }),
   ]
   const pacing = makePacing(segments, recordingWith(5 * SECOND), 1)
   expect(seconds(pacing, before[2]!)).toBeCloseTo(1.8, 1)
   expect(seconds(pacing, after)).toBeCloseTo(5, 1)
 })
 
-test('an episode inside another of its cause chain has no budget of its own; a stranger has', () => {
+test('a nested episode gets its own budget only if it has a different causal root', () => {
   const election = episode('election', SECOND, SECOND + 80 * MS, { root: 77 })
   const inner = episode('refusal', SECOND + 20 * MS, SECOND + 22 * MS, { root: 77 })
-  const stranger = episode('refusal', SECOND + 20 * MS, SECOND + 22 * MS, { root: 78 })
+  const unrelated = episode('refusal', SECOND + 20 * MS, SECOND + 22 * MS, { root: 78 })
   expect(seconds(makePacing([segment([election, inner])], recordingWith(), 1), election)).toBeCloseTo(5, 1)
-  expect(seconds(makePacing([segment([election, stranger])], recordingWith(), 1), election)).toBeGreaterThan(
+  expect(seconds(makePacing([segment([election, unrelated])], recordingWith(), 1), election)).toBeGreaterThan(
     7,
   )
 })
 
-test('calm is a tenth while a leader hears a quorum, a half without, a fifth for 2 s after an action', () => {
-  const led = [{ from: 10 * SECOND, to: null }]
+test('idle speed is 0.1 with a leader, 0.5 without one, and 0.2 for 2 s after a user action', () => {
+  const leaderIntervals = [{ from: 10 * SECOND, to: null }]
   const segments = [
-    segment([], { to: endOf(3 * SECOND), led }),
-    segment([], { from: endOf(3 * SECOND), led }),
+    segment([], { to: endOfInstant(3 * SECOND), leaderIntervals }),
+    segment([], { from: endOfInstant(3 * SECOND), leaderIntervals }),
   ]
   const pacing = makePacing(segments, recordingWith(3 * SECOND), 1)
   expect(pacing.speedAt(SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
@@ -116,7 +128,7 @@ test('calm is a tenth while a leader hears a quorum, a half without, a fifth for
   expect(pacing.speedAt(12 * SECOND)).toEqual({ speed: 0.1, reason: 'calm' })
 })
 
-test('speed moves one decade in 0.3 viewer’s seconds at most, and slows down before the episode begins', () => {
+test('speed changes at most tenfold per 0.3 s of playback, and slows down before an episode starts', () => {
   const pacing = makePacing([BUSY], recordingWith(), 1)
   expect(pacing.speedAt(SECOND - 30 * MS).speed).toBeLessThan(0.5)
   expect(pacing.speedAt(SECOND).speed).toBeCloseTo(0.08 / 7, 5)
@@ -132,10 +144,10 @@ test('speed moves one decade in 0.3 viewer’s seconds at most, and slows down b
   }
 })
 
-test('at an Input it drops at once: nothing before it is slowed by what it brought', () => {
+test('speed drops immediately at an input, without slowing anything before it', () => {
   const fault = episode('fault', 5 * SECOND, 5 * SECOND + 5 * MS)
   const cut = makePacing(
-    [segment([], { to: endOf(5 * SECOND) }), segment([fault], { from: endOf(5 * SECOND) })],
+    [segment([], { to: endOfInstant(5 * SECOND) }), segment([fault], { from: endOfInstant(5 * SECOND) })],
     recordingWith(5 * SECOND),
     1,
   )
@@ -144,7 +156,7 @@ test('at an Input it drops at once: nothing before it is slowed by what it broug
   expect(cut.speedAt(5 * SECOND).speed).toBeCloseTo(0.005 / 1.2, 6)
 })
 
-test('an end that is unknown a second after its start counts as start + 1 s, and no speed leaves its bounds', () => {
+test('a long episode is capped at 1 s, and speeds stay within their bounds', () => {
   const pacing = makePacing([segment([episode('election', SECOND, 30 * SECOND)])], recordingWith(), 1)
   expect(pacing.speedAt(1.5 * SECOND)).toEqual({ speed: 1 / 5, reason: 'election' })
   expect(pacing.speedAt(3 * SECOND).reason).toBe('calm')
@@ -152,22 +164,22 @@ test('an end that is unknown a second after its start counts as start + 1 s, and
   expect(tiny.speedAt(SECOND).speed).toBe(1 / 2000)
 })
 
-test('what was shown stays: more of the run changes nothing a second before its end', () => {
+test('simulating further does not change pacing more than a second before the previous end', () => {
   const all = BUSY.episodes
   const whole = makePacing([BUSY], recordingWith(), 1)
   for (let simulatedTo = SECOND; simulatedTo < 8 * SECOND; simulatedTo += 37 * MS) {
     const known = all
-      .filter(({ a }) => a <= simulatedTo)
-      .map((one) => ({ ...one, b: one.b !== null && one.b <= simulatedTo ? one.b : null }))
-    const led = BUSY.led
+      .filter(({ start }) => start <= simulatedTo)
+      .map((one) => ({ ...one, end: one.end !== null && one.end <= simulatedTo ? one.end : null }))
+    const leaderIntervals = BUSY.leaderIntervals
       .filter(({ from }) => from <= simulatedTo)
       .map(({ from, to }) => ({ from, to: to !== null && to <= simulatedTo ? to : null }))
-    const part = makePacing([{ ...BUSY, episodes: known, led, simulatedTo }], recordingWith(), 1)
+    const part = makePacing([{ ...BUSY, episodes: known, leaderIntervals, simulatedTo }], recordingWith(), 1)
     const stable = simulatedTo - 1.1 * SECOND
     for (let at = 0; at < stable; at += 91 * MS) expect(part.viewMs(at)).toBe(whole.viewMs(at))
   }
 })
 
-test('without any segment there is a pace, too', () => {
+test('falls back to a default speed when there are no segments', () => {
   expect(makePacing([], recordingWith(), 1).viewMs(SECOND)).toBe(2000)
 })

@@ -1,32 +1,34 @@
 import {
-  NO_PERMISSION,
+  EMPTY_PERMISSION,
   type Permission,
-  readOptions,
+  readUserAddOptions,
   readPermission,
-  writeOptions,
+  writeUserAddOptions,
   writePermission,
 } from './authpb.ts'
 import type { WireReader, FieldWriter } from './wire.ts'
 
-/** What an entry of the log asks of the users and roles. What its call has no use for is at its zero. */
+/** An auth request in a log entry. Fields that its `call` does not use have their zero value. */
 export interface AuthRequest {
   readonly call: AuthCall
-  /** Of the user or role that it is about. */
+  /** The name of the user or role that the request concerns. */
   readonly name: string
-  /** That the user `name` gets, or loses. */
+  /** The role granted to or revoked from the user `name`. */
   readonly role: string
   readonly password: string
-  /** In base64. Up to 3.4 it is empty: the password itself is in the log, and each member makes a hash of its own. */
+  /**
+   * The password hash in base64. Empty up to 3.4, where the log holds the plaintext and each member hashes it itself.
+   */
   readonly hashedPassword: string
   readonly noPassword: boolean
   readonly simpleToken: string
   readonly perm: Permission
 }
 
-/** A field of one of them, by its number from 1 on. `key` and `rangeEnd` are those of `perm`. */
-type Part = Exclude<keyof AuthRequest, 'call'> | 'key' | 'rangeEnd'
+/** A field of an auth request message. `key` and `rangeEnd` refer to those of `perm`. */
+type AuthField = Exclude<keyof AuthRequest, 'call'> | 'key' | 'rangeEnd'
 
-/** The field of an InternalRaftRequest that holds it, and what that record holds. */
+/** For each auth call, its field number in InternalRaftRequest and its own fields, numbered from 1. */
 const CALLS = {
   auth_enable: [1000, []],
   auth_disable: [1011, []],
@@ -45,12 +47,12 @@ const CALLS = {
   auth_role_get: [1202, ['name']],
   auth_role_grant_permission: [1203, ['name', 'perm']],
   auth_role_revoke_permission: [1204, ['name', 'key', 'rangeEnd']],
-} as const satisfies Readonly<Record<string, readonly [field: number, parts: readonly Part[]]>>
+} as const satisfies Readonly<Record<string, readonly [field: number, parts: readonly AuthField[]]>>
 
 export type AuthCall = keyof typeof CALLS
 export const AUTH_CALLS = Object.entries(CALLS) as readonly (readonly [
   AuthCall,
-  readonly [field: number, parts: readonly Part[]],
+  readonly [field: number, parts: readonly AuthField[]],
 ])[]
 
 export function authRequest(call: AuthCall, fields: Partial<Omit<AuthRequest, 'call'>> = {}): AuthRequest {
@@ -61,28 +63,28 @@ export function authRequest(call: AuthCall, fields: Partial<Omit<AuthRequest, 'c
     hashedPassword: '',
     noPassword: false,
     simpleToken: '',
-    perm: NO_PERMISSION,
+    perm: EMPTY_PERMISSION,
     ...fields,
     call,
   }
 }
 
-/** As a field of the InternalRaftRequest that it is a part of. */
+/** Writes an auth request as a field of the enclosing InternalRaftRequest. */
 export function writeAuthRequest(out: FieldWriter, request: AuthRequest): void {
   const [field, parts] = CALLS[request.call]
   out.record(field, writeParts(parts), request)
 }
 
-/** null: the field is none of these. */
+/** Reads the current field of an InternalRaftRequest as an auth request, or returns null if it is not one. */
 export function readAuthRequest(fields: WireReader): AuthRequest | null {
   const found = AUTH_CALLS.find(([, [field]]) => field === fields.field)
   return found === undefined ? null : fields.record((inner) => readParts(inner, found[0], found[1][1]))
 }
 
-function writeParts(parts: readonly Part[]): (out: FieldWriter, request: AuthRequest) => void {
+function writeParts(parts: readonly AuthField[]): (out: FieldWriter, request: AuthRequest) => void {
   return (out, request) => {
     for (const [i, part] of parts.entries()) {
-      if (part === 'noPassword') out.record(i + 1, writeOptions, request.noPassword)
+      if (part === 'noPassword') out.record(i + 1, writeUserAddOptions, request.noPassword)
       else if (part === 'perm') out.record(i + 1, writePermission, request.perm)
       else if (part === 'key' || part === 'rangeEnd') out.bytesIfSet(i + 1, request.perm[part])
       else out.stringIfSet(i + 1, request[part])
@@ -90,12 +92,12 @@ function writeParts(parts: readonly Part[]): (out: FieldWriter, request: AuthReq
   }
 }
 
-function readParts(fields: WireReader, call: AuthCall, parts: readonly Part[]): AuthRequest {
+function readParts(fields: WireReader, call: AuthCall, parts: readonly AuthField[]): AuthRequest {
   let request = authRequest(call)
   while (fields.next()) {
     const part = parts[fields.field - 1]
     if (part === undefined) fields.skip()
-    else if (part === 'noPassword') request = { ...request, noPassword: fields.record(readOptions) }
+    else if (part === 'noPassword') request = { ...request, noPassword: fields.record(readUserAddOptions) }
     else if (part === 'perm') request = { ...request, perm: fields.record(readPermission) }
     else if (part === 'key' || part === 'rangeEnd')
       request = { ...request, perm: { ...request.perm, [part]: fields.bytes() } }

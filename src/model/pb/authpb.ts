@@ -1,50 +1,50 @@
-import { NO_BYTES, textOf, utf8 } from '../../base/bytes.ts'
+import { EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import type { WireReader, FieldWriter } from './wire.ts'
 
-/** Who there is and what he may do, as the backend keeps it (authpb). */
+/** Users, roles and permissions as stored in etcd's backend (authpb). */
 
-/** In wire order. */
+/** Permission types in protobuf enum order. */
 export const PERMISSION_TYPES = ['READ', 'WRITE', 'READWRITE'] as const
 export type PermissionType = (typeof PERMISSION_TYPES)[number]
 
 export interface Permission {
   readonly permType: PermissionType
   readonly key: Uint8Array
-  /** Empty: the one key. `\0`: every key from `key` on. */
+  /** The end of the key range: empty for a single key, or `\0` for every key from `key` on. */
   readonly rangeEnd: Uint8Array
 }
 
-export interface User {
+export interface AuthUser {
   readonly name: string
-  /** The hash; '' when he has none. */
+  /** The password hash, or '' if the user has no password. */
   readonly password: string
-  /** By name, bytewise. */
+  /** Role names, sorted bytewise. */
   readonly roles: readonly string[]
-  /** He is known by his certificate alone. */
+  /** Whether the user can authenticate only with a certificate. */
   readonly noPassword: boolean
 }
 
 export interface AuthRole {
   readonly name: string
-  /** By key, bytewise. */
+  /** Permissions, sorted bytewise by key. */
   readonly permissions: readonly Permission[]
 }
 
-export const NO_PERMISSION: Permission = { permType: 'READ', key: NO_BYTES, rangeEnd: NO_BYTES }
+export const EMPTY_PERMISSION: Permission = { permType: 'READ', key: EMPTY_BYTES, rangeEnd: EMPTY_BYTES }
 
-export function writeUser(out: FieldWriter, { name, password, roles, noPassword }: User): void {
-  out.stringIfSet(1, name).bytesIfSet(2, utf8(password))
+export function writeUser(out: FieldWriter, { name, password, roles, noPassword }: AuthUser): void {
+  out.stringIfSet(1, name).bytesIfSet(2, encodeUtf8(password))
   for (const role of roles) out.string(3, role)
-  out.record(4, writeOptions, noPassword)
+  out.record(4, writeUserAddOptions, noPassword)
 }
 
-export function readUser(fields: WireReader): User {
-  let user: User = { name: '', password: '', roles: [], noPassword: false }
+export function readUser(fields: WireReader): AuthUser {
+  let user: AuthUser = { name: '', password: '', roles: [], noPassword: false }
   while (fields.next()) {
     if (fields.field === 1) user = { ...user, name: fields.string() }
-    else if (fields.field === 2) user = { ...user, password: textOf(fields.bytes()) }
+    else if (fields.field === 2) user = { ...user, password: decodeUtf8(fields.bytes()) }
     else if (fields.field === 3) user = { ...user, roles: [...user.roles, fields.string()] }
-    else if (fields.field === 4) user = { ...user, noPassword: fields.record(readOptions) }
+    else if (fields.field === 4) user = { ...user, noPassword: fields.record(readUserAddOptions) }
     else fields.skip()
   }
   return user
@@ -70,7 +70,7 @@ export function writePermission(out: FieldWriter, { permType, key, rangeEnd }: P
 }
 
 export function readPermission(fields: WireReader): Permission {
-  let { permType, key, rangeEnd } = NO_PERMISSION
+  let { permType, key, rangeEnd } = EMPTY_PERMISSION
   while (fields.next()) {
     if (fields.field === 1) permType = fields.oneOf(PERMISSION_TYPES)
     else if (fields.field === 2) key = fields.bytes()
@@ -80,12 +80,12 @@ export function readPermission(fields: WireReader): Permission {
   return { permType, key, rangeEnd }
 }
 
-/** authpb.UserAddOptions, of which there is one. */
-export function writeOptions(out: FieldWriter, noPassword: boolean): void {
+/** Writes authpb.UserAddOptions, whose only field is `no_password`. */
+export function writeUserAddOptions(out: FieldWriter, noPassword: boolean): void {
   out.boolIfSet(1, noPassword)
 }
 
-export function readOptions(fields: WireReader): boolean {
+export function readUserAddOptions(fields: WireReader): boolean {
   let noPassword = false
   while (fields.next()) {
     if (fields.field === 1) noPassword = fields.bool()

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { NO_BYTES, utf8 } from '../../base/bytes.ts'
+import { EMPTY_BYTES, encodeUtf8 } from '../../base/bytes.ts'
 import { id64, parseId64 } from '../../base/id64.ts'
 import {
   decodeInternalRaftRequest,
-  decodePayload,
-  decodeRequest,
+  decodeEntryPayload,
+  decodeV2Request,
   encodeInternalRaftRequest,
-  encodeRequest,
+  encodeV2Request,
 } from './etcdserverpb-codec.ts'
 import { AUTH_CALLS, type AuthCall, authRequest } from './auth-request.ts'
 import { PERMISSION_TYPES } from './authpb.ts'
@@ -28,26 +28,26 @@ const id = fc.bigInt({ min: 1n, max: 2n ** 64n - 1n }).map((value) => id64(value
 const text = fc.uint8Array({ maxLength: 40 })
 const revision = fc.integer({ min: -2, max: 2 ** 50 })
 
-test('a put has the bytes that a real etcd 3.4 proposed', () => {
+test('a put encodes to the same bytes as in a real etcd 3.4', () => {
   const request = internalRaftRequest(parseId64('8f5aa2053b604605')!, {
-    put: putRequest(utf8('foo'), utf8('bar')),
+    put: putRequest(encodeUtf8('foo'), encodeUtf8('bar')),
   })
   const real = '22 0a 0a 03 666f6f 12 03 626172 a2 06 0b 08 85 8c 81 db d3 c0 a8 ad 8f 01'
   expect(hex(encodeInternalRaftRequest(request))).toBe(spaceless(real))
 })
 
-test('a v2 request ends as a real one does: every field is written', () => {
+test('a v2 request encodes all of its fields, as real etcd does', () => {
   const request = putV2(id64(1), '/0/version', '3.4.0')
   const tail = '28 00 32 00 38 00 48 00 50 00 58 00 60 00 68 00 70 00 78 00 80 01 00'
-  expect(hex(encodeRequest(request)).endsWith(spaceless(tail))).toBe(true)
-  expect(decodeRequest(encodeRequest(request))).toEqual({ ok: true, value: request })
+  expect(hex(encodeV2Request(request)).endsWith(spaceless(tail))).toBe(true)
+  expect(decodeV2Request(encodeV2Request(request))).toEqual({ ok: true, value: request })
 })
 
-test('a comparison with 0 says so', () => {
+test('a comparison with 0 encodes the zero explicitly', () => {
   const compare: Compare = {
     result: 'EQUAL',
-    key: utf8('k'),
-    rangeEnd: NO_BYTES,
+    key: encodeUtf8('k'),
+    rangeEnd: EMPTY_BYTES,
     target: { kind: 'MOD', value: 0 },
   }
   const bytes = encodeInternalRaftRequest(
@@ -57,26 +57,26 @@ test('a comparison with 0 says so', () => {
 })
 
 test.each(['GET', 'PUT', 'POST', 'DELETE', 'QGET', 'SYNC'])(
-  'a v2 %s is not taken for a v3 request',
+  'a v2 %s is not mistaken for a v3 request',
   (method) => {
     const request = { ...putV2(id64(7), '/0/version', '3.4.0'), method }
-    expect(decodePayload(encodeRequest(request))).toEqual({ ok: true, value: { kind: 'v2', request } })
+    expect(decodeEntryPayload(encodeV2Request(request))).toEqual({ ok: true, value: { kind: 'v2', request } })
   },
 )
 
-test('no data is a leader’s empty entry', () => {
-  expect(decodePayload(null)).toEqual({ ok: true, value: { kind: 'empty' } })
-  expect(decodePayload(NO_BYTES)).toEqual({ ok: true, value: { kind: 'empty' } })
-  expect(decodePayload(utf8('\u0007')).ok).toBe(false)
+test('null or empty data decodes as a leader’s no-op entry', () => {
+  expect(decodeEntryPayload(null)).toEqual({ ok: true, value: { kind: 'empty' } })
+  expect(decodeEntryPayload(EMPTY_BYTES)).toEqual({ ok: true, value: { kind: 'empty' } })
+  expect(decodeEntryPayload(encodeUtf8('\u0007')).ok).toBe(false)
 })
 
-test('what is written is read back, whatever the request', () => {
+test('every request round-trips through encode and decode', () => {
   fc.assert(
     fc.property(fc.oneof(...simple, ops(2).map(txnOf)), id, (request, requestId) => {
       const written = internalRaftRequest(requestId, request)
       const bytes = encodeInternalRaftRequest(written)
       expect(decodeInternalRaftRequest(bytes)).toEqual({ ok: true, value: written })
-      expect(decodePayload(bytes)).toEqual({ ok: true, value: { kind: 'v3', request: written } })
+      expect(decodeEntryPayload(bytes)).toEqual({ ok: true, value: { kind: 'v3', request: written } })
     }),
   )
 })
@@ -129,7 +129,7 @@ const simple: fc.Arbitrary<Request>[] = [
   fc.constantFrom(...AUTH_CALLS).chain(([call, [, parts]]) => authRequests(call, parts)),
 ]
 
-/** With what its call has a use for. */
+/** Generates auth requests with only the fields that `call` uses. */
 function authRequests(call: AuthCall, parts: readonly string[]): fc.Arbitrary<Request> {
   const word = fc.string({ maxLength: 9, unit: 'grapheme' })
   const perm = fc.record({ permType: fc.constantFrom(...PERMISSION_TYPES), key: text, rangeEnd: text })

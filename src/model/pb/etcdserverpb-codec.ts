@@ -13,7 +13,7 @@ import {
   type LeaseCheckpoint,
   type LeaseGrantRequest,
   type LeaseRevokeRequest,
-  type Request,
+  type V2Request,
   type RequestHeader,
   putV2,
 } from './etcdserverpb.ts'
@@ -27,29 +27,34 @@ import {
   writeRange,
   writeTxn,
 } from './etcdserverpb-kv.ts'
-import { decode, encode, type WireReader, type FieldWriter } from './wire.ts'
+import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
 
-/** etcdserverpb's records as etcd 3.4 writes them: proto3 for v3 requests, proto2 with all fields for v2's. */
+/**
+ * Codecs for etcdserverpb messages, matching etcd 3.4's bytes: proto3 for v3 requests, and proto2 with all fields for
+ * v2.
+ */
 
 export const encodeInternalRaftRequest = (request: InternalRaftRequest): Uint8Array =>
-  encode(writeInternal, request)
+  encodeProto(writeInternal, request)
 export const decodeInternalRaftRequest = (bytes: Uint8Array): Result<InternalRaftRequest> =>
-  decode(readInternal, bytes)
-export const encodeRequest = (request: Request): Uint8Array => encode(writeRequest, request)
-export const decodeRequest = (bytes: Uint8Array): Result<Request> => decode(readRequest, bytes)
+  decodeProto(readInternal, bytes)
+export const encodeV2Request = (request: V2Request): Uint8Array => encodeProto(writeV2Request, request)
+export const decodeV2Request = (bytes: Uint8Array): Result<V2Request> => decodeProto(readV2Request, bytes)
 
-/** What a normal entry carries. */
+/** The decoded payload of a normal log entry. */
 export type EntryPayload =
   | { readonly kind: 'empty' }
   | { readonly kind: 'v3'; readonly request: InternalRaftRequest }
-  | { readonly kind: 'v2'; readonly request: Request }
+  | { readonly kind: 'v2'; readonly request: V2Request }
 
-/** As etcd's apply does it: empty is a leader's no-op; what is no v3 request must be a v2 one. */
-export function decodePayload(data: Uint8Array | null): Result<EntryPayload> {
+/**
+ * Decodes a normal entry's data as etcd does on apply: empty data is a leader's no-op; otherwise it tries v3, then v2.
+ */
+export function decodeEntryPayload(data: Uint8Array | null): Result<EntryPayload> {
   if (data === null || data.length === 0) return ok({ kind: 'empty' })
   const v3 = decodeInternalRaftRequest(data)
   if (v3.ok) return ok({ kind: 'v3', request: v3.value })
-  const v2 = decodeRequest(data)
+  const v2 = decodeV2Request(data)
   return v2.ok ? ok({ kind: 'v2', request: v2.value }) : v2
 }
 
@@ -57,7 +62,7 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] }
 
 function writeInternal(out: FieldWriter, request: InternalRaftRequest): void {
   const { header, auth, other } = request
-  out.idIfSet(1, request.id).record(2, writeRequest, request.v2).record(3, writeRange, request.range)
+  out.idIfSet(1, request.id).record(2, writeV2Request, request.v2).record(3, writeRange, request.range)
   out.record(4, writePut, request.put).record(5, writeDeleteRange, request.deleteRange)
   out.record(6, writeTxn, request.txn).record(7, writeCompaction, request.compaction)
   out.record(8, writeLeaseGrant, request.leaseGrant).record(9, writeLeaseRevoke, request.leaseRevoke)
@@ -78,7 +83,7 @@ function readInternal(fields: WireReader): InternalRaftRequest {
   }
   while (fields.next()) {
     if (fields.field === 1) out.id = fields.id()
-    else if (fields.field === 2) out.v2 = fields.record(readRequest)
+    else if (fields.field === 2) out.v2 = fields.record(readV2Request)
     else if (fields.field === 3) out.range = fields.record(readRange)
     else if (fields.field === 4) out.put = fields.record(readPut)
     else if (fields.field === 5) out.deleteRange = fields.record(readDeleteRange)
@@ -274,7 +279,7 @@ function readDowngrade(fields: WireReader): DowngradeInfoSetRequest {
   return { enabled, ver }
 }
 
-function writeRequest(out: FieldWriter, request: Request): void {
+function writeV2Request(out: FieldWriter, request: V2Request): void {
   out.id(1, request.id).string(2, request.method).string(3, request.path).string(4, request.val)
   out.bool(5, request.dir).string(6, request.prevValue).number(7, request.prevIndex)
   if (request.prevExist !== null) out.bool(8, request.prevExist)
@@ -284,8 +289,8 @@ function writeRequest(out: FieldWriter, request: Request): void {
   if (request.refresh !== null) out.bool(17, request.refresh)
 }
 
-function readRequest(fields: WireReader): Request {
-  const out: Writable<Request> = { ...putV2(ID_NONE, '', ''), method: '' }
+function readV2Request(fields: WireReader): V2Request {
+  const out: Writable<V2Request> = { ...putV2(ID_NONE, '', ''), method: '' }
   while (fields.next()) {
     if (fields.field === 1) out.id = fields.id()
     else if (fields.field === 2) out.method = fields.string()
@@ -295,12 +300,12 @@ function readRequest(fields: WireReader): Request {
     else if (fields.field === 6) out.prevValue = fields.string()
     else if (fields.field === 7) out.prevIndex = fields.number()
     else if (fields.field === 8) out.prevExist = fields.bool()
-    else readRequestRest(fields, out)
+    else readV2RequestRest(fields, out)
   }
   return out
 }
 
-function readRequestRest(fields: WireReader, out: Writable<Request>): void {
+function readV2RequestRest(fields: WireReader, out: Writable<V2Request>): void {
   if (fields.field === 9) out.expiration = fields.number()
   else if (fields.field === 10) out.wait = fields.bool()
   else if (fields.field === 11) out.since = fields.number()

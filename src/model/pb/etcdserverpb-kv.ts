@@ -1,4 +1,4 @@
-import { NO_BYTES } from '../../base/bytes.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import {
   COMPARE_RESULTS,
@@ -16,7 +16,7 @@ import {
 } from './etcdserverpb.ts'
 import type { WireReader, FieldWriter } from './wire.ts'
 
-/** The KV requests inside an InternalRaftRequest (proto3). */
+/** Codecs for the KV requests inside an InternalRaftRequest (proto3). */
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
@@ -26,7 +26,7 @@ export function writePut(out: FieldWriter, request: PutRequest): void {
 }
 
 export function readPut(fields: WireReader): PutRequest {
-  const out: Mutable<PutRequest> = putRequest(NO_BYTES, NO_BYTES)
+  const out: Mutable<PutRequest> = putRequest(EMPTY_BYTES, EMPTY_BYTES)
   while (fields.next()) {
     if (fields.field === 1) out.key = fields.bytes()
     else if (fields.field === 2) out.value = fields.bytes()
@@ -44,7 +44,7 @@ export function writeDeleteRange(out: FieldWriter, request: DeleteRangeRequest):
 }
 
 export function readDeleteRange(fields: WireReader): DeleteRangeRequest {
-  const out: Mutable<DeleteRangeRequest> = deleteRangeRequest(NO_BYTES)
+  const out: Mutable<DeleteRangeRequest> = deleteRangeRequest(EMPTY_BYTES)
   while (fields.next()) {
     if (fields.field === 1) out.key = fields.bytes()
     else if (fields.field === 2) out.rangeEnd = fields.bytes()
@@ -65,7 +65,7 @@ export function writeRange(out: FieldWriter, request: RangeRequest): void {
 }
 
 export function readRange(fields: WireReader): RangeRequest {
-  const out: Mutable<RangeRequest> = rangeRequest(NO_BYTES)
+  const out: Mutable<RangeRequest> = rangeRequest(EMPTY_BYTES)
   while (fields.next()) {
     if (fields.field === 1) out.key = fields.bytes()
     else if (fields.field === 2) out.rangeEnd = fields.bytes()
@@ -120,7 +120,7 @@ function writeOp(out: FieldWriter, op: RequestOp): void {
 }
 
 function readOp(fields: WireReader): RequestOp {
-  let op: RequestOp = { kind: 'range', request: rangeRequest(NO_BYTES) }
+  let op: RequestOp = { kind: 'range', request: rangeRequest(EMPTY_BYTES) }
   while (fields.next()) {
     if (fields.field === 1) op = { kind: 'range', request: fields.record(readRange) }
     else if (fields.field === 2) op = { kind: 'put', request: fields.record(readPut) }
@@ -131,7 +131,9 @@ function readOp(fields: WireReader): RequestOp {
   return op
 }
 
-/** In wire order; the value of target k is in field 4 + k, and is written also when it is 0. */
+/**
+ * Compare targets in protobuf enum order. The value of target k goes in field 4 + k, and is written even if it is 0.
+ */
 const TARGETS = ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'] as const
 
 function writeCompare(out: FieldWriter, compare: Compare): void {
@@ -151,11 +153,13 @@ function writeCompare(out: FieldWriter, compare: Compare): void {
   out.bytesIfSet(64, compare.rangeEnd)
 }
 
-/** The value's field decides the target; the `target` field only repeats it. */
+/**
+ * Reads a Compare. The target is taken from whichever value field is present; the `target` field is only a fallback.
+ */
 function readCompare(fields: WireReader): Compare {
   let result: Compare['result'] = 'EQUAL'
-  let key: Uint8Array = NO_BYTES
-  let rangeEnd: Uint8Array = NO_BYTES
+  let key: Uint8Array = EMPTY_BYTES
+  let rangeEnd: Uint8Array = EMPTY_BYTES
   let kind: Compare['target']['kind'] = 'VERSION'
   let target: Compare['target'] | null = null
   while (fields.next()) {
@@ -174,6 +178,6 @@ function readCompare(fields: WireReader): Compare {
 }
 
 function zeroOf(kind: Compare['target']['kind']): Compare['target'] {
-  if (kind === 'VALUE') return { kind, value: NO_BYTES }
+  if (kind === 'VALUE') return { kind, value: EMPTY_BYTES }
   return kind === 'LEASE' ? { kind, value: ID_NONE } : { kind, value: 0 }
 }

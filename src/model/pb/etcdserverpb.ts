@@ -1,22 +1,22 @@
-import { NO_BYTES } from '../../base/bytes.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { AuthRequest } from './auth-request.ts'
 
 /**
- * What etcd proposes to raft, as plain data (field names are etcd's). The wire form is in `etcdserverpb-codec.ts`.
- * Revisions and versions are safe integers; leases are Id64, ID_NONE for none.
+ * The requests that etcd proposes to Raft, as plain data with etcd's field names. See `etcdserverpb-codec.ts` for the
+ * encoding. Revisions and versions are safe integers; lease IDs are `Id64`, with `ID_NONE` for no lease.
  */
 
-/** Who asks, and which revision of the users let him in. */
-export interface Asker {
+/** The authenticated user behind a request, and the auth store revision at which they authenticated. */
+export interface AuthInfo {
   readonly username: string
-  /** 0: nobody has said who he is. */
+  /** The auth store revision, or 0 for an unauthenticated request. */
   readonly authRevision: number
 }
 
-export const NOBODY: Asker = { username: '', authRevision: 0 }
+export const ANONYMOUS_AUTH_INFO: AuthInfo = { username: '', authRevision: 0 }
 
-export interface RequestHeader extends Asker {
+export interface RequestHeader extends AuthInfo {
   readonly id: Id64
 }
 
@@ -31,21 +31,21 @@ export interface PutRequest {
 
 export interface DeleteRangeRequest {
   readonly key: Uint8Array
-  /** Empty: the one key. `\0`: every key from `key` on. */
+  /** The end of the key range: empty for a single key, or `\0` for every key from `key` on. */
   readonly rangeEnd: Uint8Array
   readonly prevKv: boolean
 }
 
-/** In wire order. */
+/** Sort orders in protobuf enum order. */
 export const SORT_ORDERS = ['NONE', 'ASCEND', 'DESCEND'] as const
 export const SORT_TARGETS = ['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'] as const
 
 export interface RangeRequest {
   readonly key: Uint8Array
   readonly rangeEnd: Uint8Array
-  /** 0: no limit. */
+  /** The maximum number of keys to return, or 0 for no limit. */
   readonly limit: number
-  /** 0 or less: the present one. */
+  /** The revision to read at; 0 or less means the current one. */
   readonly revision: number
   readonly sortOrder: (typeof SORT_ORDERS)[number]
   readonly sortTarget: (typeof SORT_TARGETS)[number]
@@ -60,7 +60,7 @@ export interface RangeRequest {
 
 export const COMPARE_RESULTS = ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'] as const
 
-/** One `if` of a transaction. */
+/** One condition in a transaction's `if` clause. */
 export interface Compare {
   readonly result: (typeof COMPARE_RESULTS)[number]
   readonly key: Uint8Array
@@ -89,7 +89,7 @@ export interface CompactionRequest {
 }
 
 export interface LeaseGrantRequest {
-  /** Seconds. */
+  /** The lease's time to live in seconds. */
   readonly ttl: number
   readonly id: Id64
 }
@@ -113,31 +113,31 @@ export interface AlarmRequest {
   readonly alarm: AlarmType
 }
 
-/** From 3.6 on: what the cluster has agreed on, `3.6.0`. */
+/** Sets the agreed cluster version, such as `3.6.0`. Used from 3.6 on. */
 export interface ClusterVersionSetRequest {
   readonly ver: string
 }
 
-/** From 3.6 on: what a member tells of itself when it has started. */
+/** Publishes a member's name and client URLs after it starts. Used from 3.6 on. */
 export interface ClusterMemberAttrSetRequest {
   readonly memberId: Id64
   readonly name: string
   readonly clientURLs: readonly string[]
 }
 
-/** A downgrade begins, to `ver`, or is over. */
+/** Starts a downgrade to version `ver`, or ends one. */
 export interface DowngradeInfoSetRequest {
   readonly enabled: boolean
   readonly ver: string
 }
 
-/** The data of a normal entry that etcd's v3 API proposed; at most one request is there. */
+/** The payload of a normal log entry proposed by etcd's v3 API. At most one request field is set. */
 export interface InternalRaftRequest {
-  /** `id` ID_NONE with the rest empty: absent on the wire. */
+  /** The request header. It is omitted from the encoding if `id` is `ID_NONE` and the other fields are empty. */
   readonly header: RequestHeader
-  /** Older servers numbered requests here; ID_NONE is absent. */
+  /** The request ID as older servers stored it, or `ID_NONE` if absent. */
   readonly id: Id64
-  readonly v2?: Request
+  readonly v2?: V2Request
   readonly range?: RangeRequest
   readonly put?: PutRequest
   readonly deleteRange?: DeleteRangeRequest
@@ -151,12 +151,15 @@ export interface InternalRaftRequest {
   readonly clusterMemberAttrSet?: ClusterMemberAttrSetRequest
   readonly downgradeInfoSet?: DowngradeInfoSetRequest
   readonly auth?: AuthRequest
-  /** A request that has no record here, kept as its field's number and bytes. */
+  /** A request type that is not modeled here, kept as its field number and raw bytes. */
   readonly other?: { readonly field: number; readonly bytes: Uint8Array }
 }
 
-/** A request of the v2 store. etcd 3.4 still proposes two kinds: a member's attributes, and the cluster's version. */
-export interface Request {
+/**
+ * A request to the v2 store (etcdserverpb.Request). etcd 3.4 still proposes these for member attributes and the cluster
+ * version.
+ */
+export interface V2Request {
   readonly id: Id64
   readonly method: string
   readonly path: string
@@ -179,7 +182,7 @@ export interface Request {
 export function internalRaftRequest(
   id: Id64,
   request: Partial<Omit<InternalRaftRequest, 'header'>>,
-  { username, authRevision }: Asker = NOBODY,
+  { username, authRevision }: AuthInfo = ANONYMOUS_AUTH_INFO,
 ): InternalRaftRequest {
   return { id: ID_NONE, ...request, header: { id, username, authRevision } }
 }
@@ -194,7 +197,7 @@ export function putRequest(
 
 export function deleteRangeRequest(
   key: Uint8Array,
-  rangeEnd: Uint8Array = NO_BYTES,
+  rangeEnd: Uint8Array = EMPTY_BYTES,
   prevKv = false,
 ): DeleteRangeRequest {
   return { key, rangeEnd, prevKv }
@@ -202,7 +205,7 @@ export function deleteRangeRequest(
 
 export function rangeRequest(key: Uint8Array, fields: Partial<Omit<RangeRequest, 'key'>> = {}): RangeRequest {
   return {
-    rangeEnd: NO_BYTES,
+    rangeEnd: EMPTY_BYTES,
     limit: 0,
     revision: 0,
     sortOrder: 'NONE',
@@ -219,8 +222,8 @@ export function rangeRequest(key: Uint8Array, fields: Partial<Omit<RangeRequest,
   }
 }
 
-/** A v2 PUT with every other field at its zero. */
-export function putV2(id: Id64, path: string, val: string): Request {
+/** Creates a v2 PUT request with all other fields at their zero values. */
+export function putV2(id: Id64, path: string, val: string): V2Request {
   return {
     id,
     method: 'PUT',

@@ -4,32 +4,32 @@ import { ALARM_ACTIONS, ALARM_TYPES } from './etcdserverpb.ts'
 import { WAL_RECORD_TYPES } from './walpb.ts'
 
 /**
- * Names and kinds of the fields of etcd's records, for showing their bytes (`byte-fields.ts`). The codecs read and write; this only
- * names. Names are those of the .proto files.
+ * How to display a protobuf field in the byte view (`byte-fields.ts`). The schemas in this file only label bytes, with
+ * the names from the .proto files; the codecs do the encoding.
  */
-export type FieldKind =
+export type ProtoFieldKind =
   | 'number'
-  /** 64 bits, printed as etcd prints ids. */
+  /** A 64-bit value, shown in hex like etcd's IDs. */
   | 'hex'
   | 'crc'
   | 'bool'
-  /** Bytes that are mostly text: keys, values, paths, JSON. */
+  /** Bytes that are usually text, such as keys, values, paths and JSON. */
   | 'text'
-  /** Names of an enum's values, by number. */
+  /** An enum, given as its value names indexed by number. */
   | readonly string[]
-  | MessageFields
+  | MessageSchema
 
-export interface MessageFields {
-  readonly [field: number]: readonly [name: string, kind: FieldKind]
+export interface MessageSchema {
+  readonly [field: number]: readonly [name: string, kind: ProtoFieldKind]
 }
 
-export const HARD_STATE: MessageFields = {
+export const HARD_STATE_SCHEMA: MessageSchema = {
   1: ['term', 'number'],
   2: ['vote', 'hex'],
   3: ['commit', 'number'],
 }
 
-export const CONF_STATE: MessageFields = {
+export const CONF_STATE_SCHEMA: MessageSchema = {
   1: ['voters', 'hex'],
   2: ['learners', 'hex'],
   3: ['voters_outgoing', 'hex'],
@@ -37,15 +37,15 @@ export const CONF_STATE: MessageFields = {
   5: ['auto_leave', 'bool'],
 }
 
-export const WAL_SNAPSHOT: MessageFields = {
+export const WAL_SNAPSHOT_SCHEMA: MessageSchema = {
   1: ['index', 'number'],
   2: ['term', 'number'],
-  3: ['conf_state', CONF_STATE],
+  3: ['conf_state', CONF_STATE_SCHEMA],
 }
 
-export const METADATA: MessageFields = { 1: ['NodeID', 'hex'], 2: ['ClusterID', 'hex'] }
+export const WAL_METADATA_SCHEMA: MessageSchema = { 1: ['NodeID', 'hex'], 2: ['ClusterID', 'hex'] }
 
-export const CONF_CHANGE: MessageFields = {
+export const CONF_CHANGE_SCHEMA: MessageSchema = {
   1: ['ID', 'hex'],
   2: [
     'Type',
@@ -55,7 +55,7 @@ export const CONF_CHANGE: MessageFields = {
   4: ['Context', 'text'],
 }
 
-const RANGE_REQUEST: MessageFields = {
+const RANGE_REQUEST: MessageSchema = {
   1: ['key', 'text'],
   2: ['range_end', 'text'],
   3: ['limit', 'number'],
@@ -67,7 +67,7 @@ const RANGE_REQUEST: MessageFields = {
   9: ['count_only', 'bool'],
 }
 
-const PUT_REQUEST: MessageFields = {
+const PUT_REQUEST: MessageSchema = {
   1: ['key', 'text'],
   2: ['value', 'text'],
   3: ['lease', 'hex'],
@@ -76,13 +76,13 @@ const PUT_REQUEST: MessageFields = {
   6: ['ignore_lease', 'bool'],
 }
 
-const DELETE_RANGE_REQUEST: MessageFields = {
+const DELETE_RANGE_REQUEST: MessageSchema = {
   1: ['key', 'text'],
   2: ['range_end', 'text'],
   3: ['prev_kv', 'bool'],
 }
 
-const COMPARE: MessageFields = {
+const COMPARE: MessageSchema = {
   1: ['result', ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL']],
   2: ['target', ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE']],
   3: ['key', 'text'],
@@ -94,8 +94,8 @@ const COMPARE: MessageFields = {
   64: ['range_end', 'text'],
 }
 
-const TXN_REQUEST: { [field: number]: readonly [string, FieldKind] } = { 1: ['compare', COMPARE] }
-const REQUEST_OP: MessageFields = {
+const TXN_REQUEST: { [field: number]: readonly [string, ProtoFieldKind] } = { 1: ['compare', COMPARE] }
+const REQUEST_OP: MessageSchema = {
   1: ['request_range', RANGE_REQUEST],
   2: ['request_put', PUT_REQUEST],
   3: ['request_delete_range', DELETE_RANGE_REQUEST],
@@ -104,8 +104,8 @@ const REQUEST_OP: MessageFields = {
 TXN_REQUEST[2] = ['success', REQUEST_OP]
 TXN_REQUEST[3] = ['failure', REQUEST_OP]
 
-/** etcdserverpb.Request, of the v2 API: members' attributes and the cluster's version still travel in it. */
-export const V2_REQUEST: MessageFields = {
+/** The schema of etcdserverpb.Request, the v2 message that still carries member attributes and the cluster version. */
+export const V2_REQUEST_SCHEMA: MessageSchema = {
   1: ['ID', 'hex'],
   2: ['Method', 'text'],
   3: ['Path', 'text'],
@@ -125,9 +125,9 @@ export const V2_REQUEST: MessageFields = {
   17: ['Refresh', 'bool'],
 }
 
-export const INTERNAL_RAFT_REQUEST: MessageFields = {
+export const INTERNAL_RAFT_REQUEST_SCHEMA: MessageSchema = {
   1: ['ID', 'hex'],
-  2: ['v2', V2_REQUEST],
+  2: ['v2', V2_REQUEST_SCHEMA],
   3: ['range', RANGE_REQUEST],
   4: ['put', PUT_REQUEST],
   5: ['delete_range', DELETE_RANGE_REQUEST],
@@ -141,9 +141,9 @@ export const INTERNAL_RAFT_REQUEST: MessageFields = {
   ...authCalls(),
 }
 
-/** Those about users and roles. */
-function authCalls(): MessageFields {
-  const permission: MessageFields = {
+/** Returns the schemas of the auth requests, keyed by their field number in InternalRaftRequest. */
+function authCalls(): MessageSchema {
+  const permission: MessageSchema = {
     1: ['permType', PERMISSION_TYPES],
     2: ['key', 'text'],
     3: ['range_end', 'text'],
@@ -159,17 +159,17 @@ function authCalls(): MessageFields {
     key: ['key', 'text'],
     rangeEnd: ['range_end', 'text'],
   } as const
-  const fields: Record<number, readonly [string, FieldKind]> = {}
-  for (const [call, [field, held]] of AUTH_CALLS) {
-    fields[field] = [call, Object.fromEntries(held.map((part, i) => [i + 1, parts[part]]))]
+  const fields: Record<number, readonly [string, ProtoFieldKind]> = {}
+  for (const [call, [field, callFields]] of AUTH_CALLS) {
+    fields[field] = [call, Object.fromEntries(callFields.map((part, i) => [i + 1, parts[part]]))]
   }
   return fields
 }
 
 const ENTRY_TYPES = ['EntryNormal', 'EntryConfChange', 'EntryConfChangeV2'] as const
 
-/** raftpb.Entry; `data` says what its Data holds, null for bytes that are not taken apart. */
-export function entryFields(data: MessageFields | null): MessageFields {
+/** Returns the schema of raftpb.Entry. `data` is the schema of its Data field, or null to leave it undecoded. */
+export function entrySchema(data: MessageSchema | null): MessageSchema {
   return {
     1: ['Type', ENTRY_TYPES],
     2: ['Term', 'number'],
@@ -178,19 +178,19 @@ export function entryFields(data: MessageFields | null): MessageFields {
   }
 }
 
-/** walpb.Record; `data` likewise. */
-export function recordFields(data: MessageFields | null): MessageFields {
+/** Returns the schema of walpb.Record. `data` is the schema of its data field, or null to leave it undecoded. */
+export function walRecordSchema(data: MessageSchema | null): MessageSchema {
   return { 1: ['type', ['', ...WAL_RECORD_TYPES]], 2: ['crc', 'crc'], 3: ['data', data ?? 'text'] }
 }
 
-export const SNAPSHOT_METADATA: MessageFields = {
-  1: ['conf_state', CONF_STATE],
+export const SNAPSHOT_METADATA_SCHEMA: MessageSchema = {
+  1: ['conf_state', CONF_STATE_SCHEMA],
   2: ['index', 'number'],
   3: ['term', 'number'],
 }
 
-/** snappb.Snapshot round raftpb.Snapshot: a `.snap` file. */
-export const SNAP_FILE: MessageFields = {
+/** The schema of a `.snap` file: a snappb.Snapshot wrapping a raftpb.Snapshot. */
+export const SNAP_FILE_SCHEMA: MessageSchema = {
   1: ['crc', 'crc'],
-  2: ['data', { 1: ['data', 'text'], 2: ['metadata', SNAPSHOT_METADATA] }],
+  2: ['data', { 1: ['data', 'text'], 2: ['metadata', SNAPSHOT_METADATA_SCHEMA] }],
 }

@@ -1,46 +1,46 @@
-import { NO_BYTES, textOf } from '../../base/bytes.ts'
-import { decode, type WireReader } from './wire.ts'
+import { EMPTY_BYTES, decodeUtf8 } from '../../base/bytes.ts'
+import { decodeProto, type WireReader } from './wire.ts'
 
-/** What a value of Kubernetes says of itself, without what is in it. */
+/** The identifying metadata of a value stored by Kubernetes, without its contents. */
 export type KubeValue =
   | {
       readonly kind: 'object'
-      /** `apps/v1` */
+      /** The API group and version, such as `apps/v1`. */
       readonly apiVersion: string
-      /** `Deployment` */
+      /** The object's kind, such as `Deployment`. */
       readonly type: string
-      /** Empty for what lies in none. */
+      /** The namespace, or '' for a cluster-scoped object. */
       readonly namespace: string
       readonly name: string
     }
-  /** By the API server, before it came here: `aescbc`, `kms`, and the name of the key. */
+  /** A value that the API server encrypted at rest, with the provider (such as `aescbc` or `kms`) and the key name. */
   | { readonly kind: 'encrypted'; readonly provider: string; readonly key: string }
 
 const PROTOBUF = 'k8s\0'
 const HEAD_BYTES = 200
 
-/** null for a value that is none of Kubernetes. */
-export function kubeValue(value: Uint8Array): KubeValue | null {
-  const head = textOf(value.subarray(0, HEAD_BYTES))
+/** Identifies a value stored by Kubernetes, or returns null if it is not one. */
+export function parseKubeValue(value: Uint8Array): KubeValue | null {
+  const head = decodeUtf8(value.subarray(0, HEAD_BYTES))
   const [, provider = '', key = ''] = /^k8s:enc:(\w+):v\d+:([^:]*):/.exec(head) ?? []
   if (provider !== '') return { kind: 'encrypted', provider, key }
-  if (head.startsWith(PROTOBUF)) return ofProtobuf(value.subarray(PROTOBUF.length))
-  return /^\s*\{/.test(head) && value.length <= JSON_BYTES_MOST ? ofJson(textOf(value)) : null
+  if (head.startsWith(PROTOBUF)) return parseProtobufObject(value.subarray(PROTOBUF.length))
+  return /^\s*\{/.test(head) && value.length <= MAX_JSON_BYTES ? parseJsonObject(decodeUtf8(value)) : null
 }
 
-const JSON_BYTES_MOST = 1024 * 1024
+const MAX_JSON_BYTES = 1024 * 1024
 
-/** `runtime.Unknown`: what type it is, and the object's own bytes. */
-function ofProtobuf(bytes: Uint8Array): KubeValue | null {
-  const unknown = decode((fields) => {
+/** Parses a `runtime.Unknown` envelope, which holds the object's type and raw bytes. */
+function parseProtobufObject(bytes: Uint8Array): KubeValue | null {
+  const unknown = decodeProto((fields) => {
     const found: { apiVersion: string; type: string; raw: Uint8Array } = {
       apiVersion: '',
       type: '',
-      raw: NO_BYTES,
+      raw: EMPTY_BYTES,
     }
     while (fields.next()) {
       if (fields.field === 1)
-        [found.apiVersion = '', found.type = ''] = fields.record((meta) => texts(meta, 1, 2))
+        [found.apiVersion = '', found.type = ''] = fields.record((meta) => readStrings(meta, 1, 2))
       else if (fields.field === 2) found.raw = fields.bytes()
       else fields.skip()
     }
@@ -48,11 +48,11 @@ function ofProtobuf(bytes: Uint8Array): KubeValue | null {
   }, bytes)
   if (!unknown.ok) return null
   const { apiVersion, type, raw } = unknown.value
-  // Of nearly every object the first field is its metadata.
-  const meta = decode((fields) => {
+  // In nearly every object, field 1 is the metadata.
+  const meta = decodeProto((fields) => {
     let found: readonly string[] = []
     while (fields.next()) {
-      if (fields.field === 1) found = fields.record((own) => texts(own, 1, 3))
+      if (fields.field === 1) found = fields.record((own) => readStrings(own, 1, 3))
       else fields.skip()
     }
     return found
@@ -61,8 +61,8 @@ function ofProtobuf(bytes: Uint8Array): KubeValue | null {
   return { kind: 'object', apiVersion, type, namespace, name }
 }
 
-/** Fields that are texts, by their numbers. */
-function texts(fields: WireReader, ...numbers: readonly number[]): readonly string[] {
+/** Reads the string fields with the given numbers, defaulting to ''. */
+function readStrings(fields: WireReader, ...numbers: readonly number[]): readonly string[] {
   const found = numbers.map(() => '')
   while (fields.next()) {
     const at = numbers.indexOf(fields.field)
@@ -72,7 +72,7 @@ function texts(fields: WireReader, ...numbers: readonly number[]): readonly stri
   return found
 }
 
-function ofJson(text: string): KubeValue | null {
+function parseJsonObject(text: string): KubeValue | null {
   try {
     const { apiVersion, kind, metadata } = JSON.parse(text) as Readonly<Record<string, unknown>>
     if (typeof apiVersion !== 'string' || typeof kind !== 'string') return null

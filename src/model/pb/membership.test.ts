@@ -1,54 +1,54 @@
 import { expect, test } from 'vitest'
-import { readExpected } from '../../../tests/datadir.ts'
-import { textOf, utf8 } from '../../base/bytes.ts'
-import { hexOf, id64, parseId64 } from '../../base/id64.ts'
+import { readExpectedDataDir } from '../../../tests/datadir.ts'
+import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
+import { idToHex, id64, parseId64 } from '../../base/id64.ts'
 import { addedMemberId, clusterId, decodeMember, encodeMember, memberId } from './membership.ts'
 
 const member = { id: id64(9560622008986472282n), name: 's1', clientURLs: [], isLearner: false }
 
 test.each(['a-single', 'c-snapshots', 'c2-two-segments'])(
-  'the ids of the real cluster %s follow from its peer URLs and the default token',
+  'derives the IDs of the real cluster %s from its peer URLs and the default token',
   (name) => {
-    const [member] = Object.values(readExpected(name).dirs)
+    const [member] = Object.values(readExpectedDataDir(name).dirs)
     const { peerURLs } = member!.entries.conf_changes[0]!.context!
     const id = memberId(peerURLs, 'etcd-cluster')
-    expect(hexOf(id)).toBe(member!.member_id)
-    expect(hexOf(clusterId([id]))).toBe(member!.cluster_id)
+    expect(idToHex(id)).toBe(member!.member_id)
+    expect(idToHex(clusterId([id]))).toBe(member!.cluster_id)
   },
 )
 
-test('the ids of the three documented members follow from URLs and token', () => {
+test("derives the IDs of the three members in etcd's documentation from their URLs and token", () => {
   const ids = [2380, 22380, 32380].map((port) => memberId([`http://127.0.0.1:${port}`], 'etcd-cluster-1'))
-  expect(ids.map(hexOf)).toEqual(['bf9071f4639c75cc', '91bc3c398fb3c146', 'fd422379fda50e48'])
-  expect(hexOf(clusterId(ids))).toBe('59a05384c9b79ee')
+  expect(ids.map(idToHex)).toEqual(['bf9071f4639c75cc', '91bc3c398fb3c146', 'fd422379fda50e48'])
+  expect(idToHex(clusterId(ids))).toBe('59a05384c9b79ee')
 })
 
-test('a cluster has the same id for every order of its members', () => {
-  const [member] = Object.values(readExpected('b-three').dirs)
+test('the cluster ID does not depend on the order of members', () => {
+  const [member] = Object.values(readExpectedDataDir('b-three').dirs)
   const ids = member!.entries.conf_changes.map(({ node }) => parseId64(node)!)
-  expect(hexOf(clusterId(ids))).toBe(member!.cluster_id)
+  expect(idToHex(clusterId(ids))).toBe(member!.cluster_id)
   expect(clusterId(ids.toReversed())).toBe(clusterId(ids))
 })
 
-test('the order of peer URLs does not matter, token and moment do', () => {
+test('a member ID depends on the token or timestamp, but not on the order of peer URLs', () => {
   expect(memberId(['http://b:1', 'http://a:1'], 't')).toBe(memberId(['http://a:1', 'http://b:1'], 't'))
   expect(memberId(['http://a:1'], 't')).not.toBe(memberId(['http://a:1'], 'u'))
   expect(addedMemberId(['http://a:1'], 17)).toBe(memberId(['http://a:1'], '17'))
 })
 
-test('a member is written as etcd writes it in a conf change', () => {
-  expect(textOf(encodeMember({ ...member, peerURLs: ['http://127.0.0.1:23800'] }))).toBe(
+test('encodes a member as etcd does in a conf change', () => {
+  expect(decodeUtf8(encodeMember({ ...member, peerURLs: ['http://127.0.0.1:23800'] }))).toBe(
     '{"id":9560622008986472282,"peerURLs":["http://127.0.0.1:23800"],"name":"s1"}',
   )
 })
 
-test('what Go escapes in JSON is escaped', () => {
-  const text = textOf(encodeMember({ ...member, name: 'a&b<c>', peerURLs: ['http://h:1/?x=1&y=2'] }))
+test("escapes the same characters as Go's JSON encoder", () => {
+  const text = decodeUtf8(encodeMember({ ...member, name: 'a&b<c>', peerURLs: ['http://h:1/?x=1&y=2'] }))
   expect(text).toContain('"name":"a\\u0026b\\u003cc\\u003e"')
-  expect(decodeMember(utf8(text))).toMatchObject({ ok: true, value: { name: 'a&b<c>' } })
+  expect(decodeMember(encodeUtf8(text))).toMatchObject({ ok: true, value: { name: 'a&b<c>' } })
 })
 
-test('an id beyond 2^53 survives the JSON of a member', () => {
+test("an ID above 2^53 round-trips through a member's JSON", () => {
   const learner = {
     ...member,
     name: '',
@@ -59,12 +59,12 @@ test('an id beyond 2^53 survives the JSON of a member', () => {
   expect(decodeMember(encodeMember(learner))).toEqual({ ok: true, value: learner })
 })
 
-test('a promotion has no URLs', () => {
-  const promoted = decodeMember(utf8('{"id":13589255602016254293,"peerURLs":null,"isPromote":true}'))
+test('decodes a promotion, which has no URLs', () => {
+  const promoted = decodeMember(encodeUtf8('{"id":13589255602016254293,"peerURLs":null,"isPromote":true}'))
   expect(promoted).toMatchObject({ ok: true, value: { id: id64(13589255602016254293n), peerURLs: [] } })
 })
 
-test('what is no member is refused', () => {
-  expect(decodeMember(utf8('{"id":12')).ok).toBe(false)
-  expect(decodeMember(utf8('[]')).ok).toBe(false)
+test('rejects JSON that is not a member', () => {
+  expect(decodeMember(encodeUtf8('{"id":12')).ok).toBe(false)
+  expect(decodeMember(encodeUtf8('[]')).ok).toBe(false)
 })

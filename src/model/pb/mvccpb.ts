@@ -1,27 +1,27 @@
-import { NO_BYTES } from '../../base/bytes.ts'
-import { bigintOf, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
+import { idToBigint, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Result } from '../../base/result.ts'
-import { decode, encode, type WireReader, type FieldWriter } from './wire.ts'
+import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
 
-/** mvccpb.KeyValue: a key as one revision left it. */
+/** A key's value and metadata at one revision (mvccpb.KeyValue). */
 export interface KeyValue {
   readonly key: Uint8Array
   readonly value: Uint8Array
   readonly createRevision: number
   readonly modRevision: number
-  /** 1 for the put that created the key. */
+  /** The number of puts since the key was created, starting at 1. */
   readonly version: number
   readonly lease: Id64
 }
 
-export const encodeKeyValue = (kv: KeyValue): Uint8Array => encode(writeKeyValue, kv)
-export const decodeKeyValue = (bytes: Uint8Array): Result<KeyValue> => decode(readKeyValue, bytes)
+export const encodeKeyValue = (kv: KeyValue): Uint8Array => encodeProto(writeKeyValue, kv)
+export const decodeKeyValue = (bytes: Uint8Array): Result<KeyValue> => decodeProto(readKeyValue, bytes)
 
-/** What a tombstone's row holds: the key alone. */
+/** Encodes a tombstone: a KeyValue that holds only the key. */
 export function encodeTombstone(key: Uint8Array): Uint8Array {
   return encodeKeyValue({
     key,
-    value: NO_BYTES,
+    value: EMPTY_BYTES,
     createRevision: 0,
     modRevision: 0,
     version: 0,
@@ -29,11 +29,11 @@ export function encodeTombstone(key: Uint8Array): Uint8Array {
   })
 }
 
-/** Bytes that the record takes, without making them. */
-export function keyValueBytes({ key, value, createRevision, modRevision, version, lease }: KeyValue): number {
+/** Returns the encoded size of a KeyValue in bytes, without encoding it. */
+export function keyValueSize({ key, value, createRevision, modRevision, version, lease }: KeyValue): number {
   const held = bytesField(key) + bytesField(value)
   const counted = numberField(createRevision) + numberField(modRevision) + numberField(version)
-  return held + counted + (lease === ID_NONE ? 0 : 1 + Math.ceil(bigintOf(lease).toString(2).length / 7))
+  return held + counted + (lease === ID_NONE ? 0 : 1 + Math.ceil(idToBigint(lease).toString(2).length / 7))
 }
 
 function bytesField({ length }: Uint8Array): number {
@@ -56,8 +56,8 @@ function writeKeyValue(out: FieldWriter, kv: KeyValue): void {
 }
 
 function readKeyValue(fields: WireReader): KeyValue {
-  let key: Uint8Array = NO_BYTES
-  let value: Uint8Array = NO_BYTES
+  let key: Uint8Array = EMPTY_BYTES
+  let value: Uint8Array = EMPTY_BYTES
   let createRevision = 0
   let modRevision = 0
   let version = 0

@@ -1,12 +1,15 @@
-import { equalBytes, textOf, utf8 } from '../../base/bytes.ts'
+import { equalBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 
-const DEPTH_MOST = 12
-const TEXT_MOST = 64 * 1024
+const MAX_DEPTH = 12
+const MAX_TEXT_LENGTH = 64 * 1024
 
-/** A protobuf message whose fields nobody named here, as `protoc --decode_raw` prints it; null when the bytes are none. */
-export function protoText(bytes: Uint8Array): string | null {
+/**
+ * Formats a protobuf message without a schema, like `protoc --decode_raw`. Returns null if the bytes are not valid
+ * protobuf.
+ */
+export function formatRawProto(bytes: Uint8Array): string | null {
   const lines = message(bytes, '', 0)
-  return lines === null ? null : lines.join('\n').slice(0, TEXT_MOST)
+  return lines === null ? null : lines.join('\n').slice(0, MAX_TEXT_LENGTH)
 }
 
 function message(bytes: Uint8Array, indent: string, depth: number): readonly string[] | null {
@@ -42,14 +45,14 @@ function message(bytes: Uint8Array, indent: string, depth: number): readonly str
 function fieldLines(
   field: number,
   part: Uint8Array,
-  mayHoldMore: boolean,
+  isLengthDelimited: boolean,
   indent: string,
   depth: number,
 ): readonly string[] {
-  const text = textOf(part)
-  if (mayHoldMore && PRINTABLE.test(text) && equalBytes(utf8(text), part))
+  const text = decodeUtf8(part)
+  if (isLengthDelimited && PRINTABLE.test(text) && equalBytes(encodeUtf8(text), part))
     return [`${indent}${field}: ${JSON.stringify(text)}`]
-  const inner = mayHoldMore && depth < DEPTH_MOST ? message(part, `${indent}  `, depth + 1) : null
+  const inner = isLengthDelimited && depth < MAX_DEPTH ? message(part, `${indent}  `, depth + 1) : null
   if (inner !== null) return [`${indent}${field} {`, ...inner, `${indent}}`]
   const hex = [...part.subarray(0, 400)].map((byte) => byte.toString(16).padStart(2, '0')).join('')
   return [`${indent}${field}: 0x${hex}${part.length > 400 ? '…' : ''}`]

@@ -1,17 +1,20 @@
-/** What a member is in Raft. */
+/** A member's Raft role. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
-/** How a leader sends to one member, in the words of etcd's raft library. */
+/** The leader's replication mode for one follower, named as in etcd's raft library. */
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot'
 
-/** Term and index of one entry. */
+/** The term and index that identify a log entry. */
 export interface LogPoint {
   readonly term: number
   readonly index: number
 }
 
-/** Why a vote is refused. */
-export type VoteRefusal = 'stale-log' | 'already-voted' | 'has-leader' | 'lower-term' | 'in-lease'
+/** The reason that a member rejects a vote request. */
+export type VoteRejectReason = 'stale-log' | 'already-voted' | 'has-leader' | 'lower-term' | 'in-lease'
 
-/** Why raft lets a proposal fall: it hands over · it knows no leader to pass it on to · it leads on after it was removed. */
-export type DropsProposal = 'handover' | 'no-leader' | 'removed'
+/**
+ * Why Raft drops a proposal: a leadership transfer is in progress, no leader is known, or the leader was removed from
+ * the cluster.
+ */
+export type ProposalDropReason = 'handover' | 'no-leader' | 'removed'

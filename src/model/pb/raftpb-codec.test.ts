@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { utf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64, parseId64 } from '../../base/id64.ts'
 import {
   decodeConfChange,
@@ -19,7 +19,7 @@ import {
   entrySize,
   messageSize,
 } from './raftpb-codec.ts'
-import { type Entry, MESSAGE_TYPES, message } from './raftpb.ts'
+import { type Entry, MESSAGE_TYPES, createMessage } from './raftpb.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const bytesOf = (text: string): Uint8Array => new Uint8Array(Buffer.from(text.replaceAll(' ', ''), 'hex'))
@@ -48,7 +48,7 @@ const confState = fc.record({
 })
 const snapshots = fc.record({ data, metadata: fc.record({ confState, index, term: index }) })
 
-test('writes the bytes that a real etcd 3.4 wrote', () => {
+test('encodes the same bytes as a real etcd 3.4', () => {
   expect(hex(encodeEntry({ type: 'EntryNormal', term: 2, index: 2, data: null }))).toBe('080010021802')
   expect(hex(encodeHardState({ term: 1, vote: id64(0), commit: 1 }))).toBe('080110001801')
   const confState = {
@@ -63,7 +63,7 @@ test('writes the bytes that a real etcd 3.4 wrote', () => {
   )
 })
 
-test('empty data is written, absent data is not', () => {
+test('encodes empty data but omits null data', () => {
   const entry = { type: 'EntryNormal', term: 1, index: 1 } as const
   expect(hex(encodeEntry({ ...entry, data: new Uint8Array(0) }))).toBe('0800100118012200')
   expect(decodeEntry(bytesOf('0800100118012200'))).toEqual({
@@ -72,7 +72,7 @@ test('empty data is written, absent data is not', () => {
   })
 })
 
-test('what is written is read back: entries, and their size is known before', () => {
+test('entries round-trip, and entrySize predicts their encoded size', () => {
   fc.assert(
     fc.property(entries, (entry) => {
       const bytes = encodeEntry(entry)
@@ -82,12 +82,12 @@ test('what is written is read back: entries, and their size is known before', ()
   )
 })
 
-test('what is written is read back: states, snapshots, conf changes', () => {
+test('hard states, snapshots and conf changes round-trip', () => {
   const states = fc.record({ term: index, vote: id, commit: index })
-  returns(states, (state) => decodeHardState(encodeHardState(state)))
-  returns(snapshots, (snapshot) => decodeSnapshot(encodeSnapshot(snapshot)))
+  expectRoundTrip(states, (state) => decodeHardState(encodeHardState(state)))
+  expectRoundTrip(snapshots, (snapshot) => decodeSnapshot(encodeSnapshot(snapshot)))
   const changes = fc.record({ id, type: confChangeType, nodeId: id, context: data })
-  returns(changes, (change) => decodeConfChange(encodeConfChange(change)))
+  expectRoundTrip(changes, (change) => decodeConfChange(encodeConfChange(change)))
   const changesV2 = fc.record({
     transition: fc.constantFrom(
       'ConfChangeTransitionAuto',
@@ -97,18 +97,18 @@ test('what is written is read back: states, snapshots, conf changes', () => {
     changes: fc.array(fc.record({ type: confChangeType, nodeId: id }), { maxLength: 4 }),
     context: data,
   })
-  returns(changesV2, (change) => decodeConfChangeV2(encodeConfChangeV2(change)))
+  expectRoundTrip(changesV2, (change) => decodeConfChangeV2(encodeConfChangeV2(change)))
 })
 
-function returns<T>(records: fc.Arbitrary<T>, thereAndBack: (record: T) => unknown): void {
+function expectRoundTrip<T>(records: fc.Arbitrary<T>, roundTrip: (record: T) => unknown): void {
   fc.assert(
     fc.property(records, (record) => {
-      expect(thereAndBack(record)).toEqual({ ok: true, value: record })
+      expect(roundTrip(record)).toEqual({ ok: true, value: record })
     }),
   )
 }
 
-test('what is written is read back: messages, and their size is known before', () => {
+test('messages round-trip, and messageSize predicts their encoded size', () => {
   const messages = fc
     .record({
       type: fc.constantFrom(...MESSAGE_TYPES),
@@ -126,7 +126,7 @@ test('what is written is read back: messages, and their size is known before', (
         context: data,
       }),
     })
-    .map(({ type, fields }) => message(type, fields))
+    .map(({ type, fields }) => createMessage(type, fields))
   fc.assert(
     fc.property(messages, (m) => {
       const bytes = encodeMessage(m)
@@ -136,7 +136,7 @@ test('what is written is read back: messages, and their size is known before', (
   )
 })
 
-test('bytes that are no record are refused, never thrown', () => {
+test('malformed bytes yield an error result instead of throwing', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       for (const decoded of [decodeEntry(bytes), decodeMessage(bytes), decodeConfChangeV2(bytes)]) {
@@ -144,11 +144,11 @@ test('bytes that are no record are refused, never thrown', () => {
       }
     }),
   )
-  expect(decodeEntry(utf8('PUT')).ok).toBe(false)
+  expect(decodeEntry(encodeUtf8('PUT')).ok).toBe(false)
   expect(decodeEntry(bytesOf('0805')).ok).toBe(false)
   expect(decodeEntry(bytesOf('220500')).ok).toBe(false)
 })
 
-test('a term beyond 2^53 is refused', () => {
+test('rejects a term above 2^53', () => {
   expect(decodeEntry(bytesOf('10ffffffffffffffff7f')).ok).toBe(false)
 })

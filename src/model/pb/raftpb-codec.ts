@@ -1,4 +1,4 @@
-import { bigintOf, type Id64, ID_NONE } from '../../base/id64.ts'
+import { idToBigint, type Id64, ID_NONE } from '../../base/id64.ts'
 import type { Result } from '../../base/result.ts'
 import {
   type ConfChange,
@@ -12,13 +12,13 @@ import {
   type HardState,
   type Message,
   MESSAGE_TYPES,
-  message,
+  createMessage,
   type Snapshot,
   type SnapshotMetadata,
 } from './raftpb.ts'
-import { decode, encode, type WireReader, type FieldWriter } from './wire.ts'
+import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
 
-/** raftpb's records as bytes: what etcd 3.4 writes, byte for byte (proto2, non-nullable fields always written). */
+/** Codecs for raftpb messages, byte-identical to etcd 3.4 (proto2, with non-nullable fields always written). */
 
 const ENTRY_TYPES: readonly EntryType[] = ['EntryNormal', 'EntryConfChange', 'EntryConfChangeV2']
 const CONF_CHANGE_TYPES: readonly ConfChangeType[] = [
@@ -33,43 +33,44 @@ const TRANSITIONS: readonly ConfChangeTransition[] = [
   'ConfChangeTransitionJointExplicit',
 ]
 
-export const encodeEntry = (entry: Entry): Uint8Array => encode(writeEntry, entry)
-export const decodeEntry = (bytes: Uint8Array): Result<Entry> => decode(readEntry, bytes)
-export const encodeHardState = (state: HardState): Uint8Array => encode(writeHardState, state)
-export const decodeHardState = (bytes: Uint8Array): Result<HardState> => decode(readHardState, bytes)
-export const encodeConfState = (state: ConfState): Uint8Array => encode(writeConfState, state)
-export const decodeConfState = (bytes: Uint8Array): Result<ConfState> => decode(readConfState, bytes)
+export const encodeEntry = (entry: Entry): Uint8Array => encodeProto(writeEntry, entry)
+export const decodeEntry = (bytes: Uint8Array): Result<Entry> => decodeProto(readEntry, bytes)
+export const encodeHardState = (state: HardState): Uint8Array => encodeProto(writeHardState, state)
+export const decodeHardState = (bytes: Uint8Array): Result<HardState> => decodeProto(readHardState, bytes)
+export const encodeConfState = (state: ConfState): Uint8Array => encodeProto(writeConfState, state)
+export const decodeConfState = (bytes: Uint8Array): Result<ConfState> => decodeProto(readConfState, bytes)
 export const encodeSnapshotMetadata = (metadata: SnapshotMetadata): Uint8Array =>
-  encode(writeSnapshotMetadata, metadata)
+  encodeProto(writeSnapshotMetadata, metadata)
 export const decodeSnapshotMetadata = (bytes: Uint8Array): Result<SnapshotMetadata> =>
-  decode(readSnapshotMetadata, bytes)
-export const encodeSnapshot = (snapshot: Snapshot): Uint8Array => encode(writeSnapshot, snapshot)
-export const decodeSnapshot = (bytes: Uint8Array): Result<Snapshot> => decode(readSnapshot, bytes)
-export const encodeConfChange = (change: ConfChange): Uint8Array => encode(writeConfChange, change)
-export const decodeConfChange = (bytes: Uint8Array): Result<ConfChange> => decode(readConfChange, bytes)
-export const encodeConfChangeV2 = (change: ConfChangeV2): Uint8Array => encode(writeConfChangeV2, change)
-export const decodeConfChangeV2 = (bytes: Uint8Array): Result<ConfChangeV2> => decode(readConfChangeV2, bytes)
-export const encodeMessage = (m: Message): Uint8Array => encode(writeMessage, m)
-export const decodeMessage = (bytes: Uint8Array): Result<Message> => decode(readMessage, bytes)
+  decodeProto(readSnapshotMetadata, bytes)
+export const encodeSnapshot = (snapshot: Snapshot): Uint8Array => encodeProto(writeSnapshot, snapshot)
+export const decodeSnapshot = (bytes: Uint8Array): Result<Snapshot> => decodeProto(readSnapshot, bytes)
+export const encodeConfChange = (change: ConfChange): Uint8Array => encodeProto(writeConfChange, change)
+export const decodeConfChange = (bytes: Uint8Array): Result<ConfChange> => decodeProto(readConfChange, bytes)
+export const encodeConfChangeV2 = (change: ConfChangeV2): Uint8Array => encodeProto(writeConfChangeV2, change)
+export const decodeConfChangeV2 = (bytes: Uint8Array): Result<ConfChangeV2> =>
+  decodeProto(readConfChangeV2, bytes)
+export const encodeMessage = (m: Message): Uint8Array => encodeProto(writeMessage, m)
+export const decodeMessage = (bytes: Uint8Array): Result<Message> => decodeProto(readMessage, bytes)
 
-/** Bytes that `encodeEntry` would give, without making them. */
+/** Returns the encoded size of an entry in bytes, without encoding it. */
 export function entrySize(entry: Entry): number {
   const type = ENTRY_TYPES.indexOf(entry.type)
   const head = 3 + varintSize(type) + varintSize(entry.term) + varintSize(entry.index)
   return entry.data === null ? head : head + 1 + varintSize(entry.data.length) + entry.data.length
 }
 
-/** Bytes of the message on the wire, without making them. */
+/** Returns the encoded size of a Raft message in bytes, without encoding it. */
 export function messageSize(m: Message): number {
   let size = 7 + varintSize(MESSAGE_TYPES.indexOf(m.type)) + idSize(m.to) + idSize(m.from)
   size += varintSize(m.term) + varintSize(m.logTerm) + varintSize(m.index) + varintSize(m.commit) + 2
   size += 1 + varintSize(m.rejectHint)
-  for (const entry of m.entries) size += 1 + sizedSize(entrySize(entry))
-  size += 1 + sizedSize(encodeSnapshot(m.snapshot ?? EMPTY_SNAPSHOT).length)
-  return m.context === null ? size : size + 1 + sizedSize(m.context.length)
+  for (const entry of m.entries) size += 1 + lengthPrefixedSize(entrySize(entry))
+  size += 1 + lengthPrefixedSize(encodeSnapshot(m.snapshot ?? EMPTY_SNAPSHOT).length)
+  return m.context === null ? size : size + 1 + lengthPrefixedSize(m.context.length)
 }
 
-function sizedSize(length: number): number {
+function lengthPrefixedSize(length: number): number {
   return varintSize(length) + length
 }
 
@@ -80,7 +81,7 @@ function varintSize(value: number): number {
 }
 
 function idSize(id: Id64): number {
-  return id === ID_NONE ? 1 : Math.ceil(bigintOf(id).toString(2).length / 7)
+  return id === ID_NONE ? 1 : Math.ceil(idToBigint(id).toString(2).length / 7)
 }
 
 function writeEntry(out: FieldWriter, entry: Entry): void {
@@ -120,7 +121,7 @@ function readHardState(fields: WireReader): HardState {
   return { term, vote, commit }
 }
 
-/** Also part of walpb.Snapshot since etcd 3.5. */
+/** Writes a ConfState, which is also embedded in walpb.Snapshot since etcd 3.5. */
 export function writeConfState(out: FieldWriter, state: ConfState): void {
   for (const id of state.voters) out.id(1, id)
   for (const id of state.learners) out.id(2, id)
@@ -234,7 +235,10 @@ function readConfChangeV2(fields: WireReader): ConfChangeV2 {
   return { transition, changes, context }
 }
 
-/** As etcd 3.4 sends it: the snapshot always there, and no `vote` and `responses`, which came with raft 3.6. */
+/**
+ * Writes a message as etcd 3.4 does: `snapshot` is always present, and `vote` and `responses` (added in raft 3.6) are
+ * not.
+ */
 function writeMessage(out: FieldWriter, m: Message): void {
   out.number(1, MESSAGE_TYPES.indexOf(m.type)).id(2, m.to).id(3, m.from)
   out.number(4, m.term).number(5, m.logTerm).number(6, m.index).records(7, writeEntry, m.entries)
@@ -243,7 +247,7 @@ function writeMessage(out: FieldWriter, m: Message): void {
 }
 
 function readMessage(fields: WireReader): Message {
-  const m: { -readonly [K in keyof Message]: Message[K] } = message('MsgHup')
+  const m: { -readonly [K in keyof Message]: Message[K] } = createMessage('MsgHup')
   const entries: Entry[] = []
   while (fields.next()) {
     if (fields.field === 1) m.type = fields.oneOf(MESSAGE_TYPES)
@@ -254,7 +258,7 @@ function readMessage(fields: WireReader): Message {
     else if (fields.field === 6) m.index = fields.number()
     else if (fields.field === 7) entries.push(fields.record(readEntry))
     else if (fields.field === 8) m.commit = fields.number()
-    else if (fields.field === 9) m.snapshot = present(fields.record(readSnapshot))
+    else if (fields.field === 9) m.snapshot = snapshotOrNull(fields.record(readSnapshot))
     else if (fields.field === 10) m.reject = fields.bool()
     else if (fields.field === 11) m.rejectHint = fields.number()
     else if (fields.field === 12) m.context = fields.bytes()
@@ -263,7 +267,7 @@ function readMessage(fields: WireReader): Message {
   return { ...m, entries }
 }
 
-/** A snapshot of index 0 is the empty one that stands for none. */
-function present(snapshot: Snapshot): Snapshot | null {
+/** Returns null for the empty snapshot (index 0), which means that there is none. */
+function snapshotOrNull(snapshot: Snapshot): Snapshot | null {
   return snapshot.metadata.index === 0 ? null : snapshot
 }

@@ -1,8 +1,8 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 
 /**
- * raftpb's records as plain data (field names are etcd's). Terms and indexes are safe integers.
- * Records are never changed after they were handed out; the wire form is in `raftpb-codec.ts`.
+ * raftpb messages as immutable plain data, with etcd's field names. Terms and indexes are safe integers. See
+ * `raftpb-codec.ts` for the encoding.
  */
 
 export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2'
@@ -11,7 +11,7 @@ export interface Entry {
   readonly type: EntryType
   readonly term: number
   readonly index: number
-  /** null is absent on the wire; empty bytes are not. */
+  /** The entry's payload. Null is omitted from the encoding, whereas empty bytes are written. */
   readonly data: Uint8Array | null
 }
 
@@ -71,7 +71,7 @@ export interface ConfChangeV2 {
   readonly context: Uint8Array | null
 }
 
-/** In wire order: the position is the enum's number. */
+/** Raft message types, indexed by their protobuf enum value. */
 export const MESSAGE_TYPES = [
   'MsgHup',
   'MsgBeat',
@@ -121,8 +121,8 @@ export interface Message {
 const NO_ENTRIES: readonly Entry[] = []
 const NO_MESSAGES: readonly Message[] = []
 
-/** A message with every field that is not named at its zero. */
-export function message(type: MessageType, fields: Partial<Message> = {}): Message {
+/** Creates a Raft message, with zero values for omitted fields. */
+export function createMessage(type: MessageType, fields: Partial<Message> = {}): Message {
   return {
     type,
     to: fields.to ?? ID_NONE,

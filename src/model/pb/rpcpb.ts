@@ -4,9 +4,9 @@ import type { AlarmRequest } from './etcdserverpb.ts'
 import type { Member } from './membership.ts'
 import type { KeyValue } from './mvccpb.ts'
 
-/** What etcd's API answers, as plain data; field names are etcd's. */
+/** Responses of etcd's API, as plain data with etcd's field names. */
 
-/** A field at its zero is absent on the wire. */
+/** The header of every response. Fields with zero values are omitted on the wire. */
 export interface ResponseHeader {
   readonly clusterId: Id64
   readonly memberId: Id64
@@ -25,7 +25,7 @@ export interface RangeResponse {
   readonly header: ResponseHeader
   readonly kvs: readonly KeyValue[]
   readonly more: boolean
-  /** Keys in the range, also those beyond the limit. */
+  /** The total number of keys in the range, including those beyond the limit. */
   readonly count: number
 }
 
@@ -45,7 +45,7 @@ export interface TxnResponse {
 
 export type OpResponse = PutResponse | RangeResponse | DeleteRangeResponse | TxnResponse
 
-/** An event of a watch; of a delete only the key and its revision are in `kv`. */
+/** One event in a watch response. For a delete, `kv` holds only the key and its revision. */
 export interface WatchEvent {
   readonly type: 'PUT' | 'DELETE'
   readonly kv: KeyValue
@@ -57,11 +57,11 @@ export interface WatchResponse {
   readonly header: ResponseHeader
   readonly created: boolean
   readonly canceled: boolean
-  /** Above 0: the watch was overtaken by a compaction. */
+  /** Nonzero if the watch was canceled because its revision was compacted. */
   readonly compactRevision: number
   readonly cancelReason: string
   readonly events: readonly WatchEvent[]
-  /** More events of this very answer follow. */
+  /** Set if more events of the same response follow in another fragment. */
   readonly fragment?: true
 }
 
@@ -77,15 +77,15 @@ export interface StatusResponse {
   readonly raftAppliedIndex: number
   readonly errors: readonly string[]
   readonly isLearner: boolean
-  /** Which release the layout of the backend is of; '': it does not say so. */
+  /** The etcd version of the backend's storage schema, or '' if not reported. */
   readonly storageVersion: string
-  /** 0: the release does not tell. */
+  /** The backend quota in bytes, or 0 if the release does not report it. */
   readonly dbSizeQuota: number
-  /** null: the release does not tell. */
+  /** The downgrade status, or null if the release does not report it. */
   readonly downgrade: DowngradeInfo | null
 }
 
-/** Whether the cluster is on its way to an older release. */
+/** Whether a cluster downgrade is in progress, and its target version. */
 export interface DowngradeInfo {
   readonly enabled: boolean
   readonly targetVersion: string
@@ -95,9 +95,9 @@ export interface HashResponse {
   readonly kind: 'hash-kv'
   readonly header: ResponseHeader
   readonly hash: number
-  /** -1: never compacted. */
+  /** The revision of the last compaction, or -1 if there was none. */
   readonly compactRevision: number
-  /** Of which revision the hash is; 0: the release does not tell. */
+  /** The revision that was hashed, or 0 if the release does not report it. */
   readonly hashRevision: number
 }
 
@@ -109,7 +109,7 @@ export interface AlarmMember {
 export interface MembersResponse {
   readonly kind: 'member-add' | 'member-remove' | 'member-update' | 'member-promote' | 'member-list'
   readonly header: ResponseHeader
-  /** Of an addition. */
+  /** The newly added member for `member-add`, otherwise null. */
   readonly member: Member | null
   readonly members: readonly Member[]
 }
@@ -127,7 +127,7 @@ export type ApiResponse =
       readonly ttl: number
     }
   | { readonly kind: 'lease-revoke'; readonly header: ResponseHeader }
-  /** `ttl` 0 or less: there is no such lease. */
+  /** A keep-alive response. A `ttl` of 0 or less means that the lease does not exist. */
   | {
       readonly kind: 'lease-keep-alive'
       readonly header: ResponseHeader
@@ -138,7 +138,7 @@ export type ApiResponse =
       readonly kind: 'lease-timetolive'
       readonly header: ResponseHeader
       readonly id: Id64
-      /** -1: there is no such lease. */
+      /** The remaining TTL in seconds, or -1 if the lease does not exist. */
       readonly ttl: number
       readonly grantedTtl: number
       readonly keys: readonly Uint8Array[]
@@ -148,14 +148,17 @@ export type ApiResponse =
   | { readonly kind: 'defragment'; readonly header: ResponseHeader }
   | { readonly kind: 'alarm'; readonly header: ResponseHeader; readonly alarms: readonly AlarmMember[] }
   | { readonly kind: 'move-leader'; readonly header: ResponseHeader }
-  /** `version`: of the layout, which the release that restores it must know; '': the release does not tell. */
+  /**
+   * A backend snapshot. `version` is its storage version, which the restoring release must support, or '' if not
+   * reported.
+   */
   | { readonly kind: 'snapshot'; readonly blob: Uint8Array; readonly version: string }
   | AuthResponse
-  /** Of the cluster. */
+  /** A downgrade response. `version` is the cluster version. */
   | { readonly kind: 'downgrade'; readonly header: ResponseHeader; readonly version: string }
 
 export type AuthResponse =
-  /** Something changed: the users, the roles, or whether anybody is asked who he is. */
+  /** The response to any request that changes users or roles, or enables or disables authentication. */
   | { readonly kind: 'auth-changed'; readonly header: ResponseHeader }
   | {
       readonly kind: 'auth-status'
@@ -165,7 +168,7 @@ export type AuthResponse =
     }
   | { readonly kind: 'authenticate'; readonly header: ResponseHeader; readonly token: string }
   | { readonly kind: 'user-list'; readonly header: ResponseHeader; readonly users: readonly string[] }
-  /** `roles`: of one user. */
+  /** A list of role names: one user's for `user-get`, or all of them for `role-list`. */
   | {
       readonly kind: 'user-get' | 'role-list'
       readonly header: ResponseHeader
@@ -177,7 +180,7 @@ export type AuthResponse =
       readonly permissions: readonly Permission[]
     }
 
-/** Of an operation inside a transaction: only the revision is told. */
+/** Creates the header for an operation inside a transaction, which carries only the revision. */
 export function revisionHeader(revision: number): ResponseHeader {
   return { clusterId: ID_NONE, memberId: ID_NONE, revision, raftTerm: 0 }
 }

@@ -3,17 +3,17 @@ import { ID_NONE } from '../../base/id64.ts'
 import type { Result } from '../../base/result.ts'
 import type { ConfState } from './raftpb.ts'
 import { readConfState, writeConfState } from './raftpb-codec.ts'
-import { decode, encode, type WireReader, type FieldWriter } from './wire.ts'
+import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
 
-/** In wire order, from 1: the position is the record's type less one. */
+/** WAL record types in protobuf enum order. The enum starts at 1, so a type's value is its index plus one. */
 export const WAL_RECORD_TYPES = ['metadata', 'entry', 'state', 'crc', 'snapshot'] as const
 
 export type WalRecordType = (typeof WAL_RECORD_TYPES)[number]
 
 export interface WalRecord {
-  /** A number where it names none of etcd's types. */
+  /** The record type, or the raw number if etcd has no such type. */
   readonly type: WalRecordType | number
-  /** Running CRC-32C over the data of all records up to and with this one. */
+  /** The rolling CRC-32C of the data of all records up to and including this one. */
   readonly crc: number
   readonly data: Uint8Array | null
 }
@@ -21,22 +21,22 @@ export interface WalRecord {
 export interface WalSnapshot {
   readonly index: number
   readonly term: number
-  /** etcd 3.5 and later write it; null in 3.4's form. */
+  /** The cluster configuration, written by etcd 3.5 and later. Null in 3.4's format. */
   readonly confState: ConfState | null
 }
 
-/** What the WAL's `metadata` record holds: etcdserverpb.Metadata. */
-export interface Metadata {
+/** The payload of the WAL's `metadata` record (etcdserverpb.Metadata). */
+export interface WalMetadata {
   readonly nodeId: Id64
   readonly clusterId: Id64
 }
 
-export const encodeWalRecord = (record: WalRecord): Uint8Array => encode(writeRecord, record)
-export const decodeWalRecord = (bytes: Uint8Array): Result<WalRecord> => decode(readRecord, bytes)
-export const encodeWalSnapshot = (snapshot: WalSnapshot): Uint8Array => encode(writeSnapshot, snapshot)
-export const decodeWalSnapshot = (bytes: Uint8Array): Result<WalSnapshot> => decode(readSnapshot, bytes)
-export const encodeMetadata = (metadata: Metadata): Uint8Array => encode(writeMetadata, metadata)
-export const decodeMetadata = (bytes: Uint8Array): Result<Metadata> => decode(readMetadata, bytes)
+export const encodeWalRecord = (record: WalRecord): Uint8Array => encodeProto(writeRecord, record)
+export const decodeWalRecord = (bytes: Uint8Array): Result<WalRecord> => decodeProto(readRecord, bytes)
+export const encodeWalSnapshot = (snapshot: WalSnapshot): Uint8Array => encodeProto(writeSnapshot, snapshot)
+export const decodeWalSnapshot = (bytes: Uint8Array): Result<WalSnapshot> => decodeProto(readSnapshot, bytes)
+export const encodeWalMetadata = (metadata: WalMetadata): Uint8Array => encodeProto(writeMetadata, metadata)
+export const decodeWalMetadata = (bytes: Uint8Array): Result<WalMetadata> => decodeProto(readMetadata, bytes)
 
 function writeRecord(out: FieldWriter, record: WalRecord): void {
   out.number(1, typeof record.type === 'number' ? record.type : WAL_RECORD_TYPES.indexOf(record.type) + 1)
@@ -77,11 +77,11 @@ function readSnapshot(fields: WireReader): WalSnapshot {
   return { index, term, confState }
 }
 
-function writeMetadata(out: FieldWriter, metadata: Metadata): void {
+function writeMetadata(out: FieldWriter, metadata: WalMetadata): void {
   out.id(1, metadata.nodeId).id(2, metadata.clusterId)
 }
 
-function readMetadata(fields: WireReader): Metadata {
+function readMetadata(fields: WireReader): WalMetadata {
   let nodeId: Id64 = ID_NONE
   let clusterId: Id64 = ID_NONE
   while (fields.next()) {

@@ -2,8 +2,8 @@ import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { bigintOf, id64, type Id64 } from '../../base/id64.ts'
-import { decode, FieldWriter, type WireReader } from './wire.ts'
+import { idToBigint, id64, type Id64 } from '../../base/id64.ts'
+import { decodeProto, FieldWriter, type WireReader } from './wire.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 type Field =
@@ -13,12 +13,12 @@ type Field =
   | { readonly kind: 'record'; readonly field: number; readonly value: readonly Field[] }
 
 const number = fc.integer({ min: 1, max: (1 << 29) - 1 })
-const whole = fc.oneof(fc.maxSafeInteger(), fc.integer({ min: -3, max: 300 }), fc.constant(2 ** 32))
+const integer = fc.oneof(fc.maxSafeInteger(), fc.integer({ min: -3, max: 300 }), fc.constant(2 ** 32))
 const id = fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }).map(id64)
 const { field } = fc.letrec<{ field: Field }>((tie) => ({
   field: fc.oneof(
     { maxDepth: 3 },
-    fc.record({ kind: fc.constant('number' as const), field: number, value: whole }),
+    fc.record({ kind: fc.constant('number' as const), field: number, value: integer }),
     fc.record({ kind: fc.constant('id' as const), field: number, value: id }),
     fc.record({
       kind: fc.constant('string' as const),
@@ -38,14 +38,14 @@ function write(out: FieldWriter, fields: readonly Field[]): void {
   }
 }
 
-function judge(out: BinaryWriter, fields: readonly Field[]): void {
+function writeReference(out: BinaryWriter, fields: readonly Field[]): void {
   for (const { kind, field, value } of fields) {
     if (kind === 'number') out.tag(field, WireType.Varint).int64(value)
-    else if (kind === 'id') out.tag(field, WireType.Varint).uint64(bigintOf(value))
+    else if (kind === 'id') out.tag(field, WireType.Varint).uint64(idToBigint(value))
     else if (kind === 'string') out.tag(field, WireType.LengthDelimited).string(value)
     else {
       out.tag(field, WireType.LengthDelimited).fork()
-      judge(out, value)
+      writeReference(out, value)
       out.join()
     }
   }
@@ -66,22 +66,22 @@ function readAs(fields: readonly Field[]): (input: WireReader) => Field[] {
   }
 }
 
-test('what is written is what protobuf’s own writer writes, and is read back', () => {
+test('writes the same bytes as the protobuf library, and reads them back', () => {
   fc.assert(
     fc.property(fc.array(field), (fields) => {
       const out = new FieldWriter()
       write(out, fields)
-      const judged = new BinaryWriter()
-      judge(judged, fields)
+      const reference = new BinaryWriter()
+      writeReference(reference, fields)
       const bytes = out.finish()
-      expect(bytes).toEqual(judged.finish())
-      expect(decode(readAs(fields), bytes)).toEqual({ ok: true, value: fields })
+      expect(bytes).toEqual(reference.finish())
+      expect(decodeProto(readAs(fields), bytes)).toEqual({ ok: true, value: fields })
     }),
     { numRuns: 300 * FUZZ_SCALE },
   )
 })
 
-test('random bytes are fields, or are refused, as protobuf’s own reader has them', () => {
+test('accepts and rejects the same random bytes as the protobuf library', () => {
   let readable = 0
   const bytes = fc.oneof(
     fc.uint8Array({ maxLength: 24 }),
@@ -91,7 +91,7 @@ test('random bytes are fields, or are refused, as protobuf’s own reader has th
   )
   fc.assert(
     fc.property(bytes, (input) => {
-      const ours = decode((fields) => {
+      const ours = decodeProto((fields) => {
         const found: number[] = []
         while (fields.next()) {
           found.push(fields.field)
@@ -109,7 +109,10 @@ test('random bytes are fields, or are refused, as protobuf’s own reader has th
   expect(readable).toBeGreaterThan(300)
 })
 
-/** Go's generated code, and so ours, does not match the numbers of a group, and ends a varint after ten bytes. */
+/**
+ * Lists field numbers using the protobuf library. Returns 'otherwise' where Go's generated code (and ours) differs from
+ * it: Go does not match group numbers, and limits varints to ten bytes.
+ */
 function fieldsOf(input: Uint8Array): number[] | null | 'otherwise' {
   const reader = new BinaryReader(input)
   const found: number[] = []
@@ -128,9 +131,9 @@ function fieldsOf(input: Uint8Array): number[] | null | 'otherwise' {
   }
 }
 
-test('a group is passed over with all that it holds', () => {
+test('skips a group together with its contents', () => {
   const skipped = (hex: string): unknown =>
-    decode(
+    decodeProto(
       (fields) => {
         const found: number[] = []
         while (fields.next()) {
@@ -153,10 +156,10 @@ test.each([
   ['field 0', '0001', 'proto: illegal tag 0 (wire type 0)'],
   ['another wire type than the field has', '0d00000000', 'proto: wrong wireType = 5 for field 1'],
   ['a number beyond 2^53', '08ffffffffffffff7f', 'proto: a number is beyond 2^53'],
-])('%s is refused', (_, hex, error) => {
+])('rejects %s', (_, hex, error) => {
   const read = (fields: WireReader): number => {
     fields.next()
     return fields.field === 1 && hex.startsWith('0a') ? fields.string().length : fields.number()
   }
-  expect(decode(read, Uint8Array.from(Buffer.from(hex, 'hex')))).toEqual({ ok: false, error })
+  expect(decodeProto(read, Uint8Array.from(Buffer.from(hex, 'hex')))).toEqual({ ok: false, error })
 })

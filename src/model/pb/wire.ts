@@ -1,13 +1,13 @@
 import { AssertionError, assert } from '../../base/assert.ts'
 import { ByteWriter } from '../../base/byte-writer.ts'
-import { textOf, utf8 } from '../../base/bytes.ts'
+import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 
 /**
- * Protobuf fields of our plain records: numbers are safe integers, 64-bit ids are hex text, both are varints on the
- * wire. A record's codec calls these in the order of the field numbers, as gogoproto's generated code does.
- * The tests verify the bytes against `@bufbuild/protobuf`.
+ * Protobuf wire format for our plain records. Numbers (safe integers) and 64-bit IDs (hex strings) are both encoded as
+ * varints. Codecs write fields in field number order, as gogoproto's generated code does. The tests verify the bytes
+ * against `@bufbuild/protobuf`.
  */
 
 const VARINT = 0
@@ -18,20 +18,20 @@ const END_GROUP = 4
 const BIT32 = 5
 const TWO_32 = 0x1_0000_0000
 
-/** Writes one record: its fields, without a length. */
+/** Writes the fields of one message, without a length prefix. */
 export type WriteRecord<T> = (out: FieldWriter, record: T) => void
 
 export class FieldWriter {
   private readonly out = new ByteWriter()
 
-  /** Always written, also when it is 0: proto2's required, and gogoproto's non-nullable fields. */
+  /** Writes a number even if it is 0, as for proto2 required fields and gogoproto non-nullable fields. */
   number(field: number, value: number): this {
     assert(Number.isSafeInteger(value), 'a number on the wire is a safe integer')
     this.tag(field, VARINT).varint64(Math.floor(value / TWO_32), value)
     return this
   }
 
-  /** Left out when 0, as proto3 does. */
+  /** Writes a number unless it is 0, as proto3 does. */
   numberIfSet(field: number, value: number): this {
     return value === 0 ? this : this.number(field, value)
   }
@@ -54,7 +54,7 @@ export class FieldWriter {
     return value === ID_NONE ? this : this.id(field, value)
   }
 
-  /** Written when not null, also when empty. */
+  /** Writes bytes unless they are null. Empty bytes are written. */
   bytes(field: number, value: Uint8Array | null): this {
     if (value !== null) this.tag(field, LENGTH_DELIMITED).bytes(value)
     return this
@@ -65,7 +65,7 @@ export class FieldWriter {
   }
 
   string(field: number, value: string): this {
-    return this.bytes(field, utf8(value))
+    return this.bytes(field, encodeUtf8(value))
   }
 
   stringIfSet(field: number, value: string): this {
@@ -74,7 +74,7 @@ export class FieldWriter {
 
   record<T>(field: number, write: WriteRecord<T>, value: T | null | undefined): this {
     if (value !== null && value !== undefined)
-      this.tag(field, LENGTH_DELIMITED).sized(() => write(this, value))
+      this.tag(field, LENGTH_DELIMITED).lengthPrefixed(() => write(this, value))
     return this
   }
 
@@ -83,9 +83,9 @@ export class FieldWriter {
     return this
   }
 
-  /** What was written, and begins anew. */
+  /** Returns the bytes written and resets the writer. */
   finish(): Uint8Array {
-    return this.out.take()
+    return this.out.flush()
   }
 
   private tag(field: number, wireType: number): ByteWriter {
@@ -93,37 +93,37 @@ export class FieldWriter {
   }
 }
 
-/** The writer that waits for the next record: making one anew costs more than most records do. */
-let idle: FieldWriter | null = null
+/** A writer kept for reuse, because allocating one costs more than encoding most messages. */
+let spareWriter: FieldWriter | null = null
 
-export function encode<T>(write: WriteRecord<T>, record: T): Uint8Array {
-  const out = idle ?? new FieldWriter()
-  // A record within this one gets another.
-  idle = null
+export function encodeProto<T>(write: WriteRecord<T>, record: T): Uint8Array {
+  const out = spareWriter ?? new FieldWriter()
+  // Take the writer, so that a nested call to `encode` allocates its own.
+  spareWriter = null
   write(out, record)
   const bytes = out.finish()
-  idle = out
+  spareWriter = out
   return bytes
 }
 
-/** Bytes that are not the record they should be; never leaves `decode`. */
+/** Thrown for malformed protobuf. `decode` catches it and returns an error result. */
 class WireError extends Error {}
 
-/** Reads one record. It throws only by way of its FieldReader. */
+/** Reads one message. It may throw only through its `WireReader`. */
 export type ReadRecord<T> = (fields: WireReader) => T
 
 export class WireReader {
-  /** Number of the field that `next` found. */
+  /** The number of the current field, set by `next`. */
   field = 0
   private wireType = VARINT
   private at = 0
-  /** The halves of the last varint, each 32 bits without a sign. */
+  /** The upper and lower 32 bits of the last varint, unsigned. */
   private high = 0
   private low = 0
 
   constructor(private readonly input: Uint8Array) {}
 
-  /** Goes to the next field; its value must be read, or skipped. False at the end. */
+  /** Advances to the next field, whose value must then be read or skipped. Returns false at the end. */
   next(): boolean {
     if (this.at >= this.input.length) return false
     this.tag()
@@ -151,35 +151,35 @@ export class WireReader {
     return (hex(this.high) + hex(this.low)) as Id64
   }
 
-  /** A copy: a record does not hold on to the buffer that it came in. */
+  /** Reads a bytes field as a copy, so that the message does not retain the input buffer. */
   bytes(): Uint8Array {
-    return this.part().slice()
+    return this.lengthDelimited().slice()
   }
 
   string(): string {
-    return textOf(this.part())
+    return decodeUtf8(this.lengthDelimited())
   }
 
   record<T>(read: ReadRecord<T>): T {
-    return read(new WireReader(this.part()))
+    return read(new WireReader(this.lengthDelimited()))
   }
 
-  /** The number of one of `names`, which stand in wire order. */
+  /** Reads an enum field. `names` lists its values in enum order. */
   oneOf<N extends string>(names: readonly N[]): N {
     const name = names[this.number()]
     if (name === undefined) throw new WireError(`unknown value of field ${this.field}`)
     return name
   }
 
-  /** Passes over an unknown field, a group with all that it holds. */
+  /** Skips the current field. A group is skipped with all its contents. */
   skip(): void {
     const { field } = this
     let depth = 0
     for (;;) {
       if (this.wireType === VARINT) this.varint()
-      else if (this.wireType === BIT64) this.pass(8)
-      else if (this.wireType === BIT32) this.pass(4)
-      else if (this.wireType === LENGTH_DELIMITED) this.pass(this.length())
+      else if (this.wireType === BIT64) this.advance(8)
+      else if (this.wireType === BIT32) this.advance(4)
+      else if (this.wireType === LENGTH_DELIMITED) this.advance(this.length())
       else depth += this.wireType === START_GROUP ? 1 : -1
       if (depth === 0) break
       this.tag()
@@ -187,10 +187,10 @@ export class WireReader {
     this.field = field
   }
 
-  private part(): Uint8Array {
+  private lengthDelimited(): Uint8Array {
     this.expect(LENGTH_DELIMITED)
     const length = this.length()
-    this.pass(length)
+    this.advance(length)
     return this.input.subarray(this.at - length, this.at)
   }
 
@@ -208,7 +208,7 @@ export class WireReader {
     return this.high * TWO_32 + this.low
   }
 
-  private pass(bytes: number): void {
+  private advance(bytes: number): void {
     if (bytes > this.input.length - this.at) throw new WireError('unexpected EOF')
     this.at += bytes
   }
@@ -238,13 +238,16 @@ export class WireReader {
   }
 }
 
-/** The record, or why the bytes are not one. Strict, as Go's generated code: a known field of another wire type is an error. */
-export function decode<T>(read: ReadRecord<T>, bytes: Uint8Array): Result<T> {
+/**
+ * Decodes a protobuf message, or returns an error. As in Go's generated code, a known field with the wrong wire type is
+ * an error.
+ */
+export function decodeProto<T>(read: ReadRecord<T>, bytes: Uint8Array): Result<T> {
   try {
     return ok(read(new WireReader(bytes)))
   } catch (error) {
     if (error instanceof AssertionError || !(error instanceof Error)) throw error
-    return refuse(`proto: ${error.message}`)
+    return err(`proto: ${error.message}`)
   }
 }
 

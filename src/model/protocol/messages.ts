@@ -2,14 +2,14 @@ import type { PacingSegment } from '../pacing/episode.ts'
 import type { Input } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
-import type { Refusal } from '../recording/refusal.ts'
-import type { StepUnit } from '../events/telling.ts'
+import type { UserError } from '../recording/user-error.ts'
+import type { StepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
-import type { ChronicleEvent } from './view/chronicle.ts'
-import type { GuideQuestion, GuideView } from './view/guide.ts'
-import type { InspectQuestion, InspectView } from './view/inspect.ts'
-import type { LensQuestion, LensAnswer } from './view/lens.ts'
-import type { TapeMark } from './view/tape.ts'
+import type { EventLogEntry } from './view/event-log.ts'
+import type { GuideQuery, GuideView } from './view/guide.ts'
+import type { InspectQuery, InspectView } from './view/inspect.ts'
+import type { PanelQuery, PanelResponse } from './view/panel.ts'
+import type { TimelineMark } from './view/timeline-mark.ts'
 import type {
   ClientView,
   ClusterView,
@@ -21,63 +21,84 @@ import type {
   World,
 } from './view/world.ts'
 
-/** Worker and page are always of one build; the number guards a cached half. */
+/**
+ * The version of the page-worker protocol. Both come from one build, so a mismatch means that one was loaded from a
+ * stale cache.
+ */
 export const PROTOCOL_VERSION = 1
 
-/** Page to worker. `request` numbers are the page's; every one is answered by exactly one `done` or `refused`. */
-export type ToWorker =
-  /** Starts a run; the page shows `at` (default: the end of the first instant). The page has parsed the recording. */
+/**
+ * A message from the page to the worker. The page assigns `request` numbers, and each gets exactly one `done` or
+ * `refused` reply.
+ */
+export type WorkerRequest =
+  /**
+   * Loads a recording that the page has already parsed, and shows position `at` (by default, the end of the first
+   * instant).
+   */
   | {
       readonly kind: 'load'
       readonly request: number
       readonly recording: Recording
       readonly at: Pos | null
       /** The user actions in the recording that can be undone. */
-      readonly undo?: readonly Act[]
+      readonly undo?: readonly UserActionPoint[]
     }
-  /** The eye: simulate up to `until` (the playhead plus look-ahead), one frame per `grain` µs (0: every step). */
+  /**
+   * Simulates ahead to `until` (the playhead plus look-ahead), emitting one frame per `grain` µs, or per step if
+   * `grain` is 0.
+   */
   | { readonly kind: 'watch'; readonly playhead: Pos; readonly until: SimMicros; readonly grain: SimMicros }
-  /** Answers with a new `window` whose playhead is the place meant. */
+  /** Seeks to a target. The worker replies with a new `window` at that position. */
   | { readonly kind: 'seek'; readonly request: number; readonly to: SeekTarget; readonly grain: SimMicros }
-  /** The reader acts at `at`: later Inputs go into the old branch, a new `window` follows. */
+  /** Applies a user action at `at`. Later inputs stay in the old branch, and a new `window` follows. */
   | { readonly kind: 'act'; readonly request: number; readonly at: Pos; readonly input: Input }
-  /** One line of lab script at `at`, run forward in virtual time to its end; `watch`: the Input only, the page plays. */
+  /**
+   * Runs one lab script line at `at` to completion in simulated time. With `watch`, it only applies the input and lets
+   * the page play it.
+   */
   | {
       readonly kind: 'line'
       readonly request: number
       readonly at: Pos
       readonly line: string
       readonly watch: boolean
-      /** At the console: lines, keys, input of the line before. Else one line of a script. */
+      /**
+       * Whether this is console input (commands, control keys or stdin for a running command) rather than a script
+       * line.
+       */
       readonly typed?: boolean
     }
   /**
-   * Back to just before the last action (or the `nth` Input, from 0), without it and all after it. An eye that is
-   * before it already (`at`) stays where it is.
+   * Undoes the last action, or the input with index `input`, and everything after it. A playhead (`at`) that is already
+   * earlier stays put.
    */
   | { readonly kind: 'undo'; readonly request: number; readonly at: Pos; readonly input: number | null }
   | { readonly kind: 'redo'; readonly request: number }
-  /** A run that was left, with the reader's actions in it: the page shows `at` of it, and knows it up to `seenTo`. */
+  /**
+   * Restores a run that the user left, with their actions. The page shows position `at` and has seen the run up to
+   * `seenTo`.
+   */
   | {
       readonly kind: 'return'
       readonly request: number
       readonly recording: Recording
-      readonly acts: readonly Act[]
+      readonly acts: readonly UserActionPoint[]
       readonly at: Pos
       readonly seenTo: SimMicros
     }
   | { readonly kind: 'entries'; readonly request: number; readonly from: number; readonly to: number }
-  /** A lens's question about the run as it is at `at`; nothing moves. */
-  | { readonly kind: 'lens'; readonly request: number; readonly at: Pos; readonly question: LensQuestion }
-  /** Of files that the reader opened, asked of a worker of their own; it needs no run. */
-  | { readonly kind: 'inspect'; readonly request: number; readonly question: InspectQuestion }
-  /** Something of the guide is to be staged; it needs no run, and the one that is shown stays. */
-  | { readonly kind: 'guide'; readonly request: number; readonly question: GuideQuestion }
-  /** Trace events with ids in [from, to), for the feed. */
+  /** A panel's query about the run at position `at`. It does not move the playhead. */
+  | { readonly kind: 'lens'; readonly request: number; readonly at: Pos; readonly query: PanelQuery }
+  /** A query about files that the user opened. It goes to a dedicated worker and needs no run. */
+  | { readonly kind: 'inspect'; readonly request: number; readonly query: InspectQuery }
+  /** A query that plays guide content, such as a story. It needs no run and leaves the displayed one unchanged. */
+  | { readonly kind: 'guide'; readonly request: number; readonly query: GuideQuery }
+  /** Fetches the trace events with IDs in [from, to), for the event log. */
   | { readonly kind: 'events'; readonly request: number; readonly from: number; readonly to: number }
 
-/** Where the reader acted: how many Inputs and typed lines the recording held there, and the place. */
-export interface Act {
+/** An undo point: the position of a user action, and how many inputs and typed lines the recording had at that time. */
+export interface UserActionPoint {
   readonly inputs: number
   readonly typed: number
   readonly pos: Pos
@@ -85,7 +106,7 @@ export interface Act {
 
 export type SeekTarget =
   | { readonly kind: 'pos'; readonly pos: Pos }
-  /** The n-th step with a visible effect (or message sent or received) after (n > 0) or before (n < 0) `from`. */
+  /** The n-th step of the given unit after `from` (n > 0) or before it (n < 0). */
   | { readonly kind: 'step'; readonly from: Pos; readonly n: number; readonly unit: StepUnit }
   | {
       readonly kind: 'landmark'
@@ -94,17 +115,20 @@ export type SeekTarget =
       readonly what: Landmark
     }
 
-/** `refusal`: a vote, or the promise of one, that somebody refuses. */
+/** A kind of event that the user can jump to. `refusal` is a rejected vote or pre-vote. */
 export type Landmark = 'election' | 'refusal' | 'commit' | 'fault' | 'violation'
 
-/** Worker to page. `epoch` rises with every load, seek, act and undo; frames of an older epoch are stale. */
-export type WorkerReport =
+/**
+ * A message from the worker to the page. `epoch` increases with every load, seek, action and undo; frames from older
+ * epochs are stale.
+ */
+export type WorkerMessage =
   | { readonly kind: 'ready'; readonly version: number }
-  | Window
-  | Frames
-  | { readonly kind: 'done'; readonly request: number; readonly answer: WorkerAnswer }
-  | { readonly kind: 'refused'; readonly request: number; readonly refusal: Refusal }
-  /** The worker's program failed; nothing more will come. `recording` is what ran, to copy. */
+  | RunWindow
+  | FrameBatch
+  | { readonly kind: 'done'; readonly request: number; readonly response: WorkerResponse }
+  | { readonly kind: 'refused'; readonly request: number; readonly error: UserError }
+  /** The worker crashed and will send nothing more. `recording` is the run at the time, for the user to copy. */
   | {
       readonly kind: 'crashed'
       readonly claim: string
@@ -112,7 +136,7 @@ export type WorkerReport =
       readonly recording: Recording | null
     }
 
-export type WorkerAnswer =
+export type WorkerResponse =
   | { readonly kind: 'moved'; readonly to: Pos }
   | {
       readonly kind: 'line'
@@ -120,70 +144,78 @@ export type WorkerAnswer =
       readonly stderr: string
       readonly exit: number
       readonly endedAt: Pos
-      /** Where whoever watches the run has seen its end. */
+      /** The position by which playback has shown the end of the command. */
       readonly seenAt: Pos
     }
   | { readonly kind: 'entries'; readonly entries: readonly EntryView[] }
   | { readonly kind: 'events'; readonly events: readonly TraceEvent[] }
-  | { readonly kind: 'lens'; readonly view: LensAnswer }
+  | { readonly kind: 'lens'; readonly view: PanelResponse }
   | { readonly kind: 'inspect'; readonly view: InspectView }
   | { readonly kind: 'guide'; readonly view: GuideView }
 
-/** A fresh start of the page's window: everything needed to draw `pos`. */
-export interface Window {
+/** Resets the page's view of the run, with everything needed to draw position `pos`. */
+export interface RunWindow {
   readonly kind: 'window'
   readonly epoch: number
-  /** Why the window was sent: the page keeps its branch lanes, feed and undo line by it. */
+  /** Why the window was sent. The page uses this to update its branch lanes, event log and undo notice. */
   readonly reason: 'load' | 'seek' | 'act' | 'undo' | 'redo'
   readonly recording: Recording
-  /** Number of Inputs at or before `pos`; of them, `undoable` were made by the reader in this page. */
+  /** The number of inputs at or before `pos`. `undoable` says whether the user has an action to undo. */
   readonly done: number
   readonly undoable: boolean
-  readonly acts: readonly Act[]
+  readonly acts: readonly UserActionPoint[]
   readonly redoable: boolean
-  /** What the last undo took back, while it can be brought back; null also for a line that did nothing to the cluster. */
+  /**
+   * The input removed by the last undo, while it can be redone. Also null if the undone line did not affect the
+   * cluster.
+   */
   readonly undone: Input | null
   readonly pos: Pos
   readonly hash: string
-  /** Trace events of the whole run up to `pos`. */
-  readonly traced: number
+  /** The number of trace events in the run up to `pos`. */
+  readonly eventCount: number
   readonly world: World
-  /** Messages in flight at `pos`, and those that ended within the last virtual second. */
+  /** Messages in flight at `pos`, plus those that ended within the last simulated second. */
   readonly flights: readonly Flight[]
   readonly entries: readonly EntryView[]
-  /** The last 200 telling trace events up to `pos` (no log lines, no heartbeats), oldest first. */
+  /** The last 200 event log entries up to `pos` (no server log lines or heartbeats), oldest first. */
   readonly recent: readonly TraceEvent[]
-  readonly marks: readonly TapeMark[]
-  /** The last of them up to `pos`. */
-  readonly chronicle: readonly ChronicleEvent[]
+  readonly marks: readonly TimelineMark[]
+  /** The most recent server log lines and membership requests up to `pos`. */
+  readonly eventLog: readonly EventLogEntry[]
   readonly segments: readonly PacingSegment[]
 }
 
-/** What the worker simulated beyond what it had told. */
-export interface Frames {
+/** A batch of frames that the worker has simulated since its last message. */
+export interface FrameBatch {
   readonly kind: 'frames'
   readonly epoch: number
   readonly frames: readonly Frame[]
-  /** New flights and those whose end changed; later wins by id. */
+  /** New flights and flights whose outcome changed. A later record replaces an earlier one with the same ID. */
   readonly flights: readonly Flight[]
   readonly entries: readonly EntryView[]
-  readonly marks: readonly TapeMark[]
-  readonly chronicle: readonly ChronicleEvent[]
-  /** Replaces the last segments by `from`; earlier ones stand. */
+  readonly marks: readonly TimelineMark[]
+  readonly eventLog: readonly EventLogEntry[]
+  /** Updated pacing segments, which replace the trailing ones with the same `from`. Earlier segments are unchanged. */
   readonly segments: readonly PacingSegment[]
   readonly simulatedTo: SimMicros
 }
 
-/** One step (or one grain of steps): where, the hash after it, what changed, what happened. */
+/**
+ * One simulation step, or one `grain` of steps: its position, the trace hash after it, the state changes and the
+ * events.
+ */
 export interface Frame {
   readonly pos: Pos
   readonly hash: string
-  readonly traced: number
+  readonly eventCount: number
   readonly patch: WorldPatch
   readonly events: readonly TraceEvent[]
 }
 
-/** Absent parts did not change; `members` and `clients` hold only the changed ones, whole. */
+/**
+ * The parts of the `World` that changed in a frame. `members` and `clients` list only the changed ones, each in full.
+ */
 export interface WorldPatch {
   readonly members?: readonly MemberView[]
   readonly links?: LinksView

@@ -1,10 +1,10 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMicros } from '../position.ts'
 
 export const AUTO_COMPACTION_MODES = ['periodic', 'revision'] as const
 export type AutoCompactionMode = (typeof AUTO_COMPACTION_MODES)[number]
 
-/** What `--auto-compaction-mode` and `--auto-compaction-retention` mean together; null: no compaction comes by itself. */
+/** The combined effect of `--auto-compaction-mode` and `--auto-compaction-retention`. Null disables auto-compaction. */
 export type AutoCompaction =
   | { readonly mode: 'periodic'; readonly period: SimMicros }
   | { readonly mode: 'revision'; readonly keep: number }
@@ -18,10 +18,13 @@ const UNIT_MICROS: Readonly<Record<string, number>> = {
   ms: 1000,
   us: 1,
 }
-const PERIOD_MOST = 10_000 * HOUR_MICROS
+const MAX_PERIOD_MICROS = 10_000 * HOUR_MICROS
 
-/** etcd's reading: a bare number is hours, or revisions; else a duration as Go writes it, `1h30m`, `90s`. */
-export function autoCompactionOf(mode: AutoCompactionMode, retention: string): Result<AutoCompaction> {
+/**
+ * Parses the auto-compaction flags as etcd does: a plain number means hours or revisions, and anything else is a Go
+ * duration such as `1h30m`.
+ */
+export function parseAutoCompaction(mode: AutoCompactionMode, retention: string): Result<AutoCompaction> {
   if (/^\d{1,12}$/.test(retention)) {
     const number = Number(retention)
     if (number === 0) return ok(null)
@@ -31,9 +34,9 @@ export function autoCompactionOf(mode: AutoCompactionMode, retention: string): R
   const parts = [...retention.matchAll(/(\d+(?:\.\d+)?)(h|ms|us|m|s)/g)]
   if (parts.length === 0 || parts.map(([part]) => part).join('') !== retention) {
     const problem = /^[-+]?\d+(\.\d*)?$/.test(retention) ? 'missing unit in' : 'invalid'
-    return refuse(`error parsing CompactionRetention: time: ${problem} duration "${retention}"`)
+    return err(`error parsing CompactionRetention: time: ${problem} duration "${retention}"`)
   }
-  if (mode === 'revision') return refuse('a retention in revisions is a whole number')
+  if (mode === 'revision') return err('a retention in revisions is a whole number')
   return inBounds(
     parts.reduce((sum, [, number, unit = '']) => sum + Number(number) * (UNIT_MICROS[unit] ?? 0), 0),
     retention,
@@ -41,7 +44,7 @@ export function autoCompactionOf(mode: AutoCompactionMode, retention: string): R
 }
 
 function inBounds(period: number, text: string): Result<AutoCompaction> {
-  return period > 0 && period <= PERIOD_MOST
+  return period > 0 && period <= MAX_PERIOD_MICROS
     ? ok({ mode: 'periodic', period: Math.round(period) })
-    : refuse(`"${text}" is no period to compact by`)
+    : err(`"${text}" is no period to compact by`)
 }

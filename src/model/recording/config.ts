@@ -1,16 +1,25 @@
 import type { AutoCompactionMode } from './auto-compaction.ts'
 import { BACKGROUND_CLIENT } from '../input/client-name.ts'
 import type { Name } from '../name.ts'
-import { minorFactsOf, NEWEST, releaseNamed, type Release, type ReleaseName } from '../releases/releases.ts'
+import {
+  getMinorBehavior,
+  DEFAULT_RELEASE,
+  resolveRelease,
+  type Release,
+  type ReleaseName,
+} from '../releases/releases.ts'
 
-/** What a run's cluster is made of. Every field is recorded; times carry their unit in the name. */
+/**
+ * The configuration of a simulated cluster. Every field is stored in the recording, and durations have their unit in
+ * the name.
+ */
 export interface ClusterConfig {
-  /** Of every member that is not started with another. */
+  /** The etcd release that members run unless they are started with another. */
   readonly release: Release
-  /** Members at the start, in order. Names are unique; ids follow from `peerURLs` and `token`. */
+  /** The initial members, in order. Names are unique, and IDs are derived from `peerURLs` and `token`. */
   readonly initialCluster: readonly ConfiguredMember[]
   readonly token: string
-  /** The members start with the run; otherwise each waits until somebody starts it. */
+  /** Whether the members start when the run begins. Otherwise each must be started explicitly. */
   readonly autoStart: boolean
   readonly heartbeatMs: number
   readonly electionMs: number
@@ -25,25 +34,28 @@ export interface ClusterConfig {
   readonly maxSnapshots: number
   readonly maxSizePerMsg: number
   readonly maxInflightMsgs: number
-  /** Puts a virtual second that `workloadClient` sends by itself once a first leader stood; 0 for none. */
+  /** Background puts per simulated second, sent by `workloadClient` once the first leader is elected. 0 for none. */
   readonly workload: number
-  /** Its values are filled up to so many bytes. */
+  /** The size in bytes to which workload values are padded. */
   readonly workloadBytes: number
   /** The client that sends the workload. */
   readonly workloadClient: Name
-  /** Whom an etcdctl line without `--endpoints` asks: the members that run, or all addresses that the cluster began with. */
-  readonly endpoints: (typeof ENDPOINTS)[number]
+  /** The default endpoints of an etcdctl command: the running members, or all addresses of the initial cluster. */
+  readonly endpoints: (typeof ENDPOINT_MODES)[number]
   readonly epochMs: number
   readonly preVote: boolean
   readonly checkQuorum: boolean
   readonly strictReconfigCheck: boolean
   readonly quotaBytes: number
   readonly autoCompactionMode: AutoCompactionMode
-  /** As on etcd's command line: `1h`, `90s`, `1000`; `0` for none. */
+  /** The retention as on etcd's command line, such as `1h`, `90s` or `1000`. `0` disables auto-compaction. */
   readonly autoCompactionRetention: string
-  /** Names of rules that are switched off, sorted. */
-  readonly rulesOff: readonly RuleName[]
-  /** What the members' disks hold at the start, as `data-dirs.ts` packs it; absent: nothing, and everybody boots. */
+  /** The safety rules that are disabled, sorted by name. */
+  readonly rulesOff: readonly SafetyRule[]
+  /**
+   * The members' initial disk contents, encoded as described in `data-dirs.ts`. If absent, all members bootstrap from
+   * empty disks.
+   */
   readonly dataDirs?: string
 }
 
@@ -53,12 +65,12 @@ export interface ConfiguredMember {
   readonly clientURLs: readonly string[]
 }
 
-export const USUAL_QUOTA_BYTES = 2 * 1024 * 1024 * 1024
+export const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024
 
-export const ENDPOINTS = ['running', 'all'] as const
+export const ENDPOINT_MODES = ['running', 'all'] as const
 
-/** Rules that can be switched off; each names one check that a run can do without. */
-export const RULE_NAMES = [
+/** The safety rules that can be disabled in a run. Each names one check or mechanism in Raft or etcd. */
+export const SAFETY_RULES = [
   'stale-log-vote-check',
   'persist-vote',
   'fsync-before-answer',
@@ -72,11 +84,11 @@ export const RULE_NAMES = [
   'strict-reconfig-check',
 ] as const
 
-export type RuleName = (typeof RULE_NAMES)[number]
+export type SafetyRule = (typeof SAFETY_RULES)[number]
 
-/** A cluster with the defaults of etcd release `name` and of the simulated network and disks. */
-export function defaultConfig(members: number, name: ReleaseName = NEWEST): ClusterConfig {
-  const [release, { defaults }] = [releaseNamed(name), minorFactsOf(name)]
+/** Returns a cluster config with the defaults of the given etcd release and of the simulated network and disks. */
+export function defaultConfig(members: number, name: ReleaseName = DEFAULT_RELEASE): ClusterConfig {
+  const [release, { defaults }] = [resolveRelease(name), getMinorBehavior(name)]
   return {
     release,
     initialCluster: Array.from({ length: members }, (_, i) => defaultMember(i)),
@@ -103,17 +115,17 @@ export function defaultConfig(members: number, name: ReleaseName = NEWEST): Clus
     preVote: defaults.preVote,
     checkQuorum: true,
     strictReconfigCheck: true,
-    quotaBytes: USUAL_QUOTA_BYTES,
+    quotaBytes: DEFAULT_QUOTA_BYTES,
     autoCompactionMode: 'periodic',
     autoCompactionRetention: '0',
     rulesOff: [],
   }
 }
 
-/** The same cluster on another release: what is as it was by default, is as it is by default there. */
+/** Switches a config to another release. Settings that were at the old release's default take the new one's default. */
 export function withRelease(config: ClusterConfig, name: ReleaseName): ClusterConfig {
-  const [release, { defaults: after }] = [releaseNamed(name), minorFactsOf(name)]
-  const { defaults: before } = minorFactsOf(config.release)
+  const [release, { defaults: after }] = [resolveRelease(name), getMinorBehavior(name)]
+  const { defaults: before } = getMinorBehavior(config.release)
   const { preVote, snapshotCount } = config
   return {
     ...config,
@@ -124,14 +136,18 @@ export function withRelease(config: ClusterConfig, name: ReleaseName): ClusterCo
 }
 
 /**
- * What a page plays when its address says nothing else: a put a virtual second, and a WAL and snapshots small enough that a reader
- * sees a segment full, cut, released and purged. etcd's own are 64,000,000 bytes and 10,000 entries (100,000 before 3.6).
+ * Returns the page's default config: one put per simulated second, and WAL and snapshot sizes small enough to watch a
+ * segment being filled, rotated, released and purged. etcd's defaults are 64,000,000 bytes and 10,000 entries (100,000
+ * before 3.6).
  */
-export function pageConfig(members: number, release: ReleaseName = NEWEST): ClusterConfig {
+export function defaultPageConfig(members: number, release: ReleaseName = DEFAULT_RELEASE): ClusterConfig {
   return { ...defaultConfig(members, release), workload: 1, walSegmentBytes: 4096, snapshotCount: 50 }
 }
 
-/** `n1` at 2379/2380, `n2` at 22379/22380, `n3` at 32379/32380 and so on. */
+/**
+ * Returns the default member at index `i`: `n1` on ports 2379/2380, `n2` on 22379/22380, `n3` on 32379/32380, and so
+ * on.
+ */
 function defaultMember(i: number): ConfiguredMember {
   const client = i === 0 ? 2379 : (i + 1) * 10_000 + 2379
   return {

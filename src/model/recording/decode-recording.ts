@@ -1,27 +1,30 @@
 import { fromBase64url } from '../../base/base64url.ts'
-import { textOf } from '../../base/bytes.ts'
-import { refuse, type Result } from '../../base/result.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
+import { err, type Result } from '../../base/result.ts'
 import { inflateBounded } from './inflate-bounded.ts'
 import { parseRecording } from './recording-parse.ts'
 import type { Recording } from './recording.ts'
-import type { AddressProblem } from './refusal.ts'
+import type { UrlError } from './user-error.ts'
 
-const INFLATED_BYTES_MOST = 1024 * 1024
-const BROKEN: AddressProblem = { is: 'broken-link' }
+const MAX_INFLATED_BYTES = 1024 * 1024
+const BROKEN: UrlError = { is: 'broken-link' }
 
-/** The inverse of `encodeRecording`: parse or refuse, and never more than 1 MB of memory for what it inflates to. */
-export function decodeRecording(text: string): Result<Recording, AddressProblem> {
+/**
+ * Decodes and validates a recording from a link; the inverse of `encodeRecording`. Rejects data that inflates to more
+ * than 1 MB.
+ */
+export function decodeRecording(text: string): Result<Recording, UrlError> {
   const deflated = fromBase64url(text)
-  if (deflated === null) return refuse(BROKEN)
-  const inflated = inflateBounded(deflated, INFLATED_BYTES_MOST)
-  if (inflated === 'too large') return refuse({ is: 'large-link' })
-  if (inflated === 'broken') return refuse(BROKEN)
+  if (deflated === null) return err(BROKEN)
+  const inflated = inflateBounded(deflated, MAX_INFLATED_BYTES)
+  if (inflated === 'too large') return err({ is: 'large-link' })
+  if (inflated === 'broken') return err(BROKEN)
   let value: unknown
   try {
-    value = JSON.parse(textOf(inflated))
+    value = JSON.parse(decodeUtf8(inflated))
   } catch {
-    return refuse(BROKEN)
+    return err(BROKEN)
   }
   const recording = parseRecording(value)
-  return recording.ok ? recording : refuse({ is: 'words', text: recording.error })
+  return recording.ok ? recording : err({ is: 'words', text: recording.error })
 }

@@ -1,11 +1,14 @@
 import { deflateSync } from 'fflate'
 
 import { toBase64url } from '../../base/base64url.ts'
-import { utf8 } from '../../base/bytes.ts'
-import { recordingJson } from './recording-json.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
+import { recordingToJson } from './recording-json.ts'
 import type { Recording } from './recording.ts'
 
-/** `r=` of a link: the recording's JSON, deflated, base64url. The same text for the same recording everywhere. */
+/**
+ * Encodes a recording for a link's `r=` parameter: JSON, deflated and base64url-encoded. The output is the same on
+ * every platform.
+ */
 export function encodeRecording(recording: Recording): string {
-  return toBase64url(deflateSync(utf8(JSON.stringify(recordingJson(recording))), { level: 9 }))
+  return toBase64url(deflateSync(encodeUtf8(JSON.stringify(recordingToJson(recording))), { level: 9 }))
 }

@@ -2,11 +2,11 @@ import { Inflate } from 'fflate'
 
 import { concatBytes } from '../../base/bytes.ts'
 
-/** Deflate expands by 1032 at most, so one slice can overshoot a bound by half a megabyte. */
+/** Deflate expands at most 1032-fold, so one slice can exceed the limit by at most half a megabyte. */
 const SLICE_BYTES = 512
 
-/** What deflated bytes from outside hold, with no more memory and time than `most` bytes are worth. */
-export function inflateBounded(deflated: Uint8Array, most: number): Uint8Array | 'broken' | 'too large' {
+/** Inflates untrusted data, stopping as soon as the output exceeds `maxBytes`. */
+export function inflateBounded(deflated: Uint8Array, maxBytes: number): Uint8Array | 'broken' | 'too large' {
   const chunks: Uint8Array[] = []
   let bytes = 0
   let ended = false
@@ -18,7 +18,7 @@ export function inflateBounded(deflated: Uint8Array, most: number): Uint8Array |
   try {
     for (let from = 0; from < deflated.length; from += SLICE_BYTES) {
       inflate.push(deflated.subarray(from, from + SLICE_BYTES), from + SLICE_BYTES >= deflated.length)
-      if (bytes > most) return 'too large'
+      if (bytes > maxBytes) return 'too large'
     }
   } catch {
     return 'broken'

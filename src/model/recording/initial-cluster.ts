@@ -1,20 +1,20 @@
-import { quotedText } from '../../base/go-quoted.ts'
+import { goQuote } from '../../base/go-quote.ts'
 
-/** A member as `--initial-cluster` names it; one with several URLs stands there several times. */
+/** A member in `--initial-cluster`. One with several URLs appears in the flag once per URL. */
 export interface InitialMember {
   readonly name: string
   readonly peerURLs: readonly string[]
 }
 
-/** What a process is told of its cluster. On a disk that has a log it counts for nothing. */
+/** The bootstrap flags that describe a new process's cluster. They are ignored if its disk already has a WAL. */
 export interface ClusterFlags {
-  /** `--initial-cluster` */
+  /** The members listed in `--initial-cluster`. */
   readonly members: readonly InitialMember[]
-  /** `--initial-cluster-token` */
+  /** The value of `--initial-cluster-token`. */
   readonly token: string
 }
 
-/** `n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380` */
+/** Parses an `--initial-cluster` value such as `n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380`. */
 export function parseInitialCluster(text: string): readonly InitialMember[] {
   const urls = new Map<string, readonly string[]>()
   for (const part of text.split(',').filter((one) => one !== '')) {
@@ -24,23 +24,23 @@ export function parseInitialCluster(text: string): readonly InitialMember[] {
   return [...urls].map(([name, peerURLs]) => ({ name, peerURLs }))
 }
 
-export function initialClusterText(members: readonly InitialMember[]): string {
+export function formatInitialCluster(members: readonly InitialMember[]): string {
   return members.flatMap(({ name, peerURLs }) => peerURLs.map((url) => `${name}=${url}`)).join(',')
 }
 
-/** In what two lists of URLs differ, as etcd says it; null when they are the same. */
-export function differentUrls(one: readonly string[], other: readonly string[]): string | null {
+/** Describes the difference between two URL lists in etcd's wording, or returns null if they are equal. */
+export function describeUrlMismatch(one: readonly string[], other: readonly string[]): string | null {
   const [a, b] = [one.toSorted(), other.toSorted()]
-  const list = (urls: readonly string[]): string => `[${urls.map(quotedText).join(' ')}]`
+  const list = (urls: readonly string[]): string => `[${urls.map(goQuote).join(' ')}]`
   if (a.length !== b.length) return `len(${list(a)}) != len(${list(b)})`
-  const place = a.findIndex((url, i) => url !== b[i])
-  return place < 0 ? null : `resolved urls: ${quotedText(a[place] ?? '')} != ${quotedText(b[place] ?? '')}`
+  const index = a.findIndex((url, i) => url !== b[i])
+  return index < 0 ? null : `resolved urls: ${goQuote(a[index] ?? '')} != ${goQuote(b[index] ?? '')}`
 }
 
-/** What etcd says of a list in which two members have one address; null when none do. */
-export function hasUrlTwice(members: readonly InitialMember[]): string | null {
+/** Returns etcd's error message if two members share a peer URL, otherwise null. */
+export function validateUniquePeerUrls(members: readonly InitialMember[]): string | null {
   const urls = members.flatMap(({ peerURLs }) => peerURLs)
   return new Set(urls).size < urls.length
-    ? `initial cluster ${initialClusterText(members).split(',').toSorted().join()} has duplicate url`
+    ? `initial cluster ${formatInitialCluster(members).split(',').toSorted().join()} has duplicate url`
     : null
 }

@@ -1,13 +1,16 @@
-import { printPos } from '../position-text.ts'
+import { formatPos } from '../position-text.ts'
 import type { Recording } from './recording.ts'
 
-/** The form that is saved and linked: positions as they are printed. `parseRecording` is its inverse. */
-export function recordingJson(recording: Recording): unknown {
+/**
+ * Converts a recording to its JSON form for files and links, with positions as strings. `parseRecording` is the
+ * inverse.
+ */
+export function recordingToJson(recording: Recording): unknown {
   const { inputs, typed, end } = recording
   return {
     ...recording,
-    inputs: inputs.map(({ pos, input }) => ({ pos: printPos(pos), input })),
-    ...(end && { end: printPos(end) }),
-    ...(typed && { typed: typed.map((one) => ({ ...one, pos: printPos(one.pos) })) }),
+    inputs: inputs.map(({ pos, input }) => ({ pos: formatPos(pos), input })),
+    ...(end && { end: formatPos(end) }),
+    ...(typed && { typed: typed.map((one) => ({ ...one, pos: formatPos(one.pos) })) }),
   }
 }

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 
 import { defaultConfig } from './config.ts'
 import type { Input } from '../input/input.ts'
-import { endOf } from '../position.ts'
-import { addressProblemText } from './address-problem.ts'
+import { endOfInstant } from '../position.ts'
+import { formatUrlError } from './url-error-text.ts'
 import { decodeRecording } from './decode-recording.ts'
 import { encodeRecording } from './encode-recording.ts'
-import { recordingJson } from './recording-json.ts'
+import { recordingToJson } from './recording-json.ts'
 import { parseConfig, parseRecording } from './recording-parse.ts'
 import type { Recording } from './recording.ts'
 
@@ -47,14 +47,14 @@ const FULL: Recording = {
   seed: 7,
   config: { ...defaultConfig(3), rulesOff: ['no-op', 'persist-vote'] },
   inputs: EVERY_INPUT.map((input, i) => ({
-    pos: i % 2 === 0 ? { at: 1000 * i, seq: i } : endOf(1000 * i),
+    pos: i % 2 === 0 ? { at: 1000 * i, seq: i } : endOfInstant(1000 * i),
     input,
   })),
 }
 
-/** The full recording with one thing changed, as plain JSON. */
+/** Returns the full recording as plain JSON, modified by `how`. */
 function changed(how: (copy: { inputs: unknown[] } & Record<string, unknown>) => void): unknown {
-  const copy = JSON.parse(JSON.stringify(recordingJson(FULL))) as { inputs: unknown[] } & Record<
+  const copy = JSON.parse(JSON.stringify(recordingToJson(FULL))) as { inputs: unknown[] } & Record<
     string,
     unknown
   >
@@ -62,12 +62,12 @@ function changed(how: (copy: { inputs: unknown[] } & Record<string, unknown>) =>
   return copy
 }
 
-test('a recording with every kind of Input survives saving and parsing', () => {
-  expect(parseRecording(JSON.parse(JSON.stringify(recordingJson(FULL))))).toEqual({ ok: true, value: FULL })
+test('a recording with every kind of input round-trips through JSON', () => {
+  expect(parseRecording(JSON.parse(JSON.stringify(recordingToJson(FULL))))).toEqual({ ok: true, value: FULL })
   expect(parseRecording(JSON.parse(JSON.stringify(FULL)))).toEqual({ ok: true, value: FULL })
 })
 
-test('a recording survives its link', () => {
+test('a recording round-trips through a link', () => {
   const link = encodeRecording(FULL)
   expect(link).toMatch(/^[A-Za-z0-9_-]+$/)
   expect(decodeRecording(link)).toEqual({ ok: true, value: FULL })
@@ -80,10 +80,10 @@ const bad: readonly (readonly [string, unknown, string])[] = [
   ['a later version', { ...FULL, version: 99 }, 'version 99'],
   ['a missing field', changed((copy) => delete copy.seed), 'recording.seed is missing'],
   ['an unknown field', changed((copy) => (copy.colour = 'red')), 'recording.colour'],
-  ['a seed that is no number', changed((copy) => (copy.seed = 'x')), 'recording.seed'],
-  ['inputs that are no list', changed((copy) => (copy.inputs = {} as unknown[])), 'recording.inputs'],
+  ['a seed that is not a number', changed((copy) => (copy.seed = 'x')), 'recording.seed'],
+  ['inputs that are not a list', changed((copy) => (copy.inputs = {} as unknown[])), 'recording.inputs'],
   [
-    'an unknown Input',
+    'an unknown input',
     changed((copy) => (copy.inputs = [{ pos: '1s', input: { kind: 'explode' } }])),
     'explode',
   ],
@@ -117,31 +117,34 @@ const bad: readonly (readonly [string, unknown, string])[] = [
     'inputs[0].pos',
   ],
   [
-    'Inputs out of order',
+    'inputs out of order',
     changed((copy) => (copy.inputs = ['2s', '1s'].map((pos) => ({ pos, input: { kind: 'heal' } })))),
     'inputs[1].pos comes before',
   ],
   [
-    'an impossible time-out',
+    'an invalid timeout',
     changed((copy) => (copy.config = { ...FULL.config, electionMs: 100 })),
     '--election-timeout[100ms] should be at least as 5 times',
   ],
   [
-    'a rule nobody knows',
+    'an unknown rule',
     changed((copy) => (copy.config = { ...FULL.config, rulesOff: ['gravity'] })),
     'gravity',
   ],
 ]
 
-test.each(bad)('%s is refused in one sentence that names it', (_what, value, words) => {
-  const result = parseRecording(value)
-  expect(result.ok).toBe(false)
-  if (result.ok) return
-  expect(result.error).toContain(words)
-  expect(result.error).toMatch(/^This .*\.$/)
-})
+test.each(bad)(
+  'rejects %s with a one-sentence error that names the problem',
+  (_what, value, expectedError) => {
+    const result = parseRecording(value)
+    expect(result.ok).toBe(false)
+    if (result.ok) return
+    expect(result.error).toContain(expectedError)
+    expect(result.error).toMatch(/^This .*\.$/)
+  },
+)
 
-test('a broken link is refused in one sentence', () => {
+test('rejects a broken link with a one-sentence error', () => {
   const link = encodeRecording(FULL)
   for (const text of [
     '',
@@ -153,11 +156,11 @@ test('a broken link is refused in one sentence', () => {
   ]) {
     const result = decodeRecording(text)
     expect(result.ok).toBe(false)
-    if (!result.ok) expect(addressProblemText(result.error)).toMatch(/^This [^.]*\.$/)
+    if (!result.ok) expect(formatUrlError(result.error)).toMatch(/^This [^.]*\.$/)
   }
 })
 
-test('a link that inflates to more than 1 MB is refused without inflating it all', () => {
+test('rejects a link that inflates to more than 1 MB without inflating all of it', () => {
   const bomb = encodeRecording({ ...FULL, config: { ...FULL.config, token: 'x'.repeat(2_000_000) } })
   expect(decodeRecording(bomb)).toEqual({
     ok: false,
@@ -165,12 +168,12 @@ test('a link that inflates to more than 1 MB is refused without inflating it all
   })
 })
 
-test('a configuration alone is parsed or refused', () => {
+test('parseConfig accepts a valid config and rejects an invalid one', () => {
   expect(parseConfig(FULL.config)).toEqual({ ok: true, value: FULL.config })
   expect(parseConfig({ ...FULL.config, initialCluster: [] })).toMatchObject({ ok: false })
 })
 
-test('a member that the recording adds may be named from there on', () => {
+test('inputs may refer to an added member only after it is added', () => {
   const add = {
     kind: 'client',
     client: 'c1',

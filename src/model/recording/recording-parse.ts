@@ -1,10 +1,10 @@
 import { lazy, literal, optional, unknown } from 'valibot'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { CLIENT_SCHEMA } from '../input/input-fields.ts'
-import { newMembersOf, parseInput } from '../input/input-parse.ts'
+import { newMemberNames, parseInput } from '../input/input-parse.ts'
 import { integer, list, object, parsed, presentFlag, string, validate, where } from '../input/schema.ts'
-import { LONGEST_LINE } from '../input/terminal-keys.ts'
+import { MAX_COMMAND_LENGTH } from '../input/terminal-keys.ts'
 import { parsePos } from '../position-text.ts'
 import { comparePos, END_OF_INSTANT, type Pos } from '../position.ts'
 import type { ClusterConfig } from './config.ts'
@@ -28,7 +28,7 @@ const RECORDING_SCHEMA = object({
     list(
       object({
         pos,
-        text: string(LONGEST_LINE),
+        text: string(MAX_COMMAND_LENGTH),
         apart: optional(presentFlag),
         client: optional(CLIENT_SCHEMA),
       }),
@@ -45,9 +45,9 @@ const RECORDING_SCHEMA = object({
 export function parseRecording(value: unknown): Result<Recording> {
   const version =
     typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined
-  if (version === undefined) return refuse('This is not a recording: it has no version.')
-  if (version !== RECORDING_VERSION) return refuse(versionRefusal(version))
-  const invalid = (problem: string): Result<never> => refuse(`This recording is invalid: ${problem}.`)
+  if (version === undefined) return err('This is not a recording: it has no version.')
+  if (version !== RECORDING_VERSION) return err(versionError(version))
+  const invalid = (problem: string): Result<never> => err(`This recording is invalid: ${problem}.`)
   const shape = validate(RECORDING_SCHEMA, value, 'recording')
   if (!shape.ok) return invalid(shape.error)
   for (const field of ['inputs', 'typed'] as const) {
@@ -59,7 +59,7 @@ export function parseRecording(value: unknown): Result<Recording> {
   for (const [i, entry] of shape.value.inputs.entries()) {
     const input = parseInput(entry.input, `recording.inputs[${i}].input`, members)
     if (!input.ok) return invalid(input.error)
-    members = [...new Set([...members, ...newMembersOf(input.value, members)])]
+    members = [...new Set([...members, ...newMemberNames(input.value, members)])]
     inputs.push({ pos: entry.pos, input: input.value })
   }
   return ok({ ...shape.value, inputs })
@@ -68,14 +68,14 @@ export function parseRecording(value: unknown): Result<Recording> {
 /** Validates a cluster configuration from an untrusted source. */
 export function parseConfig(value: unknown): Result<ClusterConfig> {
   const config = validate(CONFIG_SCHEMA, value, 'config')
-  return config.ok ? config : refuse(`This configuration is invalid: ${config.error}.`)
+  return config.ok ? config : err(`This configuration is invalid: ${config.error}.`)
 }
 
 function firstOutOfOrder(entries: readonly { readonly pos: Pos }[]): number {
   return entries.findIndex((entry, i) => comparePos(entries[i - 1]?.pos ?? entry.pos, entry.pos) > 0)
 }
 
-function versionRefusal(version: unknown): string {
+function versionError(version: unknown): string {
   const named =
     typeof version === 'number' || typeof version === 'string'
       ? `version ${String(version).slice(0, 20)}`

@@ -9,26 +9,31 @@ import type { Pos } from '../position.ts'
 export const RECORDING_VERSION = 1
 
 /**
- * A whole run: everything else follows from it, bit for bit.
- * Invariant: inputs are in position order; an Input runs right after the step that its position names and is
- * itself a step of that instant.
+ * The seed, config and inputs that determine a run, bit for bit. Invariant: inputs are sorted by position. Each runs
+ * right after the step at its position and counts as a step of that instant.
  */
 export interface Recording {
   readonly version: typeof RECORDING_VERSION
   readonly seed: number
   readonly config: ClusterConfig
   readonly inputs: readonly RecordedInput[]
-  /** What was typed at the reader's terminal; absent when nothing was. It changes nothing: what it did is in the Inputs. */
-  readonly typed?: readonly Typed[]
-  /** Where the run ended that was saved; it changes nothing, and whoever acts in it has another run. */
+  /**
+   * The lines typed in the terminal, if any. They do not affect the run, because their effects are recorded as inputs.
+   */
+  readonly typed?: readonly TypedLine[]
+  /**
+   * The position at which the saved run ended. It does not affect the simulation, and a user action starts a new
+   * branch.
+   */
   readonly end?: Pos
 }
 
 /**
- * A line at the terminal, right after the step that its position names; in position order. Control characters as a terminal
- * has them: `terminal-keys.ts`. `apart`: by a script of the page, not behind the line before.
+ * A line typed in the terminal right after the step at `pos`. Lines are sorted by position, and may contain the control
+ * characters in `terminal-keys.ts`. `apart` marks a line from a page script, which does not queue behind the previous
+ * one.
  */
-export interface Typed {
+export interface TypedLine {
   readonly pos: Pos
   readonly text: string
   readonly apart?: true

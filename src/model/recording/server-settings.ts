@@ -1,24 +1,27 @@
 import { parseGoDuration } from '../../base/go-duration.ts'
-import { quotedText } from '../../base/go-quoted.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { goQuote } from '../../base/go-quote.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMicros } from '../position.ts'
-import { AUTO_COMPACTION_MODES, autoCompactionOf } from './auto-compaction.ts'
+import { AUTO_COMPACTION_MODES, parseAutoCompaction } from './auto-compaction.ts'
 import type { ClusterConfig } from './config.ts'
 
-/** What one server goes by: the configuration of its cluster, but for what its own flags say. */
+/** The effective configuration of one server: the cluster's config, overridden by the server's own flags. */
 export interface ServerConfig extends ClusterConfig {
-  /** With a log it compares its keys with those of its peers before it serves anybody. */
+  /**
+   * Whether a server with existing data compares its key-value hash with its peers' before serving (the initial
+   * corruption check).
+   */
   readonly checksAtStart: boolean
-  /** As leader it does so again and again; 0: never. */
+  /** The interval of the leader's periodic corruption check, or 0 to disable it. */
   readonly checkMicros: SimMicros
-  /** Operations, compares and branches of one transaction, each. */
+  /** The maximum length of each of a transaction's compare, success and failure lists. */
   readonly maxTxnOps: number
   readonly maxRequestBytes: number
-  /** It ends no fsync with the data on the disk. */
+  /** Whether the server skips fsync (`--unsafe-no-fsync`). */
   readonly skipsFsync: boolean
 }
 
-const USUAL = {
+const SERVER_DEFAULTS = {
   checksAtStart: false,
   checkMicros: 0,
   maxTxnOps: 128,
@@ -26,95 +29,96 @@ const USUAL = {
   skipsFsync: false,
 } as const
 
-/** Flags of one server, by their names, with their values as they were typed. */
+/** The command-line flags of one server, mapping each name to its unparsed value. */
 export type ServerFlags = Readonly<Record<string, string>>
 
-/** Go's own words for a value that is none of its flag. */
-export const PARSE_ERROR = 'parse error'
+/** The message of Go's flag package for an invalid flag value. */
+export const FLAG_PARSE_ERROR = 'parse error'
 
-type Reads = (value: string) => Result<Partial<ServerConfig>>
+type FlagParser = (value: string) => Result<Partial<ServerConfig>>
 
-type Named<T> = Extract<
+type KeyOfType<T> = Extract<
   { [K in keyof ServerConfig]: ServerConfig[K] extends T ? K : never }[keyof ServerConfig],
   string
 >
 
-/** `zero`: what 0 stands for. */
-const whole =
-  (name: Named<number>, zero = 0): Reads =>
+/** Creates a parser for an integer flag. `zero` is the value that 0 stands for. */
+const integerFlag =
+  (name: KeyOfType<number>, zero = 0): FlagParser =>
   (value) =>
-    /^(\d{1,10}|0x[\da-f]{1,8})$/i.test(value) ? ok({ [name]: Number(value) || zero }) : refuse(PARSE_ERROR)
+    /^(\d{1,10}|0x[\da-f]{1,8})$/i.test(value) ? ok({ [name]: Number(value) || zero }) : err(FLAG_PARSE_ERROR)
 
-const truth =
-  (name: Named<boolean>): Reads =>
+const booleanFlag =
+  (name: KeyOfType<boolean>): FlagParser =>
   (value) =>
-    ok({ [name]: truthOf(value) === true })
+    ok({ [name]: parseGoBool(value) === true })
 
-const duration =
-  (name: Named<number>): Reads =>
+const durationFlag =
+  (name: KeyOfType<number>): FlagParser =>
   (value) => {
     const micros = parseGoDuration(value)
-    return typeof micros === 'number' ? ok({ [name]: Math.max(0, micros) }) : refuse(PARSE_ERROR)
+    return typeof micros === 'number' ? ok({ [name]: Math.max(0, micros) }) : err(FLAG_PARSE_ERROR)
   }
 
-/** Flags that decide what a server does once it runs; those that newer releases call otherwise stand without `experimental-`. */
-const READS: Readonly<Record<string, Reads>> = {
+/** Parsers for the flags that affect a running server, keyed by name without the `experimental-` prefix. */
+const FLAG_PARSERS: Readonly<Record<string, FlagParser>> = {
   'auto-compaction-mode': (value) => {
     const mode = AUTO_COMPACTION_MODES.find((known) => known === value)
     return mode === undefined
-      ? refuse(`failed to verify flags: unknown auto-compaction-mode ${quotedText(value)}`)
+      ? err(`failed to verify flags: unknown auto-compaction-mode ${goQuote(value)}`)
       : ok({ autoCompactionMode: mode })
   },
   'auto-compaction-retention': (value) => {
-    const read = autoCompactionOf('periodic', value)
-    return read.ok ? ok({ autoCompactionRetention: value }) : refuse(`discovery failed: ${read.error}`)
+    const read = parseAutoCompaction('periodic', value)
+    return read.ok ? ok({ autoCompactionRetention: value }) : err(`discovery failed: ${read.error}`)
   },
-  'corrupt-check-time': duration('checkMicros'),
-  'feature-gates': (value) => ok({ checksAtStart: gatesIn(value).get('InitialCorruptCheck') === true }),
-  'initial-corrupt-check': truth('checksAtStart'),
-  'max-request-bytes': whole('maxRequestBytes'),
-  'max-snapshots': whole('maxSnapshots'),
-  'max-txn-ops': whole('maxTxnOps'),
-  'max-wals': whole('maxWals'),
-  'pre-vote': truth('preVote'),
-  'snapshot-catchup-entries': whole('snapshotCatchUpEntries', 5000),
-  'snapshot-count': whole('snapshotCount', 100_000),
-  'strict-reconfig-check': truth('strictReconfigCheck'),
-  'unsafe-no-fsync': truth('skipsFsync'),
+  'corrupt-check-time': durationFlag('checkMicros'),
+  'feature-gates': (value) =>
+    ok({ checksAtStart: parseFeatureGates(value).get('InitialCorruptCheck') === true }),
+  'initial-corrupt-check': booleanFlag('checksAtStart'),
+  'max-request-bytes': integerFlag('maxRequestBytes'),
+  'max-snapshots': integerFlag('maxSnapshots'),
+  'max-txn-ops': integerFlag('maxTxnOps'),
+  'max-wals': integerFlag('maxWals'),
+  'pre-vote': booleanFlag('preVote'),
+  'snapshot-catchup-entries': integerFlag('snapshotCatchUpEntries', 5000),
+  'snapshot-count': integerFlag('snapshotCount', 100_000),
+  'strict-reconfig-check': booleanFlag('strictReconfigCheck'),
+  'unsafe-no-fsync': booleanFlag('skipsFsync'),
 }
 
-export function isSetting(flag: string): boolean {
-  return Object.hasOwn(READS, present(flag))
+export function isServerFlag(flag: string): boolean {
+  return Object.hasOwn(FLAG_PARSERS, stripExperimentalPrefix(flag))
 }
 
-/** What `--flag value` changes; refuses a value that it does not take, with the line that the process dies with. */
-export function settingOf(flag: string, value: string): Result<Partial<ServerConfig>> {
-  return READS[present(flag)]?.(value) ?? refuse('no setting')
+/** Parses `--flag value` into config overrides. For an invalid value, the error is the message that etcd exits with. */
+export function parseServerFlag(flag: string, value: string): Result<Partial<ServerConfig>> {
+  return FLAG_PARSERS[stripExperimentalPrefix(flag)]?.(value) ?? err('no setting')
 }
 
-export function serverConfig(config: ClusterConfig, flags: ServerFlags): ServerConfig {
-  const own = Object.entries(flags).map(([flag, value]) => settingOf(flag, value))
-  return own.reduce<ServerConfig>((all, one) => (one.ok ? { ...all, ...one.value } : all), {
-    ...USUAL,
+export function resolveServerConfig(config: ClusterConfig, flags: ServerFlags): ServerConfig {
+  const overrides = Object.entries(flags).map(([flag, value]) => parseServerFlag(flag, value))
+  return overrides.reduce<ServerConfig>((all, one) => (one.ok ? { ...all, ...one.value } : all), {
+    ...SERVER_DEFAULTS,
     ...config,
   })
 }
 
-/** As Go's `ParseBool` reads it; null for what it refuses. */
-export function truthOf(value: string): boolean | null {
+/** Parses a boolean like Go's `ParseBool`. Returns null for invalid input. */
+export function parseGoBool(value: string): boolean | null {
   if (/^(1|t|T|true|TRUE|True)$/.test(value)) return true
   return /^(0|f|F|false|FALSE|False)$/.test(value) ? false : null
 }
 
-/** `A=true,B=false`; null for a gate that is neither. */
-export function gatesIn(value: string): ReadonlyMap<string, boolean | null> {
+/** Parses feature gates such as `A=true,B=false`. A gate with an invalid value maps to null. */
+export function parseFeatureGates(value: string): ReadonlyMap<string, boolean | null> {
   const pairs = value.split(',').filter((pair) => pair !== '')
   return new Map(
-    pairs.map((pair) => [pair.split('=')[0]?.trim() ?? '', truthOf(pair.split('=')[1]?.trim() ?? '')]),
+    pairs.map((pair) => [pair.split('=')[0]?.trim() ?? '', parseGoBool(pair.split('=')[1]?.trim() ?? '')]),
   )
 }
 
-/** What newer releases call a flag that once was an experiment. */
-export function present(flag: string): string {
+/** Strips the `experimental-` prefix, giving the flag's name in newer releases. */
+export function stripExperimentalPrefix(flag: string): string {
   return flag.replace(/^experimental-/, '')
 }

@@ -1,9 +1,9 @@
 import type { ClusterConfig } from './config.ts'
-import { initialClusterText } from './initial-cluster.ts'
-import { applySetting, SETTING_KEYS, settingText } from './settings.ts'
+import { formatInitialCluster } from './initial-cluster.ts'
+import { applySetting, SETTING_KEYS, formatSetting } from './settings.ts'
 
-/** `set` lines that make the cluster of `config` out of the one that a script has by default. */
-export function settingLines(config: ClusterConfig, byDefault: ClusterConfig): readonly string[] {
+/** Returns the lab script `set` lines that turn the `byDefault` config into `config`. */
+export function configToSetLines(config: ClusterConfig, byDefault: ClusterConfig): readonly string[] {
   return changedSettings(config, byDefault).map(([key, text]) => `set ${key}=${text}`)
 }
 
@@ -13,20 +13,20 @@ export function changedSettings(
   byDefault: ClusterConfig,
 ): readonly (readonly [key: string, text: string])[] {
   const changes: (readonly [string, string])[] = []
-  let made = byDefault
+  let current = byDefault
   const set = (key: string, text: string): void => {
-    const changed = applySetting(made, key, text)
+    const changed = applySetting(current, key, text)
     if (!changed.ok) return
-    made = changed.value
+    current = changed.value
     changes.push([key, text])
   }
   const { initialCluster: members } = config
-  if (members.length !== made.initialCluster.length) set('members', String(members.length))
-  if (initialClusterText(members) !== initialClusterText(made.initialCluster))
-    set('initialCluster', initialClusterText(members))
+  if (members.length !== current.initialCluster.length) set('members', String(members.length))
+  if (formatInitialCluster(members) !== formatInitialCluster(current.initialCluster))
+    set('initialCluster', formatInitialCluster(members))
   for (const key of SETTING_KEYS) {
     if (key === 'members' || key === 'initialCluster' || key === 'etcd-defaults') continue
-    if (settingText(made, key) !== settingText(config, key)) set(key, settingText(config, key))
+    if (formatSetting(current, key) !== formatSetting(config, key)) set(key, formatSetting(config, key))
   }
   return changes
 }

@@ -1,27 +1,27 @@
 import { optional } from 'valibot'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { AUTO_COMPACTION_MODES, autoCompactionOf } from './auto-compaction.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { AUTO_COMPACTION_MODES, parseAutoCompaction } from './auto-compaction.ts'
 import { isClientName } from '../input/client-name.ts'
 import {
   defaultConfig,
-  ENDPOINTS,
-  RULE_NAMES,
+  ENDPOINT_MODES,
+  SAFETY_RULES,
   withRelease,
   type ClusterConfig,
   type ConfiguredMember,
-  type RuleName,
+  type SafetyRule,
 } from './config.ts'
 import * as s from '../input/schema.ts'
 import type { Schema } from '../input/schema.ts'
 import { CLIENT_SCHEMA, RELEASE_SCHEMA } from '../input/input-fields.ts'
 import { parseRelease, type Release } from '../releases/releases.ts'
 
-/** One field of a cluster's configuration. */
+/** Describes how to validate and parse one field of the cluster config. */
 interface Setting<T> {
   /** Validates the field in a recording. */
   readonly schema: Schema<T>
-  /** From a text, as an address, a script and `--set` give it; absent: nobody types it. */
+  /** Parses the value from text in a URL, a script or `--set`. Absent if the field cannot be set that way. */
   parse?(text: string, key: string): Result<T>
 }
 
@@ -30,13 +30,13 @@ const URLS = s.list(
   8,
 )
 
-/** Every field of the configuration: who adds one there is asked by the compiler for its line here. */
+/** The definition of every `ClusterConfig` field. The compiler requires an entry here for each new field. */
 const SETTINGS = {
   release: {
     schema: RELEASE_SCHEMA,
     parse(text, key) {
       const release = parseRelease(text)
-      return release.ok ? release : refuse(`${key}: ${release.error}`)
+      return release.ok ? release : err(`${key}: ${release.error}`)
     },
   },
   initialCluster: {
@@ -45,63 +45,66 @@ const SETTINGS = {
   },
   token: {
     schema: s.string(200),
-    parse: (text, key) => (text === '' ? refuse(`${key} must not be empty`) : ok(text)),
+    parse: (text, key) => (text === '' ? err(`${key} must not be empty`) : ok(text)),
   },
-  autoStart: truth(),
-  heartbeatMs: whole(1, 10_000),
-  electionMs: whole(5, 50_000),
-  latencyMs: whole(0, 60_000),
-  jitterMs: whole(0, 60_000),
-  lossPermille: whole(0, 1000),
-  fsyncMs: whole(0, 60_000),
-  snapshotCount: whole(1, 1_000_000_000),
-  snapshotCatchUpEntries: whole(0, 1_000_000_000),
-  walSegmentBytes: whole(1, 1_000_000_000),
-  maxWals: whole(0, 1000),
-  maxSnapshots: whole(0, 1000),
-  maxSizePerMsg: whole(1, 1_000_000_000),
-  maxInflightMsgs: whole(1, 100_000),
-  workload: whole(0, 1000),
-  workloadBytes: whole(0, 2000),
+  autoStart: booleanSetting(),
+  heartbeatMs: integerSetting(1, 10_000),
+  electionMs: integerSetting(5, 50_000),
+  latencyMs: integerSetting(0, 60_000),
+  jitterMs: integerSetting(0, 60_000),
+  lossPermille: integerSetting(0, 1000),
+  fsyncMs: integerSetting(0, 60_000),
+  snapshotCount: integerSetting(1, 1_000_000_000),
+  snapshotCatchUpEntries: integerSetting(0, 1_000_000_000),
+  walSegmentBytes: integerSetting(1, 1_000_000_000),
+  maxWals: integerSetting(0, 1000),
+  maxSnapshots: integerSetting(0, 1000),
+  maxSizePerMsg: integerSetting(1, 1_000_000_000),
+  maxInflightMsgs: integerSetting(1, 100_000),
+  workload: integerSetting(0, 1000),
+  workloadBytes: integerSetting(0, 2000),
   workloadClient: { schema: CLIENT_SCHEMA },
   endpoints: {
-    schema: s.oneOf(ENDPOINTS),
+    schema: s.oneOf(ENDPOINT_MODES),
     parse(text, key) {
-      const endpoints = ENDPOINTS.find((known) => known === text)
+      const endpoints = ENDPOINT_MODES.find((known) => known === text)
       return endpoints === undefined
-        ? refuse(`${key} is ${ENDPOINTS.join(' or ')}, not "${text}"`)
+        ? err(`${key} is ${ENDPOINT_MODES.join(' or ')}, not "${text}"`)
         : ok(endpoints)
     },
   },
-  epochMs: whole(0, 8_000_000_000_000),
-  preVote: truth(),
-  checkQuorum: truth(),
-  strictReconfigCheck: truth(),
-  quotaBytes: whole(0, 1_000_000_000_000),
+  epochMs: integerSetting(0, 8_000_000_000_000),
+  preVote: booleanSetting(),
+  checkQuorum: booleanSetting(),
+  strictReconfigCheck: booleanSetting(),
+  quotaBytes: integerSetting(0, 1_000_000_000_000),
   autoCompactionMode: {
     schema: s.oneOf(AUTO_COMPACTION_MODES),
     parse(text, key) {
       const mode = AUTO_COMPACTION_MODES.find((known) => known === text)
       return mode === undefined
-        ? refuse(`${key} is ${AUTO_COMPACTION_MODES.join(' or ')}, not "${text}"`)
+        ? err(`${key} is ${AUTO_COMPACTION_MODES.join(' or ')}, not "${text}"`)
         : ok(mode)
     },
   },
   autoCompactionRetention: {
     schema: s.string(40),
-    parse: (text, key) => (text === '' ? refuse(`${key} must not be empty`) : ok(text)),
+    parse: (text, key) => (text === '' ? err(`${key} must not be empty`) : ok(text)),
   },
   rulesOff: {
-    schema: s.parsed(s.list(s.oneOf(RULE_NAMES), RULE_NAMES.length), (rules) =>
+    schema: s.parsed(s.list(s.oneOf(SAFETY_RULES), SAFETY_RULES.length), (rules) =>
       ok([...new Set(rules)].sort()),
     ),
     parse: parseRules,
   },
-  // Only the engine unpacks it, and refuses what it cannot.
+  // Only the engine decodes and validates this value.
   dataDirs: { schema: optional(s.string(2 ** 24)) },
 } as const satisfies { readonly [K in keyof ClusterConfig]-?: Setting<ClusterConfig[K]> }
 
-/** Whatever can be typed: two names stand for several fields. */
+/**
+ * The names of all settings that can be given as text. `members` and `etcd-defaults` are shorthands that set several
+ * values.
+ */
 export const SETTING_KEYS: readonly string[] = [
   'members',
   ...Object.entries(SETTINGS as Readonly<Record<string, Setting<unknown>>>)
@@ -110,7 +113,7 @@ export const SETTING_KEYS: readonly string[] = [
   'etcd-defaults',
 ]
 
-/** `config` with one setting changed, given as text; what it means together is judged by `refusesConfig`. */
+/** Returns `config` with one setting changed, parsed from text. Use `validateConfig` to check the combined result. */
 export function applySetting(config: ClusterConfig, key: string, text: string): Result<ClusterConfig> {
   if (key === 'etcd-defaults') {
     const { snapshotCount, walSegmentBytes } = defaultConfig(1, config.release)
@@ -119,11 +122,11 @@ export function applySetting(config: ClusterConfig, key: string, text: string): 
   if (key === 'members') {
     return /^[1-9]$/.test(text)
       ? ok({ ...config, initialCluster: defaultConfig(Number(text)).initialCluster })
-      : refuse(`members is a whole number from 1 to 9, not "${text}"`)
+      : err(`members is a whole number from 1 to 9, not "${text}"`)
   }
   const setting: Setting<unknown> | undefined = isField(key) ? SETTINGS[key] : undefined
   if (setting?.parse === undefined)
-    return refuse(`there is no setting "${key}": the settings are ${SETTING_KEYS.join(', ')}`)
+    return err(`there is no setting "${key}": the settings are ${SETTING_KEYS.join(', ')}`)
   const value = setting.parse(text, key)
   if (!value.ok) return value
   return ok(
@@ -137,43 +140,45 @@ export const CONFIG_SCHEMA = s.parsed(
     Object.fromEntries(Object.entries(SETTINGS).map(([key, { schema }]) => [key, schema])),
   ) as Schema<unknown> as Schema<ClusterConfig>,
   (config) => {
-    const problem = refusesConfig(config)
-    return problem === null ? ok(config) : refuse(problem)
+    const problem = validateConfig(config)
+    return problem === null ? ok(config) : err(problem)
   },
 )
 
-/** Settings that are whole numbers. */
+/** The name of a setting whose value is an integer. */
 export type NumberSetting = {
   [K in keyof ClusterConfig]-?: ClusterConfig[K] extends number ? K : never
 }[keyof ClusterConfig]
 
-/** The least and the most that a setting takes. */
-export function rangeOf(key: NumberSetting): readonly [least: number, most: number] {
+/** Returns the minimum and maximum values of a numeric setting. */
+export function settingRange(key: NumberSetting): readonly [least: number, most: number] {
   return SETTINGS[key].range
 }
 
-/** A setting of `config` as `applySetting` takes it. */
-export function settingText(config: ClusterConfig, key: string): string {
+/** Formats a setting of `config` in the form that `applySetting` accepts. */
+export function formatSetting(config: ClusterConfig, key: string): string {
   const value: unknown = config[key as keyof ClusterConfig]
   return String(value)
 }
 
-/** `key=value` (or a bare word, as `etcd-defaults`) in one text, as `--set` and a lab script give it. */
+/** Applies `key=value`, or the bare word `etcd-defaults`, as given to `--set` or in a lab script. */
 export function applyAssignment(config: ClusterConfig, assignment: string): Result<ClusterConfig> {
   const equals = assignment.indexOf('=')
-  if (equals < 0 && assignment !== 'etcd-defaults') return refuse(`"${assignment}" is not key=value`)
+  if (equals < 0 && assignment !== 'etcd-defaults') return err(`"${assignment}" is not key=value`)
   return equals < 0
     ? applySetting(config, assignment, '')
     : applySetting(config, assignment.slice(0, equals), assignment.slice(equals + 1))
 }
 
-/** Why no cluster can run with this, in etcd's words where it has some; null when one can. */
-export function refusesConfig(config: ClusterConfig): string | null {
+/**
+ * Returns why a cluster cannot run with this config, in etcd's wording where it has one. Null if the config is valid.
+ */
+export function validateConfig(config: ClusterConfig): string | null {
   const { heartbeatMs, electionMs, initialCluster: members } = config
   if (electionMs < 5 * heartbeatMs) {
     return `--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`
   }
-  const compaction = autoCompactionOf(config.autoCompactionMode, config.autoCompactionRetention)
+  const compaction = parseAutoCompaction(config.autoCompactionMode, config.autoCompactionRetention)
   if (!compaction.ok) return compaction.error
   if (members.length < 1 || members.length > 9) return `a cluster has 1 to 9 members, not ${members.length}`
   const names = new Set(members.map(({ name }) => name))
@@ -188,7 +193,10 @@ export function refusesConfig(config: ClusterConfig): string | null {
   return null
 }
 
-/** A letter, then letters, digits, `_`, `.` or `-`; not a client's, and no word that a lab script reads otherwise. */
+/**
+ * Returns whether a member name is valid: a letter followed by letters, digits, `_`, `.` or `-`, and neither a client
+ * name nor a lab script keyword.
+ */
 export function isMemberName(name: string): boolean {
   return (
     /^[A-Za-z][A-Za-z0-9_.-]{0,30}$/.test(name) &&
@@ -197,44 +205,50 @@ export function isMemberName(name: string): boolean {
   )
 }
 
-export function isRuleName(name: string): name is RuleName {
-  return (RULE_NAMES as readonly string[]).includes(name)
+export function isSafetyRule(name: string): name is SafetyRule {
+  return (SAFETY_RULES as readonly string[]).includes(name)
 }
 
 function isField(key: string): key is keyof ClusterConfig {
   return Object.hasOwn(SETTINGS, key)
 }
 
-function whole(least: number, most: number): Setting<number> & { readonly range: readonly [number, number] } {
+function integerSetting(
+  min: number,
+  max: number,
+): Setting<number> & { readonly range: readonly [number, number] } {
   return {
-    range: [least, most],
-    schema: s.integer(least, most),
+    range: [min, max],
+    schema: s.integer(min, max),
     parse(text, key) {
       const number = /^\d{1,15}$/.test(text) ? Number(text) : -1
-      return number < least || number > most
-        ? refuse(`${key} is a whole number from ${least} to ${most}, not "${text}"`)
+      return number < min || number > max
+        ? err(`${key} is a whole number from ${min} to ${max}, not "${text}"`)
         : ok(number)
     },
   }
 }
 
-function truth(): Setting<boolean> {
+function booleanSetting(): Setting<boolean> {
   return {
     schema: s.boolean,
     parse: (text, key) =>
       text === 'true' || text === 'false'
         ? ok(text === 'true')
-        : refuse(`${key} is true or false, not "${text}"`),
+        : err(`${key} is true or false, not "${text}"`),
   }
 }
 
-/** `n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380`: etcd's own form; client URLs are one port lower. */
+/**
+ * Parses etcd's format, `n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380`. Each client URL uses the peer port minus
+ * one.
+ */
 function parseMembers(value: string): Result<readonly ConfiguredMember[]> {
   const members: ConfiguredMember[] = []
   for (const part of value.split(',')) {
     const match = /^([^=]+)=(https?:\/\/[^\s/:,]+):(\d{2,5})$/.exec(part.trim())
     if (match === null) {
-      return refuse(`initialCluster is written n1=http://10.0.0.1:2380,n2=…; "${part}" is not of that form`)
+      return err(`initialCluster is written n1=http://10.0.0.1:2380,n2=…; "${part}" is not of that form`)
     }
     const [, name = '', host = '', port = ''] = match
     const known = members.find((member) => member.name === name)
@@ -248,10 +262,11 @@ function parseMembers(value: string): Result<readonly ConfiguredMember[]> {
   return ok(members)
 }
 
-function parseRules(value: string): Result<readonly RuleName[]> {
-  const names: RuleName[] = []
+function parseRules(value: string): Result<readonly SafetyRule[]> {
+  const names: SafetyRule[] = []
   for (const name of value.split(',').filter((part) => part !== '')) {
-    if (!isRuleName(name)) return refuse(`there is no rule "${name}": the rules are ${RULE_NAMES.join(', ')}`)
+    if (!isSafetyRule(name))
+      return err(`there is no rule "${name}": the rules are ${SAFETY_RULES.join(', ')}`)
     if (!names.includes(name)) names.push(name)
   }
   return ok(names.sort())

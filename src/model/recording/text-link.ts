@@ -1,17 +1,17 @@
 import { deflateSync } from 'fflate'
 
 import { fromBase64url, toBase64url } from '../../base/base64url.ts'
-import { textOf, utf8 } from '../../base/bytes.ts'
+import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { inflateBounded } from './inflate-bounded.ts'
 
-/** A text as a link carries it, without a server: deflated, base64url. The same letters for the same text everywhere. */
-export function encodeText(text: string): string {
-  return toBase64url(deflateSync(utf8(text), { level: 9 }))
+/** Encodes text for embedding in a link: deflated and base64url-encoded. The output is the same on every platform. */
+export function encodeLinkText(text: string): string {
+  return toBase64url(deflateSync(encodeUtf8(text), { level: 9 }))
 }
 
-/** null for letters that hold no text, or one of more than `most` bytes. */
-export function decodeText(letters: string, most: number): string | null {
-  const deflated = fromBase64url(letters)
-  const bytes = deflated === null ? 'broken' : inflateBounded(deflated, most)
-  return typeof bytes === 'string' ? null : textOf(bytes)
+/** Decodes text embedded in a link. Returns null if it is invalid or longer than `maxBytes`. */
+export function decodeLinkText(encoded: string, maxBytes: number): string | null {
+  const deflated = fromBase64url(encoded)
+  const bytes = deflated === null ? 'broken' : inflateBounded(deflated, maxBytes)
+  return typeof bytes === 'string' ? null : decodeUtf8(bytes)
 }

@@ -1,9 +1,9 @@
-import { decimalOf, ID_NONE } from '../../base/id64.ts'
+import { idToDecimal, ID_NONE } from '../../base/id64.ts'
 import type { AlarmMember } from '../pb/rpcpb.ts'
-import { ofRelease, type ReleaseName } from './releases.ts'
+import { valueForRelease, type ReleaseName } from './releases.ts'
 
-/** protobuf's own text of an alarm: the library of older releases ends it with a blank. */
-export function alarmText({ memberId, alarm }: AlarmMember, release: ReleaseName): string {
-  const whose = memberId === ID_NONE ? '' : `memberID:${decimalOf(memberId)} `
-  return `${whose}alarm:${alarm}${ofRelease({ '3.4': ' ', '3.7': '' }, release)}`
+/** Formats an alarm in protobuf text format. The protobuf library of older releases adds a trailing space. */
+export function formatAlarm({ memberId, alarm }: AlarmMember, release: ReleaseName): string {
+  const memberField = memberId === ID_NONE ? '' : `memberID:${idToDecimal(memberId)} `
+  return `${memberField}alarm:${alarm}${valueForRelease({ '3.4': ' ', '3.7': '' }, release)}`
 }

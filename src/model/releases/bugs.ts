@@ -1,19 +1,28 @@
-import { allReleases, type Minor, minorNameOf, patchOf, type Release } from './release-name.ts'
+import {
+  allReleases,
+  type MinorVersion,
+  minorVersionOf,
+  patchNumberOf,
+  type Release,
+} from './release-name.ts'
 
-/** A mistake that etcd made and mended, or has yet to mend. */
-export interface Bug {
-  /** Of etcd-io/etcd, the first one that describes it; null: it is known from an advisory, or from the source of the release that mended it. */
+/** A known bug in etcd, fixed or not. */
+export interface EtcdBug {
+  /**
+   * The first etcd-io/etcd issue that describes the bug. Null if it is known only from an advisory or from the source
+   * of its fix.
+   */
   readonly issue: number | null
-  /** All releases that have it: `3.4.0-3.4.33 3.5.2`. */
+  /** The affected releases, such as `3.4.0-3.4.33 3.5.2`. */
   readonly releases: string
-  /** What a user may rely on, and cannot with it; null: nothing that is watched. */
-  readonly breaks: Promised | null
-  /** What its first correction left of it. Readers are told; the engine does not play it. */
+  /** The invariant that the bug violates, or null if no checker covers it. */
+  readonly violates: InvariantName | null
+  /** The part of the bug that its first fix missed. It is shown to users but not simulated. */
   readonly remains?: { readonly issue: number; readonly releases: string }
 }
 
-/** A promise of `engine/sim/checkers`, by its name. */
-type Promised =
+/** The name of an invariant checked in `engine/sim/checkers`. */
+type InvariantName =
   | 'linearizability'
   | 'durability-of-acknowledged-writes'
   | 'state-machine-safety'
@@ -22,114 +31,124 @@ type Promised =
   | 'leases-last'
 
 /**
- * What patch releases differ in: with `lesser-bugs.ts` the only place that says which of them has which bug. The engine asks `facts.has(bug)` and does as
- * the release did.
+ * The bugs in which patch releases differ. This and `low-severity-bugs.ts` are the only record of which release has
+ * which bug. The engine calls `ReleaseBehavior.has(bug)` to reproduce them.
  */
-export const BUGS = {
-  /** Where nobody waits for the answer, a transaction's reads go, and with them the check whether their revision still exists. */
+export const ETCD_BUGS = {
+  /**
+   * Members with no waiting client skip a transaction's reads, and with them the check that the read revision still
+   * exists.
+   */
   'drops-reads-of-txn': {
     issue: 18667,
     releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.17',
-    breaks: 'state-machine-safety',
+    violates: 'state-machine-safety',
   },
-  /** A question for the read index that is asked again keeps its id, so that a late answer to the first one counts. */
+  /** A retried ReadIndex request reuses its ID, so a late response to the first attempt is accepted. */
   'asks-again-by-old-id': {
     issue: 20418,
     releases: '3.4.20-3.4.41 3.5.0-3.5.27 3.6.0-3.6.8',
-    breaks: 'linearizability',
+    violates: 'linearizability',
   },
-  /** The only voter applies an entry, and answers, beside writing it to its log. */
+  /** A single voter applies an entry and responds to the client concurrently with writing it to the WAL. */
   'applies-before-save': {
     issue: 14370,
     releases: '3.4.0-3.4.20 3.5.0-3.5.4',
-    breaks: 'durability-of-acknowledged-writes',
+    violates: 'durability-of-acknowledged-writes',
   },
-  /** A start takes the newest row's revision for the present one, also where a compaction took later rows. */
+  /** On startup, the current revision is taken from the newest db row, even if compaction removed later rows. */
   'forgets-compacted-revision': {
     issue: 17780,
     releases: '3.4.0-3.4.31 3.5.0-3.5.13',
-    breaks: 'linearizability',
+    violates: 'linearizability',
   },
-  /** The db says that it has an entry before it has the entry's rows. */
-  'saves-index-before-rows': { issue: 13766, releases: '3.5.0-3.5.2', breaks: 'state-machine-safety' },
-  /** A watch in step does not note how far it was told, and begins again when a received snapshot has replaced the store. */
+  /** The db records an entry's consistent index before it has the entry's rows. */
+  'saves-index-before-rows': { issue: 13766, releases: '3.5.0-3.5.2', violates: 'state-machine-safety' },
+  /**
+   * A synced watcher does not track its progress, so it replays events after a received snapshot replaces the store.
+   */
   'watches-from-the-start': {
     issue: 15271,
     releases: '3.4.0-3.4.24 3.5.0-3.5.7',
-    breaks: 'watches-tell-all',
+    violates: 'watches-tell-all',
   },
-  /** A watch for a later revision is pulled down to the present one when it is looked up again. */
+  /** A watch on a future revision is reset to the current revision when it is resynced. */
   'watches-too-early': {
     issue: 20221,
     releases: '3.4.0-3.4.37 3.5.0-3.5.21 3.6.0-3.6.1',
-    breaks: 'watches-tell-all',
+    violates: 'watches-tell-all',
   },
-  /** A leader that is stuck revokes and renews leases without asking whether it still leads. */
-  'leads-unasked': { issue: 15247, releases: '3.4.0-3.4.30 3.5.0-3.5.12', breaks: 'leases-last' },
-  /** A compaction at the revision of a delete takes the delete along. */
+  /** A stalled leader revokes and renews leases without checking that it is still leader. */
+  'leads-unasked': { issue: 15247, releases: '3.4.0-3.4.30 3.5.0-3.5.12', violates: 'leases-last' },
+  /** Compacting at the revision of a delete also removes that delete's tombstone. */
   'compacts-last-tombstone': {
     issue: 18089,
     releases: '3.4.0-3.4.33 3.5.0-3.5.15',
-    breaks: 'watches-tell-all',
+    violates: 'watches-tell-all',
     remains: { issue: 19179, releases: '3.4.34-3.4.35 3.5.16-3.5.17' },
   },
-  /** An entry that only asks for the alarms leaves the db's index behind: a snapshot there has no db that fits. */
-  'leaves-index-behind': { issue: 14382, releases: '3.5.3-3.5.4', breaks: 'no-process-dies-by-itself' },
-  /** Whoever adds a member must be connected to all voters, not to a quorum. */
+  /**
+   * An entry that only lists alarms does not advance the consistent index, so a snapshot at that entry has no matching
+   * db.
+   */
+  'leaves-index-behind': { issue: 14382, releases: '3.5.3-3.5.4', violates: 'no-process-dies-by-itself' },
+  /** Adding a member requires a connection to every voter, not just to a quorum. */
   'adding-needs-everybody': {
     issue: 21667,
     releases: '3.4.0-3.4.45 3.5.0-3.5.29 3.6.0-3.6.10',
-    breaks: null,
+    violates: null,
   },
-  /** `--force-new-cluster` drops what the db has applied, where the log does not say yet that it was committed. */
-  'rescue-drops-applied': { issue: 14009, releases: '3.4.0-3.4.45 3.5.0-3.5.21 3.6.0', breaks: null },
-  /** `--force-new-cluster` does not notice a db that is ahead of its log. */
+  /** `--force-new-cluster` discards entries that the db has applied if the WAL does not yet mark them as committed. */
+  'rescue-drops-applied': { issue: 14009, releases: '3.4.0-3.4.45 3.5.0-3.5.21 3.6.0', violates: null },
+  /** `--force-new-cluster` does not detect a db that is ahead of its WAL. */
   'rescue-trusts-the-db': {
     issue: null,
     releases: '3.4.0-3.4.45 3.5.0-3.5.35 3.6.0-3.6.16 3.7.0-3.7.3',
-    breaks: null,
+    violates: null,
   },
-  /** A connection that nothing has come through for 5 s is not given up: only TCP does that, after minutes. */
-  'ignores-silence': { issue: null, releases: '3.5.0-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4', breaks: null },
-  /** It cannot read the entries by which 3.5 and older tell a member's name and the cluster's version. */
-  'dies-of-v2-entries': { issue: null, releases: '3.7.0-3.7.3', breaks: null },
-  /** `endpoint status -w fields` tells the term among the fields, too, not only in the header. */
+  /** A connection that has been silent for 5 s is not closed. Only TCP closes it, after minutes. */
+  'ignores-silence': { issue: null, releases: '3.5.0-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4', violates: null },
+  /** The server cannot read the v2 entries that 3.5 and older use to publish member names and the cluster version. */
+  'dies-of-v2-entries': { issue: null, releases: '3.7.0-3.7.3', violates: null },
+  /** `endpoint status -w fields` prints the term twice, in the header and again among the fields. */
   'tells-term-twice': {
     issue: 22208,
     releases: '3.4.0-3.4.45 3.5.0-3.5.33 3.6.0-3.6.14 3.7.0-3.7.1',
-    breaks: null,
+    violates: null,
   },
-  /** A defragmentation commits rows without the index of their entries: after a crash these are applied again. */
-  'defrags-without-index': { issue: 14685, releases: '3.5.0-3.5.5', breaks: 'state-machine-safety' },
-} as const satisfies Readonly<Record<string, Bug>>
+  /** Defragmentation commits rows without their consistent index, so their entries are applied again after a crash. */
+  'defrags-without-index': { issue: 14685, releases: '3.5.0-3.5.5', violates: 'state-machine-safety' },
+} as const satisfies Readonly<Record<string, EtcdBug>>
 
-type BugName = keyof typeof BUGS
+type BugName = keyof typeof ETCD_BUGS
 
-export function bugsOf(release: Release): ReadonlySet<BugName> {
-  const names = Object.keys(BUGS) as BugName[]
-  return new Set(names.filter((name) => isAmong(release, BUGS[name].releases)))
+export function bugsInRelease(release: Release): ReadonlySet<BugName> {
+  const names = Object.keys(ETCD_BUGS) as BugName[]
+  return new Set(names.filter((name) => isReleaseInRanges(release, ETCD_BUGS[name].releases)))
 }
 
-/** The newest patch of a minor that has the bug; null when none has. */
-export function lastWith(bug: BugName, minor: Minor): Release | null {
+/** Returns the newest patch of a minor release that has the bug, or null if none does. */
+export function lastReleaseWithBug(bug: BugName, minor: MinorVersion): Release | null {
   return (
-    allReleases().findLast((one) => minorNameOf(one) === minor && isAmong(one, BUGS[bug].releases)) ?? null
+    allReleases().findLast(
+      (one) => minorVersionOf(one) === minor && isReleaseInRanges(one, ETCD_BUGS[bug].releases),
+    ) ?? null
   )
 }
 
-/** Whether one of its bugs breaks a promise that is watched. */
-export function breaksPromises(release: Release): boolean {
-  return [...bugsOf(release)].some((name) => BUGS[name].breaks !== null)
+/** Returns whether a release has a bug that violates a checked invariant. */
+export function violatesInvariants(release: Release): boolean {
+  return [...bugsInRelease(release)].some((name) => ETCD_BUGS[name].violates !== null)
 }
 
-/** `ranges`: `3.4.0-3.4.33 3.5.2`. */
-export function isAmong(release: Release, ranges: string): boolean {
+/** Returns whether a release is in a list of ranges such as `3.4.0-3.4.33 3.5.2`. */
+export function isReleaseInRanges(release: Release, ranges: string): boolean {
   return ranges.split(' ').some((range) => {
     const [first = '', last = first] = range.split('-') as Release[]
     return (
-      minorNameOf(first as Release) === minorNameOf(release) &&
-      patchOf(first as Release) <= patchOf(release) &&
-      patchOf(release) <= patchOf(last as Release)
+      minorVersionOf(first as Release) === minorVersionOf(release) &&
+      patchNumberOf(first as Release) <= patchNumberOf(release) &&
+      patchNumberOf(release) <= patchNumberOf(last as Release)
     )
   })
 }

@@ -1,18 +1,18 @@
 import { ETCD_3_4 } from './etcd-3-4.ts'
-import type { MinorFacts } from './release-facts.ts'
+import type { MinorBehavior } from './release-behavior.ts'
 
-export const ETCD_3_5: MinorFacts = {
+export const ETCD_3_5: MinorBehavior = {
   ...ETCD_3_4,
   minor: '3.5',
   defaults: { preVote: true, snapshotCount: 100_000 },
-  diesOf: { otherV2: null, newerRequests: null },
+  panicsOn: { otherV2: null, newerRequests: null },
   backendKeepsRaft: true,
   checksDowngradeTarget: true,
   walKeepsConfState: true,
   alarmsHaveHeader: true,
-  listsByQuorum: true,
+  hasLinearizableMemberList: true,
   hashesCompactions: true,
-  asksUnproposedAgain: true,
+  retriesUnproposed: true,
   logs: 'json',
-  auth: { ...ETCD_3_4.auth, hashesWhereAsked: true },
+  auth: { ...ETCD_3_4.auth, hashesBeforeProposal: true },
 }

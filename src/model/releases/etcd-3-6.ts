@@ -1,22 +1,27 @@
 import { ETCD_3_5 } from './etcd-3-5.ts'
-import type { MinorFacts } from './release-facts.ts'
+import type { MinorBehavior } from './release-behavior.ts'
 
-export const ETCD_3_6: MinorFacts = {
+export const ETCD_3_6: MinorBehavior = {
   ...ETCD_3_5,
   minor: '3.6',
   countsDeadlines: true,
-  namesCorrupt: true,
+  identifiesCorruptMember: true,
   defaults: { preVote: true, snapshotCount: 10_000 },
-  diesOf: {
+  panicsOn: {
     otherV2: 'panic: detected disallowed v2 WAL for stage --v2-deprecation=write-only',
     newerRequests: null,
   },
   members: 'backend',
-  mendsPromotions: true,
+  repairsPromotions: true,
   learnerEndsWatch: true,
   memorySnapshotCount: 100,
   checksDowngradeTarget: false,
-  marksStorage: true,
-  tellsMore: true,
-  auth: { ...ETCD_3_5.auth, guardsHandOver: true, translatesRefusals: true, tellsRootsKeys: true },
+  recordsStorageVersion: true,
+  hasExtendedStatus: true,
+  auth: {
+    ...ETCD_3_5.auth,
+    moveLeaderNeedsRoot: true,
+    translatesAuthErrors: true,
+    reportsRootPermissions: true,
+  },
 }

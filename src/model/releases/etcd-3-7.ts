@@ -1,14 +1,14 @@
 import { ETCD_3_6 } from './etcd-3-6.ts'
-import type { MinorFacts } from './release-facts.ts'
+import type { MinorBehavior } from './release-behavior.ts'
 
-export const ETCD_3_7: MinorFacts = {
+export const ETCD_3_7: MinorBehavior = {
   ...ETCD_3_6,
   minor: '3.7',
-  diesOf: { otherV2: 'panic: unexpected non-metadata legacy v2 request', newerRequests: null },
+  panicsOn: { otherV2: 'panic: unexpected non-metadata legacy v2 request', newerRequests: null },
   dropsV2Puts: true,
-  mendsPromotions: false,
+  repairsPromotions: false,
   readsSnapFiles: false,
   keysOnlyHasLeases: false,
   raftLines: '3.7',
-  auth: { ...ETCD_3_6.auth, tellsStatusToAll: true },
+  auth: { ...ETCD_3_6.auth, authStatusIsPublic: true },
 }

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest'
 import { defaultConfig } from '../recording/config.ts'
 import { parseConfig } from '../recording/recording-parse.ts'
 import { applySetting } from '../recording/settings.ts'
-import { BUGS } from './bugs.ts'
-import { LESSER_BUGS } from './lesser-bugs.ts'
-import { allReleases, factsOf, parseRelease } from './releases.ts'
+import { ETCD_BUGS } from './bugs.ts'
+import { LOW_SEVERITY_BUGS } from './low-severity-bugs.ts'
+import { allReleases, getReleaseBehavior, parseRelease } from './releases.ts'
 
-it('a patch is a release; a minor stands for its newest patch, but 3.4 for the one that Debian ships', () => {
+it("a minor version resolves to its newest patch, except 3.4, which resolves to Debian's", () => {
   const named = ['3.6.8', '3.4', '3.5', '3.6', '3.7'].map((name) => parseRelease(name))
   expect(named.map((one) => one.ok && one.value)).toEqual(['3.6.8', '3.4.23', '3.5.37', '3.6.17', '3.7.4'])
   for (const none of ['3.8', '3.6.99', '3.6.08', '3.6.', '3', '4.0.0', '3.6.8 '])
@@ -17,22 +17,22 @@ it('a patch is a release; a minor stands for its newest patch, but 3.4 for the o
     })
 })
 
-it('a minor means the same patch in a recording as in a setting', () => {
+it('a minor version resolves to the same patch in a recording and in a setting', () => {
   const recorded = parseConfig({ ...defaultConfig(3), release: '3.6' })
   expect(recorded.ok && recorded.value.release).toBe('3.6.17')
   const typed = applySetting(defaultConfig(3), 'release', '3.6')
   expect(typed.ok && typed.value).toMatchObject({ release: '3.6.17', snapshotCount: 10_000 })
 })
 
-it('each bug names releases that there are, and one that lacks it', () => {
+it('every bug lists only existing releases, and affects some but not all of them', () => {
   const all = allReleases()
-  for (const [name, { releases }] of Object.entries({ ...BUGS, ...LESSER_BUGS })) {
+  for (const [name, { releases }] of Object.entries({ ...ETCD_BUGS, ...LOW_SEVERITY_BUGS })) {
     const ends = releases.split(/[ -]/)
     expect(
       ends.filter((end) => !(all as readonly string[]).includes(end)),
       name,
     ).toEqual([])
-    const having = all.filter((release) => factsOf(release).has(name as keyof typeof BUGS))
+    const having = all.filter((release) => getReleaseBehavior(release).has(name as keyof typeof ETCD_BUGS))
     expect(having.length, name).toBeGreaterThan(0)
     expect(having.length, name).toBeLessThan(all.length)
   }

@@ -1,74 +1,79 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 
-/** Minor releases of etcd that a member can run, oldest first. */
-export const MINORS = ['3.4', '3.5', '3.6', '3.7'] as const
+/** The minor versions of etcd that a member can run, oldest first. */
+export const MINOR_VERSIONS = ['3.4', '3.5', '3.6', '3.7'] as const
 
-export type Minor = (typeof MINORS)[number]
+export type MinorVersion = (typeof MINOR_VERSIONS)[number]
 
-/** A release of etcd: one patch of a minor, `3.6.17`. */
-export type Release = `${Minor}.${number}`
+/** A specific etcd patch release, such as `3.6.17`. */
+export type Release = `${MinorVersion}.${number}`
 
-/** A release, or a minor, which stands for its usual patch. */
-export type ReleaseName = Release | Minor
+/** An etcd patch release, or a minor version as shorthand for its default patch. */
+export type ReleaseName = Release | MinorVersion
 
 interface Patches {
-  /** The newest one that is known here. */
+  /** The newest known patch number. */
   readonly last: number
-  /** What the minor stands for: the newest; of 3.4 the one that Debian ships. */
-  readonly usual: number
+  /** The default patch number: the newest, except for 3.4, where it is the one that Debian ships. */
+  readonly defaultPatch: number
 }
 
-const PATCHES: Readonly<Record<Minor, Patches>> = {
-  '3.4': { last: 45, usual: 23 },
-  '3.5': { last: 37, usual: 37 },
-  '3.6': { last: 17, usual: 17 },
-  '3.7': { last: 4, usual: 4 },
+const PATCHES: Readonly<Record<MinorVersion, Patches>> = {
+  '3.4': { last: 45, defaultPatch: 23 },
+  '3.5': { last: 37, defaultPatch: 37 },
+  '3.6': { last: 17, defaultPatch: 17 },
+  '3.7': { last: 4, defaultPatch: 4 },
 }
 
 /** The default release of every run. */
-export const NEWEST: Release = usualPatch('3.7')
+export const DEFAULT_RELEASE: Release = defaultPatchRelease('3.7')
 
-export function usualPatch(minor: Minor): Release {
-  return `${minor}.${PATCHES[minor].usual}`
+export function defaultPatchRelease(minor: MinorVersion): Release {
+  return `${minor}.${PATCHES[minor].defaultPatch}`
 }
 
-/** The release that a name stands for. */
-export function releaseNamed(name: ReleaseName): Release {
-  return isMinor(name) ? usualPatch(name) : name
+/** Resolves a release name to a patch release. A minor version becomes its default patch. */
+export function resolveRelease(name: ReleaseName): Release {
+  return isMinor(name) ? defaultPatchRelease(name) : name
 }
 
-/** `3.6.17`, or `3.6` for its usual patch. Refuses in one sentence that ends without a stop. */
+/** Parses a release such as `3.6.17`, or `3.6` for its default patch. The error message has no final period. */
 export function parseRelease(text: string): Result<Release> {
-  if (isMinor(text)) return ok(usualPatch(text))
-  const minor = MINORS.find((one) => text.startsWith(`${one}.`))
+  if (isMinor(text)) return ok(defaultPatchRelease(text))
+  const minor = MINOR_VERSIONS.find((one) => text.startsWith(`${one}.`))
   const patch = minor === undefined ? '' : text.slice(minor.length + 1)
   return minor !== undefined && /^(0|[1-9]\d?)$/.test(patch) && Number(patch) <= PATCHES[minor].last
     ? ok<Release>(`${minor}.${Number(patch)}`)
-    : refuse(`there is no etcd "${text.slice(0, 40)}" here: it is ${MINORS.join(', ')} or one of ${KNOWN}`)
+    : err(
+        `there is no etcd "${text.slice(0, 40)}" here: it is ${MINOR_VERSIONS.join(', ')} or one of ${KNOWN_RANGES}`,
+      )
 }
 
-/** Every patch of every minor, oldest first. */
+/** Returns every known patch release, oldest first. */
 export function allReleases(): readonly Release[] {
-  return MINORS.flatMap((minor) =>
+  return MINOR_VERSIONS.flatMap((minor) =>
     Array.from({ length: PATCHES[minor].last + 1 }, (_, patch): Release => `${minor}.${patch}`),
   )
 }
 
-const KNOWN = MINORS.map((minor) => `${minor}.0 to ${minor}.${PATCHES[minor].last}`).join(', ')
+const KNOWN_RANGES = MINOR_VERSIONS.map((minor) => `${minor}.0 to ${minor}.${PATCHES[minor].last}`).join(', ')
 
-export function minorNameOf(name: ReleaseName): Minor {
-  return MINORS.find((minor) => name === minor || name.startsWith(`${minor}.`)) ?? '3.4'
+export function minorVersionOf(name: ReleaseName): MinorVersion {
+  return MINOR_VERSIONS.find((minor) => name === minor || name.startsWith(`${minor}.`)) ?? '3.4'
 }
 
-export function patchOf(release: Release): number {
+export function patchNumberOf(release: Release): number {
   return Number(release.split('.')[2])
 }
 
-/** Below 0 when `a` is the older one. */
+/** Compares two releases: negative if `a` is older, 0 if equal, positive if newer. */
 export function compareReleases(a: Release, b: Release): number {
-  return MINORS.indexOf(minorNameOf(a)) - MINORS.indexOf(minorNameOf(b)) || patchOf(a) - patchOf(b)
+  return (
+    MINOR_VERSIONS.indexOf(minorVersionOf(a)) - MINOR_VERSIONS.indexOf(minorVersionOf(b)) ||
+    patchNumberOf(a) - patchNumberOf(b)
+  )
 }
 
-function isMinor(text: string): text is Minor {
-  return (MINORS as readonly string[]).includes(text)
+function isMinor(text: string): text is MinorVersion {
+  return (MINOR_VERSIONS as readonly string[]).includes(text)
 }

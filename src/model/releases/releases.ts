@@ -1,103 +1,114 @@
-import { BUGS, isAmong } from './bugs.ts'
+import { ETCD_BUGS, isReleaseInRanges } from './bugs.ts'
 import { ETCD_3_4 } from './etcd-3-4.ts'
 import { ETCD_3_5 } from './etcd-3-5.ts'
 import { ETCD_3_6 } from './etcd-3-6.ts'
 import { ETCD_3_7 } from './etcd-3-7.ts'
-import { LESSER_BUGS } from './lesser-bugs.ts'
-import type { MinorFacts, ReleaseFacts } from './release-facts.ts'
+import { LOW_SEVERITY_BUGS } from './low-severity-bugs.ts'
+import type { MinorBehavior, ReleaseBehavior } from './release-behavior.ts'
 import {
-  type Minor,
-  minorNameOf,
-  MINORS,
+  type MinorVersion,
+  minorVersionOf,
+  MINOR_VERSIONS,
   type Release,
-  releaseNamed,
+  resolveRelease,
   type ReleaseName,
 } from './release-name.ts'
 
-export type { AuthFacts, BugName, MinorFacts, ReleaseFacts } from './release-facts.ts'
+export type { AuthBehavior, BugName, MinorBehavior, ReleaseBehavior } from './release-behavior.ts'
 export {
   allReleases,
   compareReleases,
-  type Minor,
-  minorNameOf,
-  MINORS,
-  NEWEST,
+  type MinorVersion,
+  minorVersionOf,
+  MINOR_VERSIONS,
+  DEFAULT_RELEASE,
   parseRelease,
   type Release,
-  releaseNamed,
+  resolveRelease,
   type ReleaseName,
-  usualPatch,
+  defaultPatchRelease,
 } from './release-name.ts'
 
-const FACTS: Readonly<Record<Minor, MinorFacts>> = {
+const BEHAVIOR_BY_MINOR: Readonly<Record<MinorVersion, MinorBehavior>> = {
   '3.4': ETCD_3_4,
   '3.5': ETCD_3_5,
   '3.6': ETCD_3_6,
   '3.7': ETCD_3_7,
 }
 
-/** For the page, which needs no more, and so does without the table of all bugs. */
-export function minorFactsOf(name: ReleaseName): MinorFacts {
-  return FACTS[minorNameOf(name)]
+/** Returns the behavior of a release's minor version. The page uses this to avoid loading the full bug table. */
+export function getMinorBehavior(name: ReleaseName): MinorBehavior {
+  return BEHAVIOR_BY_MINOR[minorVersionOf(name)]
 }
 
-const KNOWN = new Map<Release, ReleaseFacts>()
+const CACHE = new Map<Release, ReleaseBehavior>()
 
-/** The same object for the same release. */
-export function factsOf(name: ReleaseName): ReleaseFacts {
-  const release = releaseNamed(name)
-  const known = KNOWN.get(release)
-  if (known !== undefined) return known
-  const had = Object.entries({ ...BUGS, ...LESSER_BUGS }).filter(([, bug]) => isAmong(release, bug.releases))
+/** Returns the behavior and bugs of a release. The result is cached, so equal releases give the same object. */
+export function getReleaseBehavior(name: ReleaseName): ReleaseBehavior {
+  const release = resolveRelease(name)
+  const cached = CACHE.get(release)
+  if (cached !== undefined) return cached
+  const had = Object.entries({ ...ETCD_BUGS, ...LOW_SEVERITY_BUGS }).filter(([, bug]) =>
+    isReleaseInRanges(release, bug.releases),
+  )
   const bugs = new Set(had.map(([bug]) => bug))
-  const facts = {
-    ...minorFactsOf(release),
+  const behavior = {
+    ...getMinorBehavior(release),
     release,
     version: release,
-    has: (bug: Parameters<ReleaseFacts['has']>[0]) => bugs.has(bug),
+    has: (bug: Parameters<ReleaseBehavior['has']>[0]) => bugs.has(bug),
   }
-  KNOWN.set(release, facts)
-  return facts
+  CACHE.set(release, behavior)
+  return behavior
 }
 
-/** What a cluster agrees on whose oldest member runs this release: `3.7.0`. */
+/** Returns the cluster version, such as `3.7.0`, for a cluster whose oldest member runs this release. */
 export function clusterVersionOf(release: ReleaseName): string {
-  return `${minorNameOf(release)}.0`
+  return `${minorVersionOf(release)}.0`
 }
 
-/** Of a version, `3.7.0`: what two releases are compared by. */
-export function minorOf(version: string): number {
+/** Returns the minor number of a version string, such as 7 for `3.7.0`. */
+export function minorNumberOf(version: string): number {
   return Number(version.split('.')[1])
 }
 
-/** How many voters a member must have been connected to, itself included, before it adds another to so many. */
-export function connectedToAdd({ release }: Pick<ReleaseFacts, 'release'>, voters: number): number {
-  return isAmong(release, BUGS['adding-needs-everybody'].releases) || voters === 1
+/**
+ * Returns how many voters a member must be connected to, including itself, to add a member to a cluster with `voters`
+ * voters.
+ */
+export function connectionsNeededToAdd(
+  { release }: Pick<ReleaseBehavior, 'release'>,
+  voters: number,
+): number {
+  return isReleaseInRanges(release, ETCD_BUGS['adding-needs-everybody'].releases) || voters === 1
     ? voters
     : Math.floor((voters + 1) / 2) + 1
 }
 
-/** What differs from minor to minor, by the first one that has it. */
-export type ByRelease<T> = { readonly '3.4': T } & { readonly [M in Minor]?: T }
+/** A table of values that vary by minor version, keyed by the first version that has each value. */
+export type ByRelease<T> = { readonly '3.4': T } & { readonly [M in MinorVersion]?: T }
 
-/** What a release has: that of the newest entry that is not newer. */
-export function ofRelease<T>(table: ByRelease<T>, release: ReleaseName): T {
-  let own = table['3.4']
-  for (const one of MINORS.slice(0, MINORS.indexOf(minorNameOf(release)) + 1)) {
+/** Looks up the value for a release: the newest entry that is not newer than the release. */
+export function valueForRelease<T>(table: ByRelease<T>, release: ReleaseName): T {
+  let value = table['3.4']
+  for (const one of MINOR_VERSIONS.slice(0, MINOR_VERSIONS.indexOf(minorVersionOf(release)) + 1)) {
     const newer = table[one]
-    if (newer !== undefined) own = newer
+    if (newer !== undefined) value = newer
   }
-  return own
+  return value
 }
 
-/** When something was there; nothing said: always. */
-export interface Lifetime {
-  readonly since?: Minor
-  /** The last one that has it. */
-  readonly until?: Minor
+/** The range of minor versions that have a feature. An omitted bound is open. */
+export interface VersionRange {
+  readonly since?: MinorVersion
+  /** The last minor version that has the feature. */
+  readonly until?: MinorVersion
 }
 
-export function isThere({ since = '3.4', until = '3.7' }: Lifetime, release: ReleaseName): boolean {
-  const place = MINORS.indexOf(minorNameOf(release))
-  return MINORS.indexOf(since) <= place && place <= MINORS.indexOf(until)
+export function isInVersionRange(
+  { since = '3.4', until = '3.7' }: VersionRange,
+  release: ReleaseName,
+): boolean {
+  const index = MINOR_VERSIONS.indexOf(minorVersionOf(release))
+  return MINOR_VERSIONS.indexOf(since) <= index && index <= MINOR_VERSIONS.indexOf(until)
 }

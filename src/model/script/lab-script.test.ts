@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
-import { drawInput } from '../input/input-draw.ts'
-import { inputLine } from '../input/input-line.ts'
+import { randomInput } from '../input/random-input.ts'
+import { formatInputLine } from '../input/input-line.ts'
 import { INPUT_KINDS, inputSpec, type Input } from '../input/input.ts'
 import { isLabVerb, parseLabLine, parseLabScript, type LabAction } from './lab-script.ts'
 
-/** What a line asks for: an Input, or something of the script's own. */
+/** Parses a line and returns its input, its script action, or the error message. */
 function actionOf(text: string): LabAction | Input | string {
   const line = parseLabLine(text, 1)
   if (!line.ok) return line.error
@@ -156,11 +156,11 @@ test.each<[string, LabAction | Input]>([
       background: true,
     },
   ],
-])('%s', (text, action) => {
+])('parses %s', (text, action) => {
   expect(actionOf(text)).toEqual(action)
 })
 
-test('a reconfiguration names the voters to be, and may have to be left', () => {
+test('reconfigure takes the new voters, an --explicit flag, or leave', () => {
   expect(actionOf('reconfigure n1 n4 n5')).toEqual({
     kind: 'reconfigure',
     voters: ['n1', 'n4', 'n5'],
@@ -171,7 +171,7 @@ test('a reconfiguration names the voters to be, and may have to be left', () => 
   expect(actionOf('reconfigure')).toContain('reconfigure n1 n4 n5')
 })
 
-test('words are quoted as in a POSIX shell, and $n4 is a place for an id', () => {
+test('words are quoted as in a POSIX shell, and $n4 is an ID placeholder', () => {
   expect(actionOf(`etcdctl put 'a b' "c \\" $n4 \\x" d\\ e f'$n1'g ''`)).toEqual({
     kind: 'etcdctl',
     tool: 'etcdctl',
@@ -217,23 +217,23 @@ test.each([
   ['as n1 etcdctl get a', 'with c1 to c9'],
   ['as c2 get a', 'write it: as c2 etcdctl'],
   ['interrupt n1', 'interrupt c2'],
-])('%s is refused', (text, words) => {
-  expect(actionOf(text)).toContain(words)
+])('rejects %s', (text, expectedError) => {
+  expect(actionOf(text)).toContain(expectedError)
 })
 
-test('a script is refused with the number of its first bad line', () => {
+test('a script error gives the number of the first invalid line', () => {
   expect(parseLabScript('# one\nwait 1s\n\ncrash\ndance\n')).toEqual({
     ok: false,
     error: 'line 4: write it: crash n2',
   })
   const lines = parseLabScript('# one\r\nwait 1s\r\n\r\nheal\r\n')
-  expect(lines.ok && lines.value.map(({ no, text }) => [no, text])).toEqual([
+  expect(lines.ok && lines.value.map(({ lineNumber, text }) => [lineNumber, text])).toEqual([
     [2, 'wait 1s'],
     [4, 'heal'],
   ])
 })
 
-test('a line that sets a variable for etcdctl is one of lab script, as etcdctlâ€™s own are', () => {
+test('a line that starts with an etcdctl variable is recognized as lab script', () => {
   expect(['ETCDCTL_API=3', 'etcdctl', 'printf', 'crash', 'put', 'A=b'].map(isLabVerb)).toEqual([
     true,
     true,
@@ -248,17 +248,19 @@ test('a line that sets a variable for etcdctl is one of lab script, as etcdctlâ€
   })
 })
 
-test('every Input that a line can ask for has that line', () => {
+test('every input that lab script can express round-trips through its line', () => {
   const rng = Rng.fromSeed(1)
   const names = ['n1', 'n2', 'n3']
-  const drawn = INPUT_KINDS.filter((kind) => inputSpec(kind).swarm > 0 && inputSpec(kind).lines.length > 0)
-  expect(drawn.length).toBeGreaterThan(12)
-  for (const kind of drawn) {
+  const fuzzedKinds = INPUT_KINDS.filter(
+    (kind) => inputSpec(kind).fuzzWeight > 0 && inputSpec(kind).lines.length > 0,
+  )
+  expect(fuzzedKinds.length).toBeGreaterThan(12)
+  for (const kind of fuzzedKinds) {
     for (let i = 0; i < 20; i++) {
-      const input = drawInput(kind, rng, names)
-      // Nobody can be apart from nobody.
+      const input = randomInput(kind, rng, names)
+      // Skip partitions with an empty group, which lab script cannot express.
       if (input?.kind === 'partition' && input.groups.some((group) => group.length === 0)) continue
-      if (input !== null) expect(actionOf(inputLine(input) ?? '')).toEqual(input)
+      if (input !== null) expect(actionOf(formatInputLine(input) ?? '')).toEqual(input)
     }
   }
 })
@@ -273,10 +275,10 @@ test.each([
   'put-back n2 A',
   'loss 0.5%',
   'slow-disk n1 1.5s',
-])('%s is said again as it was', (text) => {
-  expect(inputLine(actionOf(text) as Input)).toBe(text)
+])('%s round-trips through parsing and formatting', (text) => {
+  expect(formatInputLine(actionOf(text) as Input)).toBe(text)
 })
 
-test('one message that is under way has no line', () => {
-  expect(inputLine({ kind: 'drop', message: 7 })).toBeNull()
+test('an input that targets one in-flight message has no lab script line', () => {
+  expect(formatInputLine({ kind: 'drop', message: 7 })).toBeNull()
 })

@@ -1,25 +1,25 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { isClientName } from '../input/client-name.ts'
 import { INPUT_VERBS, parseInputLine } from '../input/input-line.ts'
 import type { Input, Name } from '../input/input.ts'
-import { plainText, splitWords, type LabToken, type LabWord } from './lab-words.ts'
+import { literalText, tokenizeLabLine, type LabToken, type LabWord } from './lab-words.ts'
 import type { SimMicros } from '../position.ts'
 import { parseMicros } from '../position-text.ts'
 
 export interface LabLine {
-  /** From 1. */
-  readonly no: number
+  /** The 1-based line number. */
+  readonly lineNumber: number
   readonly text: string
   readonly action: LabAction
 }
 
-/** What one line of a lab script asks for. */
+/** The parsed action of one lab script line. */
 export type LabAction =
   /** A blank line or a comment. */
   | { readonly kind: 'nothing' }
   /**
-   * `argv` without the tool's name. `client`: whose line it is; null: of whoever runs the script. `stdin`: of a pipe.
-   * `background`: the next line does not wait for its end.
+   * Runs etcdctl or etcdutl. `argv` excludes the tool name, `client` is null for the script's default client, `stdin`
+   * is piped input, and with `background` the next line does not wait.
    */
   | {
       readonly kind: 'etcdctl'
@@ -29,14 +29,14 @@ export type LabAction =
       readonly stdin: LabWord | null
       readonly background: boolean
     }
-  /** The server itself: `variables` are the ETCD_ ones before it. */
+  /** Starts the etcd server. `variables` holds the ETCD_ environment variables that precede the command. */
   | {
       readonly kind: 'etcd'
       readonly client: Name | null
       readonly argv: readonly LabWord[]
       readonly variables: ReadonlyMap<string, string>
     }
-  /** The data dir of `member` is made anew of a backup that the client has. */
+  /** Recreates a member's data dir from one of the client's backup files. */
   | {
       readonly kind: 'restore'
       readonly client: Name | null
@@ -44,25 +44,25 @@ export type LabAction =
       readonly path: string
       readonly bump: number
     }
-  /** Ctrl-C for every etcdctl line that is open, or for those of one client. */
+  /** Sends Ctrl-C to all running etcdctl commands, or only to those of one client. */
   | { readonly kind: 'interrupt'; readonly client: Name | null }
   | { readonly kind: 'wait'; readonly micros: SimMicros }
   | { readonly kind: 'wait-until'; readonly what: WaitGoal }
-  /** Its members may be `leader` or `follower`, which are resolved when the line runs. */
+  /** Applies an input. Member references such as `leader` and `follower` are resolved when the line runs. */
   | { readonly kind: 'input'; readonly input: Input }
   | { readonly kind: 'set'; readonly assignment: string }
 
-/** etcd's command line tools. */
-export const TOOLS = ['etcdctl', 'etcdutl'] as const
-export type ToolName = (typeof TOOLS)[number]
+/** The names of etcd's command-line tools. */
+export const ETCD_TOOLS = ['etcdctl', 'etcdutl'] as const
+export type ToolName = (typeof ETCD_TOOLS)[number]
 const SERVER = 'etcd'
 
 export type WaitGoal = 'leader' | 'committed' | 'healthy'
 
-const MICROS_MOST = 3_600_000_000
+const MAX_MICROS = 3_600_000_000
 
 type Parsed = Result<LabAction>
-/** What steers the script itself; the other verbs are those of Inputs. */
+/** Parsers for the verbs that control the script itself. All other verbs produce inputs. */
 const VERBS: Readonly<Record<string, (args: readonly string[]) => Parsed>> = {
   wait,
   interrupt,
@@ -70,34 +70,37 @@ const VERBS: Readonly<Record<string, (args: readonly string[]) => Parsed>> = {
   set: (args) =>
     args.length === 1 && /=|^etcd-defaults$/.test(args[0] ?? '')
       ? ok({ kind: 'set', assignment: args[0] ?? '' })
-      : refuse('write it: set key=value'),
+      : err('write it: set key=value'),
 }
 
-/** As a shell sets one for the command behind it: for etcdctl, or for the server. */
+/** Matches a shell-style environment variable assignment for etcdctl or the etcd server. */
 const VARIABLE = /^ETCD(CTL)?_([A-Z0-9_]+)=(.*)$/s
 
-/** What the lines of a lab script begin with, beside etcdctl. */
+/** The verbs that can start a lab script line, other than etcdctl. */
 export const LAB_VERBS: readonly string[] = ['as', SERVER, ...Object.keys(VERBS), ...INPUT_VERBS]
 
-/** Whether a line that begins so is one of lab script, rightly written or not. */
+/** Returns whether a line that starts with this word is meant as lab script, valid or not. */
 export function isLabVerb(word: string): boolean {
   return beginsCommand(word) || ['printf', 'echo', ...LAB_VERBS].includes(word)
 }
 
-/** One line of lab script; the refusal does not name the line's number. */
-export function parseLabLine(text: string, no: number): Result<LabLine> {
-  const tokens = splitWords(text)
+/** Parses one lab script line. The error message does not include the line number. */
+export function parseLabLine(text: string, lineNumber: number): Result<LabLine> {
+  const tokens = tokenizeLabLine(text)
   if (!tokens.ok) return tokens
   const action = parseAction(tokens.value)
-  return action.ok ? ok({ no, text: text.trim(), action: action.value }) : action
+  return action.ok ? ok({ lineNumber, text: text.trim(), action: action.value }) : action
 }
 
-/** A whole script: its lines without blanks and comments, or the number of the first bad line and the reason. */
+/**
+ * Parses a lab script, dropping blank lines and comments. The error gives the first invalid line's number and the
+ * reason.
+ */
 export function parseLabScript(text: string): Result<readonly LabLine[]> {
   const lines: LabLine[] = []
   for (const [i, source] of text.split('\n').entries()) {
     const line = parseLabLine(source, i + 1)
-    if (!line.ok) return refuse(`line ${i + 1}: ${line.error}`)
+    if (!line.ok) return err(`line ${i + 1}: ${line.error}`)
     if (line.value.action.kind !== 'nothing') lines.push(line.value)
   }
   return ok(lines)
@@ -106,18 +109,18 @@ export function parseLabScript(text: string): Result<readonly LabLine[]> {
 function parseAction(tokens: readonly LabToken[]): Parsed {
   const [first] = tokens
   if (first === undefined) return ok({ kind: 'nothing' })
-  const verb = first.kind === 'word' ? plainText(first.word) : first.text
-  if (beginsCommand(verb)) return command(tokens, null)
-  if (verb === 'printf' || verb === 'echo') return piped(verb, tokens)
-  if (verb === null) return refuse('a line begins with a verb')
+  const verb = first.kind === 'word' ? literalText(first.word) : first.text
+  if (beginsCommand(verb)) return parseCommand(tokens, null)
+  if (verb === 'printf' || verb === 'echo') return parsePipe(verb, tokens)
+  if (verb === null) return err('a line begins with a verb')
   if (!LAB_VERBS.includes(verb)) {
-    return refuse(`there is no verb "${verb}": the verbs are etcdctl, ${LAB_VERBS.join(', ')}`)
+    return err(`there is no verb "${verb}": the verbs are etcdctl, ${LAB_VERBS.join(', ')}`)
   }
   const args: string[] = []
   for (const token of tokens.slice(1)) {
-    const arg = token.kind === 'word' ? plainText(token.word) : token.text
-    if (arg === null) return refuse(`"$" stands for a member's id in etcdctl lines only`)
-    if (arg === '&') return refuse('"&" belongs to etcdctl lines only')
+    const arg = token.kind === 'word' ? literalText(token.word) : token.text
+    if (arg === null) return err(`"$" stands for a member's id in etcdctl lines only`)
+    if (arg === '&') return err('"&" belongs to etcdctl lines only')
     args.push(arg)
   }
   const parse = Object.hasOwn(VERBS, verb) ? VERBS[verb] : undefined
@@ -127,32 +130,32 @@ function parseAction(tokens: readonly LabToken[]): Parsed {
 }
 
 /**
- * `etcdctl …`, and what may stand before it: `as c2`, whose line it is, and `ETCDCTL_WRITE_OUT=json`, a variable for the flag
- * of its name. API 3 is the only one there is.
+ * Parses a command with its optional prefixes: `as c2` selects the client, and a variable such as
+ * `ETCDCTL_WRITE_OUT=json` sets the matching flag. ETCDCTL_API is ignored, since only v3 exists.
  */
-function command(tokens: readonly LabToken[], stdin: LabWord | null): Parsed {
+function parseCommand(tokens: readonly LabToken[], stdin: LabWord | null): Parsed {
   const flags: LabWord[] = []
   const variables = new Map<string, string>()
   let client: Name | null = null
   for (let i = 0; i < tokens.length; i++) {
     const word = wordAt(tokens, i)
     const [, ctl, name = '', value = ''] = VARIABLE.exec(word ?? '') ?? []
-    const tool = TOOLS.find((one) => one === word)
-    // A variable is one of etcdctl's.
-    const own = tool === 'etcdctl' ? flags : []
+    const tool = ETCD_TOOLS.find((one) => one === word)
+    // ETCDCTL_ variables apply only to etcdctl, not to etcdutl.
+    const toolFlags = tool === 'etcdctl' ? flags : []
     if (word === SERVER && flags.length === 0 && stdin === null)
-      return server(tokens.slice(i + 1), client, variables)
+      return parseServerCommand(tokens.slice(i + 1), client, variables)
     if (tool !== undefined && variables.size === 0)
-      return etcdctl(tokens.slice(i + 1), { tool, client, flags: own, stdin })
+      return etcdctl(tokens.slice(i + 1), { tool, client, flags: toolFlags, stdin })
     if (word === 'as') {
       client = wordAt(tokens, ++i)
-      if (client === null || !isClientName(client)) return refuse('write it: as c2 etcdctl …, with c1 to c9')
+      if (client === null || !isClientName(client)) return err('write it: as c2 etcdctl …, with c1 to c9')
     } else if (name !== '') {
       if (ctl === undefined) variables.set(name, value)
       else if (name !== 'API') flags.push([`--${name.toLowerCase().replaceAll('_', '-')}=${value}`])
     } else break
   }
-  return refuse(
+  return err(
     client === null
       ? 'a variable belongs to the command behind it: ETCDCTL_ to etcdctl, ETCD_ to etcd'
       : `write it: as ${client} etcdctl …`,
@@ -160,11 +163,13 @@ function command(tokens: readonly LabToken[], stdin: LabWord | null): Parsed {
 }
 
 function beginsCommand(word: string | null): boolean {
-  return TOOLS.some((tool) => tool === word) || word === SERVER || word === 'as' || VARIABLE.test(word ?? '')
+  return (
+    ETCD_TOOLS.some((tool) => tool === word) || word === SERVER || word === 'as' || VARIABLE.test(word ?? '')
+  )
 }
 
-/** `etcd --name n4 …`: it goes to the background by itself. */
-function server(
+/** Parses a server command such as `etcd --name n4 …`, which always runs in the background. */
+function parseServerCommand(
   tokens: readonly LabToken[],
   client: Name | null,
   variables: ReadonlyMap<string, string>,
@@ -173,15 +178,15 @@ function server(
   const words = last?.kind === 'operator' && last.text === '&' ? tokens.slice(0, -1) : tokens
   const argv: LabWord[] = []
   for (const token of words) {
-    if (token.kind === 'operator') return refuse(`"${token.text}" has no meaning in an etcd line`)
+    if (token.kind === 'operator') return err(`"${token.text}" has no meaning in an etcd line`)
     argv.push(token.word)
   }
   return ok({ kind: 'etcd', client, argv, variables })
 }
 
-function wordAt(tokens: readonly LabToken[], place: number): string | null {
-  const token = tokens[place]
-  return token?.kind === 'word' ? plainText(token.word) : null
+function wordAt(tokens: readonly LabToken[], index: number): string | null {
+  const token = tokens[index]
+  return token?.kind === 'word' ? literalText(token.word) : null
 }
 
 function etcdctl(
@@ -198,7 +203,7 @@ function etcdctl(
   const argv = [...how.flags]
   for (const token of background ? tokens.slice(0, -1) : tokens) {
     if (token.kind === 'operator') {
-      return refuse(
+      return err(
         token.text === '|'
           ? 'a pipe takes only printf or echo: quote any other "|"'
           : '"&" stands at the end of a line only',
@@ -209,20 +214,23 @@ function etcdctl(
   return ok({ kind: 'etcdctl', tool: how.tool, client: how.client, argv, stdin: how.stdin, background })
 }
 
-/** `printf 'a\\n' | etcdctl …` and `echo a | etcdctl …`: the one pipe of the language. */
-function piped(verb: 'printf' | 'echo', tokens: readonly LabToken[]): Parsed {
+/** Parses `printf '…' | etcdctl …` or `echo … | etcdctl …`, the only pipes that lab script supports. */
+function parsePipe(verb: 'printf' | 'echo', tokens: readonly LabToken[]): Parsed {
   const bar = tokens.findIndex((token) => token.kind === 'operator' && token.text === '|')
   const words = tokens
     .slice(1, Math.max(1, bar))
     .flatMap((token) => (token.kind === 'word' ? [token.word] : []))
   if (bar < 0 || !beginsCommand(wordAt(tokens, bar + 1)) || (verb === 'printf' && words.length !== 1)) {
-    return refuse(`write it: ${verb} '…' | etcdctl …`)
+    return err(`write it: ${verb} '…' | etcdctl …`)
   }
-  const input = verb === 'printf' ? (words[0] ?? []).map(escapes) : [...joined(words), '\n']
-  return command(tokens.slice(bar + 1), withLease(input))
+  const input = verb === 'printf' ? (words[0] ?? []).map(expandEscapes) : [...joined(words), '\n']
+  return parseCommand(tokens.slice(bar + 1), withLease(input))
 }
 
-/** `$lease` stands for its id in a text that is piped, too, whatever its quotes: a transaction has quotes of its own. */
+/**
+ * Replaces `$lease` in piped text with an ID placeholder, regardless of quoting, because transactions have their own
+ * quotes.
+ */
 function withLease(text: LabWord): LabWord {
   return text.flatMap((part) =>
     typeof part !== 'string'
@@ -231,8 +239,8 @@ function withLease(text: LabWord): LabWord {
   )
 }
 
-/** printf's backslashes that make lines and tabs; `%` stays what it is, doubled or not. */
-function escapes(part: LabWord[number]): LabWord[number] {
+/** Expands printf's backslash escapes and `%%`. A single `%` is left as is. */
+function expandEscapes(part: LabWord[number]): LabWord[number] {
   if (typeof part !== 'string') return part
   return part.replace(/\\([nt\\"])|%%/g, (_, c: string | undefined) =>
     c === undefined ? '%' : c === 'n' ? '\n' : c === 't' ? '\t' : c,
@@ -245,12 +253,12 @@ function joined(words: readonly LabWord[]): LabWord[number][] {
 
 function wait(args: readonly string[]): Parsed {
   if (args[0] !== 'until') {
-    const micros = args.length === 1 ? duration(args[0]) : refuse('write it: wait 2s, or wait until leader')
+    const micros = args.length === 1 ? duration(args[0]) : err('write it: wait 2s, or wait until leader')
     return micros.ok ? ok({ kind: 'wait', micros: micros.value }) : micros
   }
   const what = args.length === 2 ? args[1] : undefined
   if (what === 'leader' || what === 'committed' || what === 'healthy') return ok({ kind: 'wait-until', what })
-  return refuse('wait until takes leader, committed or healthy')
+  return err('wait until takes leader, committed or healthy')
 }
 
 function restore(args: readonly string[]): Parsed {
@@ -258,17 +266,17 @@ function restore(args: readonly string[]): Parsed {
   const [, bump = '0'] = /^--bump-revision=(\d{1,15})$/.exec(more[0] ?? '') ?? []
   return from === 'from' && path !== '' && more.length === (bump === '0' ? 0 : 1)
     ? ok({ kind: 'restore', client: null, member, path, bump: Number(bump) })
-    : refuse('write it: restore n1 from backup.db')
+    : err('write it: restore n1 from backup.db')
 }
 
 function interrupt(args: readonly string[]): Parsed {
   const [client = null] = args
   return args.length < 2 && (client === null || isClientName(client))
     ? ok({ kind: 'interrupt', client })
-    : refuse('write it: interrupt, or interrupt c2 for the lines of one client')
+    : err('write it: interrupt, or interrupt c2 for the lines of one client')
 }
 
 function duration(text: string | undefined): Result<SimMicros> {
   const micros = parseMicros(text ?? '')
-  return micros.ok && micros.value > MICROS_MOST ? refuse(`"${text}" is longer than an hour`) : micros
+  return micros.ok && micros.value > MAX_MICROS ? err(`"${text}" is longer than an hour`) : micros
 }

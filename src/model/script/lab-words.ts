@@ -1,7 +1,10 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { Name } from '../input/input.ts'
 
-/** A word of a line: text, and places where a hex id belongs: a member's (`$n4`), or that of the last lease granted (`$lease`). */
+/**
+ * A shell word in a lab script line: text mixed with placeholders for a member's hex ID (`$n4`) or the last granted
+ * lease's (`$lease`).
+ */
 export type LabWord = readonly (string | { readonly idOf: Name })[]
 
 export type LabToken =
@@ -9,11 +12,11 @@ export type LabToken =
   | { readonly kind: 'operator'; readonly text: '|' | '&' }
 
 /**
- * Splits a line as a POSIX shell does, without expansions other than `$member`: single quotes keep everything,
- * double quotes keep all but `\` and `$`, a backslash keeps the next character, `#` at a word's start begins a
- * comment. Unquoted `|` and `&` are tokens of their own.
+ * Tokenizes a line like a POSIX shell, with `$name` as the only expansion. Single quotes are literal, double quotes
+ * interpret only `\` and `$`, a backslash escapes the next character, and `#` at the start of a word begins a comment.
+ * Unquoted `|` and `&` are separate tokens.
  */
-export function splitWords(line: string): Result<readonly LabToken[]> {
+export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
   const tokens: LabToken[] = []
   let parts: (string | { idOf: Name })[] | null = null
   const add = (text: string): void => {
@@ -39,7 +42,7 @@ export function splitWords(line: string): Result<readonly LabToken[]> {
       add(special ? next : c)
       if (special) i++
     } else if (c === '\\') {
-      if (next === '') return refuse('the line ends in a backslash')
+      if (next === '') return err('the line ends in a backslash')
       add(next)
       i++
     } else if (member !== undefined) {
@@ -57,13 +60,13 @@ export function splitWords(line: string): Result<readonly LabToken[]> {
       tokens.push({ kind: 'operator', text: c })
     } else add(c)
   }
-  if (quote !== null) return refuse(`a ${quote} is not closed`)
+  if (quote !== null) return err(`a ${quote} is not closed`)
   end()
   return ok(tokens)
 }
 
-/** The word's text; null when it holds a `$member`. */
-export function plainText(word: LabWord): string | null {
+/** Returns a word's literal text, or null if it contains an ID placeholder. */
+export function literalText(word: LabWord): string | null {
   let text = ''
   for (const part of word) {
     if (typeof part !== 'string') return null

@@ -1,7 +1,10 @@
 import type { TermId } from '../story/terms.ts'
-import { lettersOf } from './words.ts'
+import { toAlphanumeric } from './tokenize.ts'
 
-/** What each term of the glossary is called: first etcd's word, then ours in Chinese, then what else people say, in both languages. */
+/**
+ * The names of each glossary term: etcd's word, then our Chinese translation, then other common names in both
+ * languages.
+ */
 const TERM_NAMES: Readonly<Record<TermId, string>> = {
   member: 'member, 成员, node, peer, 节点',
   leader: 'leader, 领导者, master, primary, 主节点, 领导人, 主从',
@@ -54,20 +57,23 @@ const TERM_NAMES: Readonly<Record<TermId, string>> = {
   ok: 'ok, 成功',
 }
 
-/** What stands around a word that is asked for: `what is a …?`, `…是什么意思`. */
-const ASKING =
+/** Matches the question phrasing around a term, such as `what is a …?` or `…是什么意思`. */
+const QUESTION_PHRASING =
   /^(what( i|[’']|\s+doe)s|what are|define|explain)\s+((an?|the)\s+)?|^什么(是|叫)|\s+(means?|in (etcd|raft))\b|(是什么意思|是什么|是啥|什么意思)|^(etcd|raft)\s*(的|中的|里的)?(?!\s*(index|log|term|索引|日志))/g
-/** So many letters begin a word; in Chinese one character says more. */
-const BEGUN = 3
+/** The minimum length of a prefix match in English. Chinese needs fewer characters. */
+const MIN_PREFIX_LENGTH = 3
 
-/** The terms whose name was typed, or else begun. A sentence that only uses a term does not ask for it. */
-export function findTerms(typed: string): readonly TermId[] {
-  const asked = lettersOf(typed.toLowerCase().trim().replaceAll(ASKING, ''))
+/**
+ * Returns the glossary terms whose name equals the query, or else starts with it. A sentence that merely uses a term
+ * does not match.
+ */
+export function findTerms(query: string): readonly TermId[] {
+  const letters = toAlphanumeric(query.toLowerCase().trim().replaceAll(QUESTION_PHRASING, ''))
   const having = (fits: (name: string) => boolean): readonly TermId[] =>
     (Object.keys(TERM_NAMES) as readonly TermId[]).filter((id) =>
-      TERM_NAMES[id].split(', ').map(lettersOf).some(fits),
+      TERM_NAMES[id].split(', ').map(toAlphanumeric).some(fits),
     )
-  const named = having((name) => asked === name || asked === `${name}s`)
-  const isBegun = asked.length >= (/^\w/.test(asked) ? BEGUN : 2)
-  return named.length > 0 || !isBegun ? named : having((name) => name.startsWith(asked))
+  const named = having((name) => letters === name || letters === `${name}s`)
+  const allowsPrefix = letters.length >= (/^\w/.test(letters) ? MIN_PREFIX_LENGTH : 2)
+  return named.length > 0 || !allowsPrefix ? named : having((name) => name.startsWith(letters))
 }

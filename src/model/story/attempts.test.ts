@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { refuse } from '../../base/result.ts'
-import { encodeText } from '../recording/text-link.ts'
-import { gradeLine, gradesCsv, readAttempt } from './attempts.ts'
+import { err } from '../../base/result.ts'
+import { encodeLinkText } from '../recording/text-link.ts'
+import { gradeSubmissionLine, formatGradesCsv, parseSubmission } from './attempts.ts'
 
 const LINK = 'https://x.example/#v=1&exercise=n3-leads'
 
@@ -13,34 +13,36 @@ test.each([
   [`Ada;${LINK};`, 'Ada'],
   [`Ada\t<${LINK}>`, 'Ada'],
   [`Bo ${LINK}${','.repeat(100_000)}`, 'Bo'],
-])('a line is a name and a link, however it was pasted: %#', (line, who) => {
-  expect(readAttempt(line)).toMatchObject({ who, link: LINK, task: 'n3-leads' })
+])('parses a name and a link from any pasted format: %#', (line, studentName) => {
+  expect(parseSubmission(line)).toMatchObject({ studentName, link: LINK, task: 'n3-leads' })
 })
 
-test('the name in a link counts where the teacher has written none, and moves no cursor', () => {
+test('falls back to the name in the link, with control characters removed', () => {
   const link = `${LINK}&by=${encodeURIComponent('李 \u001b[1A')}`
-  expect([link, `Bo ${link}`].map((line) => readAttempt(line).who)).toEqual(['李  [1A', 'Bo'])
+  expect([link, `Bo ${link}`].map((line) => parseSubmission(line).studentName)).toEqual(['李  [1A', 'Bo'])
 })
 
-test('a task is named by its text, not by the letters of its link', () => {
-  const [one, padded, other] = [encodeText('# A'), `${encodeText('# A')}AAAAAAAA`, encodeText('# B')].map(
-    (id) => readAttempt(`#story=${id}`).task,
-  )
+test("an assignment's ID depends on its text, not on how the link encodes it", () => {
+  const [one, padded, other] = [
+    encodeLinkText('# A'),
+    `${encodeLinkText('# A')}AAAAAAAA`,
+    encodeLinkText('# B'),
+  ].map((id) => parseSubmission(`#story=${id}`).task)
   expect([padded === one, other === one]).toEqual([true, false])
 })
 
-test('no cell is a formula, whether commas or semicolons part them', () => {
+test('no CSV cell is a formula, whether cells are split on commas or semicolons', () => {
   const graded = [`=1+1 ${LINK}`, `Bo;=1+1 ${LINK}&x=;@A1`, `${LINK}&by=a%0D-1;%22%2B1`].map((line) => ({
-    attempt: readAttempt(line),
-    grade: refuse(''),
+    attempt: parseSubmission(line),
+    grade: err(''),
   }))
-  const cells = gradesCsv(graded).split(/[,;\r\n\t]/)
+  const cells = formatGradesCsv(graded).split(/[,;\r\n\t]/)
   expect(cells.filter((cell) => /^["\s]*[=+@-]/.test(cell))).toEqual([])
 })
 
-test('a link whose grading throws has a row like the others', async () => {
-  const { grade } = await gradeLine(LINK, () => {
+test('an exception while grading becomes an error result for that link', async () => {
+  const { grade } = await gradeSubmissionLine(LINK, () => {
     throw new Error('broken')
   })
-  expect(grade).toEqual(refuse('Error: broken'))
+  expect(grade).toEqual(err('Error: broken'))
 })

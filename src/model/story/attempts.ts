@@ -1,139 +1,149 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
-import { utf8 } from '../../base/bytes.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { parsePos } from '../position-text.ts'
-import { comparePos, endOf, LONGEST_RUN, type Pos } from '../position.ts'
-import { addressProblemText } from '../recording/address-problem.ts'
+import { comparePos, endOfInstant, MAX_RUN_MICROS, type Pos } from '../position.ts'
+import { formatUrlError } from '../recording/url-error-text.ts'
 import { decodeRecording } from '../recording/decode-recording.ts'
 import type { Recording } from '../recording/recording.ts'
-import { linkedText } from './guide.ts'
+import { decodeLinkedStory } from './guide.ts'
 import type { StorySource } from './source.ts'
 import type { Grade } from './story.ts'
 
-/** A solution may need a moment after the last thing that was done. */
+/** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000
 
-/** Letters of a student's name. */
-export const MOST_NAME = 80
+/** The maximum length of a student's name. */
+export const MAX_NAME_LENGTH = 80
 
-/** A line that a teacher has pasted: a link, or a name and a link. */
-export interface Attempt {
-  readonly who: string
+/** A student's submission, parsed from a line that the teacher pasted: a link, optionally with a name. */
+export interface Submission {
+  readonly studentName: string
   readonly link: string
   readonly source: StorySource | null
-  /** Ours by its name; somebody's own by a mark of its text, so that a task that was made easier is another one. '' for none. */
+  /**
+   * The assignment's ID: its name if built in, or else a hash of its text, so that an edited assignment counts as a
+   * different one. '' for none.
+   */
   readonly task: string
-  /** null: the link holds only the task, and nothing was done. */
-  readonly run: Result<AttemptedRun | null>
+  /** The submitted run, or null if the link holds only the assignment and no actions. */
+  readonly run: Result<SubmittedRun | null>
 }
 
-export interface AttemptedRun {
+export interface SubmittedRun {
   readonly recording: Recording
   readonly until: Pos
 }
 
-/** What became of it, on the page as on the command line. */
-export interface Graded {
-  readonly attempt: Attempt
+/** A submission with its grade, shared by the page and the CLI. */
+export interface GradedSubmission {
+  readonly attempt: Submission
   readonly grade: Result<Grade>
 }
 
-/** The link may stand before or behind the name, and in a row of a spreadsheet. Without a name the one in the link counts. */
-export function readAttempt(line: string): Attempt {
+/**
+ * Parses a submission line. The link may precede or follow the name, including in a spreadsheet row. Without a name,
+ * the link's `by` parameter is used.
+ */
+export function parseSubmission(line: string): Submission {
   const words = line.split(/[\s"<>]+/)
   const named = words.findIndex((word) => /[#&](?:story|exercise|drill)=/.test(word))
   const [word = ''] = words.splice(named < 0 ? words.findLastIndex((one) => one.includes('#')) : named, 1)
   const hash = Math.max(0, word.indexOf('#'))
   const begins = Math.max(word.lastIndexOf(',', hash), word.lastIndexOf(';', hash)) + 1
-  const link = withoutEnds(word.slice(begins))
+  const link = trimSeparators(word.slice(begins))
   const keys = new URLSearchParams(link.slice(link.indexOf('#') + 1).replaceAll('+', '%2B'))
   const kind = (['exercise', 'drill', 'story'] as const).find((key) => keys.has(key))
   const source = kind === undefined ? null : { kind, id: keys.get(kind) ?? '' }
-  const run = source === null ? refuse('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
-  const who = withoutEnds([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
+  const run = source === null ? err('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
+  const studentName = trimSeparators([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
   return {
-    who: printable(who.slice(0, MOST_NAME)),
+    studentName: sanitizeText(studentName.slice(0, MAX_NAME_LENGTH)),
     link,
     source,
-    task: source === null ? '' : taskName(source),
+    task: source === null ? '' : assignmentId(source),
     run,
   }
 }
 
-/** Without the blanks, commas and semicolons around it. */
-function withoutEnds(text: string): string {
+/** Trims spaces, commas and semicolons from both ends. */
+function trimSeparators(text: string): string {
   const letters = text.split('')
   const isText = (letter: string): boolean => !' ,;'.includes(letter)
   return text.slice(letters.findIndex(isText), letters.findLastIndex(isText) + 1)
 }
 
-/** What a student has written moves no cursor, begins no row and turns no text around. */
-export function printable(text: string): string {
+/**
+ * Replaces control characters, line separators and bidi overrides with spaces, so that student text is safe to print.
+ */
+export function sanitizeText(text: string): string {
   return text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/gu, ' ')
 }
 
-/** Grades a line. `grade` may throw: that is this link's problem, and not the class's. */
-export async function gradeLine(
+/** Parses and grades one submission line. If `grade` throws, only this submission gets an error. */
+export async function gradeSubmissionLine(
   line: string,
-  grade: (source: StorySource, run: AttemptedRun | null) => Promise<Result<Grade>> | Result<Grade>,
-): Promise<Graded> {
-  const attempt = readAttempt(line)
+  grade: (source: StorySource, run: SubmittedRun | null) => Promise<Result<Grade>> | Result<Grade>,
+): Promise<GradedSubmission> {
+  const attempt = parseSubmission(line)
   const { source, run } = attempt
-  if (!run.ok || source === null) return { attempt, grade: run.ok ? refuse('no link') : run }
+  if (!run.ok || source === null) return { attempt, grade: run.ok ? err('no link') : run }
   try {
     return { attempt, grade: await grade(source, run.value) }
   } catch (error) {
-    return { attempt, grade: refuse(String(error)) }
+    return { attempt, grade: err(String(error)) }
   }
 }
 
-function runOf(r: string | null, t: string | null): Attempt['run'] {
+function runOf(r: string | null, t: string | null): Submission['run'] {
   if (r === null) return ok(null)
   const decoded = decodeRecording(r)
-  if (!decoded.ok) return refuse(addressProblemText(decoded.error))
+  if (!decoded.ok) return err(formatUrlError(decoded.error))
   const at = t === null ? ok(null) : parsePos(t)
   if (!at.ok) return at
   const recording = decoded.value
-  const last = recording.inputs.at(-1)?.pos ?? endOf(0)
-  // Where its reader stood when he copied it, unless he had gone back.
+  const last = recording.inputs.at(-1)?.pos ?? endOfInstant(0)
+  // Grade up to the position at which the link was copied, unless the student had rewound before the last input.
   const until =
-    at.value !== null && comparePos(at.value, last) > 0 ? at.value : endOf(last.at + AFTER_LAST_INPUT)
-  return ok({ recording, until: until.at > LONGEST_RUN ? endOf(LONGEST_RUN) : until })
+    at.value !== null && comparePos(at.value, last) > 0 ? at.value : endOfInstant(last.at + AFTER_LAST_INPUT)
+  return ok({ recording, until: until.at > MAX_RUN_MICROS ? endOfInstant(MAX_RUN_MICROS) : until })
 }
 
-function taskName(source: StorySource): string {
-  if (source.kind !== 'story') return printable(source.id.slice(0, MOST_NAME))
-  const page = linkedText(source)
-  const mark = sha256(utf8(page.ok ? page.value.text : source.id)).subarray(0, 10)
+function assignmentId(source: StorySource): string {
+  if (source.kind !== 'story') return sanitizeText(source.id.slice(0, MAX_NAME_LENGTH))
+  const page = decodeLinkedStory(source)
+  const mark = sha256(encodeUtf8(page.ok ? page.value.text : source.id)).subarray(0, 10)
   return `own-${Array.from(mark, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
 }
 
-/** From the task's beginning to its goal, as the page shows it; null where it was not solved. */
+/** Returns the simulated seconds from the start of an assignment to its goal, or null if it was not solved. */
 export function secondsTaken({ at, begins }: Grade): number | null {
   return at === null ? null : Number(((at.at - begins.at) / 1_000_000).toFixed(1))
 }
 
-const BROKEN_RULES: Readonly<Record<string, string>> = {
+const INVALID_REASONS: Readonly<Record<string, string>> = {
   start: 'it does not begin as the task does',
   cover: 'it needs more than a terminal',
   after: 'what others do was left out',
 }
 
-/** Why a run does not count, or could not be judged; '' when it counts. */
-export function whyUncounted(grade: Result<Grade>): string {
-  if (!grade.ok) return printable(grade.error)
-  return grade.value.differs.map((key) => BROKEN_RULES[key] ?? `${printable(key)} was changed`).join(', ')
+/** Returns why a submission is invalid or could not be graded, or '' if it counts. */
+export function describeInvalidSubmission(grade: Result<Grade>): string {
+  if (!grade.ok) return sanitizeText(grade.error)
+  return grade.value.differs
+    .map((key) => INVALID_REASONS[key] ?? `${sanitizeText(key)} was changed`)
+    .join(', ')
 }
 
 /**
- * For each run that an earlier line has sent already, down to the microsecond of every action: the place of that line. Two people hardly
- * do that by chance, unless both act while time stands still.
+ * Maps each submission whose actions exactly match an earlier one, to the microsecond, to that one's index. This rarely
+ * happens by chance, unless both students acted while paused.
  */
-export function sameRuns(all: readonly Graded[]): ReadonlyMap<Graded, number> {
+export function findDuplicateRuns(all: readonly GradedSubmission[]): ReadonlyMap<GradedSubmission, number> {
   const first = new Map<string, number>()
-  const same = new Map<Graded, number>()
-  for (const [place, one] of all.entries()) {
+  const same = new Map<GradedSubmission, number>()
+  for (const [index, one] of all.entries()) {
     const {
       attempt: { task, run },
       grade,
@@ -142,21 +152,21 @@ export function sameRuns(all: readonly Graded[]): ReadonlyMap<Graded, number> {
     const { given, actions } = grade.value
     const key = JSON.stringify([task, run.value?.recording.inputs.slice(given, given + actions)])
     const earlier = first.get(key)
-    if (earlier === undefined) first.set(key, place)
+    if (earlier === undefined) first.set(key, index)
     else same.set(one, earlier)
   }
   return same
 }
 
-/** A row for each, in their order, and a column for each condition of their goals. */
-export function gradesCsv(all: readonly Graded[]): string {
+/** Formats grades as CSV, with one row per submission and one column per goal condition. */
+export function formatGradesCsv(all: readonly GradedSubmission[]): string {
   const conditions = [
     ...new Set(all.flatMap(({ grade }) => (grade.ok ? grade.value.goals.map(({ text }) => text) : []))),
   ]
-  const same = sameRuns(all)
+  const same = findDuplicateRuns(all)
   const rows = all.map((row) => {
     const {
-      attempt: { who, link, task },
+      attempt: { studentName, link, task },
       grade: result,
     } = row
     const earlier = same.get(row)
@@ -164,14 +174,14 @@ export function gradesCsv(all: readonly Graded[]): string {
     const met = (condition: string): boolean | undefined =>
       grade?.closest?.parts[grade.goals.findIndex(({ text }) => text === condition)]
     return [
-      who,
+      studentName,
       grade?.title ?? '',
       grade?.solved ?? false,
       (grade && secondsTaken(grade)) ?? '',
       grade?.actions ?? 0,
       ...conditions.map((condition) => met(condition) ?? ''),
-      whyUncounted(result),
-      earlier === undefined ? '' : all[earlier]?.attempt.who || `line ${earlier + 1}`,
+      describeInvalidSubmission(result),
+      earlier === undefined ? '' : all[earlier]?.attempt.studentName || `line ${earlier + 1}`,
       task,
       link,
     ]
@@ -192,7 +202,7 @@ export function gradesCsv(all: readonly Graded[]): string {
 }
 
 function cell(text: string): string {
-  // What a spreadsheet would take for a formula stays text, also where it begins a new cell at each semicolon.
-  const plain = printable(text).replaceAll(/(^|;)(?=[ "]{0,9}[=+@-]|[ "]{10})/g, "$1'")
+  // Prevent formula injection, including in spreadsheets that split cells on semicolons.
+  const plain = sanitizeText(text).replaceAll(/(^|;)(?=[ "]{0,9}[=+@-]|[ "]{10})/g, "$1'")
   return /[",;]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain
 }

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
 
-import { parseCondition, parseFigure, UnknownWords } from './condition.ts'
-import { DOES } from './does.ts'
-import { FIGURES } from './figures.ts'
-import { wordsOf } from './pattern.ts'
-import { SENTENCES } from './sentences.ts'
+import { parseCondition, parseMetric, ConditionSyntaxError } from './condition.ts'
+import { PREDICATES } from './predicates.ts'
+import { STORY_METRICS } from './story-metrics.ts'
+import { splitConditionWords } from './pattern.ts'
+import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
 
-const examples = [...DOES, ...SENTENCES].map(({ example }) => example)
+const examples = [...PREDICATES, ...CLUSTER_CONDITIONS].map(({ example }) => example)
 
-test.each([...new Set(examples)])('%s can be written, and is said in Chinese', (example) => {
+test.each([...new Set(examples)])('%s parses and has a Chinese translation', (example) => {
   const { text, zh } = parseCondition(example)
   expect(text).toBe(example)
   expect(zh).toMatch(/\p{Script=Han}/u)
   expect(zh).not.toMatch(/MEMBER|WRITE|KEY|TEXT|WORD|NODE|RELEASE|MESSAGE/)
 })
 
-test.each(FIGURES.map(({ example }) => example))('{%s} can be read', (example) => {
-  expect(() => parseFigure(wordsOf(example) ?? [])).not.toThrow()
+test.each(STORY_METRICS.map(({ example }) => example))('{%s} parses as a metric', (example) => {
+  expect(() => parseMetric(splitConditionWords(example) ?? [])).not.toThrow()
 })
 
 test.each([
@@ -24,7 +24,7 @@ test.each([
   ['3 are voters and everybody is up to date', '3 个成员是投票成员，并且每个成员已跟上'],
   ['term of n3 > term of n1', 'n3 的任期 > n1 的任期'],
   ['"put color red" fails with "space exceeded"', '“put color red”被拒绝：“space exceeded”'],
-])('the goal "%s" is %s', (text, zh) => {
+])('translates the goal "%s" to %s', (text, zh) => {
   expect(parseCondition(text).zh).toBe(zh)
 })
 
@@ -35,7 +35,7 @@ test.each([
   ['terms of n3 > 2', 'there is no {terms of n3}. Do you mean {term of n3}?'],
   ['n1 leads and', 'a condition is missing beside "and" or "or"'],
   ['"get color says red', 'a " is not closed'],
-])('%s is refused with what to write instead', (text, words) => {
-  expect(() => parseCondition(text)).toThrow(UnknownWords)
-  expect(() => parseCondition(text)).toThrow(words)
+])('rejects %s with a hint', (text, expectedError) => {
+  expect(() => parseCondition(text)).toThrow(ConditionSyntaxError)
+  expect(() => parseCondition(text)).toThrow(expectedError)
 })

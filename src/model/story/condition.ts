@@ -1,41 +1,49 @@
-import { DOES, type Does } from './does.ts'
-import { count, seconds, type RunFact } from './fact.ts'
-import { FIGURES } from './figures.ts'
-import type { Lit } from './lit.ts'
-import type { MemberNow } from './moment.ts'
-import type { StoryNow } from './now.ts'
-import { fill, fillFrom, likelyWords, likeness, match, wordsOf, type Slots } from './pattern.ts'
-import { SENTENCES } from './sentences.ts'
-import { whoOf, type Who } from './who.ts'
+import { PREDICATES, type Predicate } from './predicates.ts'
+import { countValue, secondsValue, type CaptionValue } from './caption-value.ts'
+import { STORY_METRICS } from './story-metrics.ts'
+import type { HighlightTarget } from './highlight-target.ts'
+import type { MemberAtMoment } from './moment.ts'
+import type { EvalContext } from './eval-context.ts'
+import {
+  fillPattern,
+  fillPatternFromWords,
+  fillPatternForScoring,
+  phraseSimilarity,
+  matchPattern,
+  splitConditionWords,
+  type SlotValues,
+} from './pattern.ts'
+import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
+import { parseSubject, type ConditionSubject } from './subject.ts'
 
-/** Something that is true or false of a run at a moment, as `wait until`, `check` and `goal` have it. */
-export interface Condition {
-  /** As it was typed. */
+/** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
+export interface StoryCondition {
+  /** The condition's source text. */
   readonly text: string
   readonly zh: string
-  readonly test: (now: StoryNow) => boolean
-  /** Where it is false: what is true instead, `n1 leads`. */
-  readonly instead: (now: StoryNow) => string
-  /** As a minute that has gone by is told: `nobody led`. null where the words have no such form. */
+  readonly test: (context: EvalContext) => boolean
+  /** Describes the actual state when the condition is false, such as `n1 leads`. */
+  readonly describeActual: (context: EvalContext) => string
+  /** The negated past-tense form for timeout messages, such as `nobody led`. Null if there is none. */
   readonly past: string | null
-  /** What `and` has joined in it; absent where it is one thing. */
-  readonly parts?: readonly Condition[]
-  /** Whom and what it speaks of. */
-  readonly lit: (now: StoryNow) => readonly Lit[]
+  /** The operands of an `and`. Absent for any other condition. */
+  readonly parts?: readonly StoryCondition[]
+  /** Returns the things on the stage that the condition refers to, for highlighting. */
+  readonly highlights: (context: EvalContext) => readonly HighlightTarget[]
 }
 
-/** Thrown for words that make no condition, with what to write instead. */
-export class UnknownWords extends Error {}
+/** Thrown when a condition or metric cannot be parsed. The message suggests a correction. */
+export class ConditionSyntaxError extends Error {}
 
-const MOST_LETTERS = 500
+const MAX_CONDITION_LENGTH = 500
 
-/** `healthy` and `leader` as lab script has them; every other condition is written out. */
-export function parseCondition(text: string): Condition {
-  if (text.length > MOST_LETTERS)
-    throw new UnknownWords(`a condition has ${MOST_LETTERS} letters at most: make two of it`)
-  const words = wordsOf(text)
-  if (words === null) throw new UnknownWords('a " is not closed')
-  if (words.length === 0) throw new UnknownWords('a condition is missing, like this one: n2 leads')
+/** Parses a story condition, with `and`, `or` and `not`. Throws `ConditionSyntaxError` if it is invalid. */
+export function parseCondition(text: string): StoryCondition {
+  if (text.length > MAX_CONDITION_LENGTH)
+    throw new ConditionSyntaxError(`a condition has ${MAX_CONDITION_LENGTH} letters at most: make two of it`)
+  const words = splitConditionWords(text)
+  if (words === null) throw new ConditionSyntaxError('a " is not closed')
+  if (words.length === 0) throw new ConditionSyntaxError('a condition is missing, like this one: n2 leads')
   return anyOf(split(words, 'or').map((part) => allOf(split(part, 'and').map(parseOne))))
 }
 
@@ -48,55 +56,68 @@ function split(words: readonly string[], by: string): readonly (readonly string[
   return parts
 }
 
-function allOf(parts: readonly Condition[]): Condition {
+function allOf(parts: readonly StoryCondition[]): StoryCondition {
   const [only] = parts
   if (parts.length === 1 && only !== undefined) return only
   return {
     text: parts.map(({ text }) => text).join(' and '),
     zh: parts.map(({ zh }) => zh).join('，并且'),
     parts,
-    test: (now) => parts.every((part) => part.test(now)),
-    instead: (now) => parts.find((part) => !part.test(now))?.instead(now) ?? '',
+    test: (context) => parts.every((part) => part.test(context)),
+    describeActual: (context) => parts.find((part) => !part.test(context))?.describeActual(context) ?? '',
     past: null,
-    lit: (now) => parts.flatMap((part) => part.lit(now)),
+    highlights: (context) => parts.flatMap((part) => part.highlights(context)),
   }
 }
 
-function anyOf(parts: readonly Condition[]): Condition {
+function anyOf(parts: readonly StoryCondition[]): StoryCondition {
   const [only] = parts
   if (parts.length === 1 && only !== undefined) return only
   return {
     text: parts.map(({ text }) => text).join(' or '),
     zh: parts.map(({ zh }) => zh).join('，或者'),
-    test: (now) => parts.some((part) => part.test(now)),
-    instead: (now) => parts.map((part) => part.instead(now)).join(', and '),
+    test: (context) => parts.some((part) => part.test(context)),
+    describeActual: (context) => parts.map((part) => part.describeActual(context)).join(', and '),
     past: null,
-    lit: (now) => parts.filter((part) => part.test(now)).flatMap((part) => part.lit(now)),
+    highlights: (context) =>
+      parts.filter((part) => part.test(context)).flatMap((part) => part.highlights(context)),
   }
 }
 
-function parseOne(words: readonly string[]): Condition {
+function parseOne(words: readonly string[]): StoryCondition {
   const text = words.join(' ')
-  if (words.length === 0) throw new UnknownWords('a condition is missing beside "and" or "or"')
+  if (words.length === 0) throw new ConditionSyntaxError('a condition is missing beside "and" or "or"')
   if (words[0] === 'not') {
-    const { zh, test, lit } = parseOne(words.slice(1))
-    const said = words.slice(1).join(' ')
-    return { text, zh: `并非${apart(zh)}`, test: (now) => !test(now), instead: () => said, past: null, lit }
+    const { zh, test, highlights } = parseOne(words.slice(1))
+    const negated = words.slice(1).join(' ')
+    return {
+      text,
+      zh: `并非${spaceCjk(zh)}`,
+      test: (context) => !test(context),
+      describeActual: () => negated,
+      past: null,
+      highlights,
+    }
   }
-  return sentence(words) ?? comparison(words) ?? ofMembers(words) ?? unknown(words)
+  return (
+    parseClusterCondition(words) ??
+    parseComparison(words) ??
+    parseMemberCondition(words) ??
+    throwUnknownCondition(words)
+  )
 }
 
-function sentence(words: readonly string[]): Condition | null {
-  for (const row of SENTENCES) {
-    const slots = match(row.words, words)
+function parseClusterCondition(words: readonly string[]): StoryCondition | null {
+  for (const row of CLUSTER_CONDITIONS) {
+    const slots = matchPattern(row.pattern, words)
     if (slots === null) continue
     return {
       text: words.join(' '),
-      zh: apart(fill(row.zh, slots)),
-      test: (now) => row.test(now, slots),
-      instead: (now) => row.instead?.(now, slots) ?? 'nothing of the kind happened',
+      zh: spaceCjk(fillPattern(row.zh, slots)),
+      test: (context) => row.test(context, slots),
+      describeActual: (context) => row.describeActual?.(context, slots) ?? 'nothing of the kind happened',
       past: null,
-      lit: (now) => row.lit?.(now, slots) ?? [],
+      highlights: (context) => row.highlights?.(context, slots) ?? [],
     }
   }
   return null
@@ -110,44 +131,44 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => boolean>> = {
   '>=': (a, b) => a >= b,
 }
 
-function comparison(words: readonly string[]): Condition | null {
+function parseComparison(words: readonly string[]): StoryCondition | null {
   const at = words.findIndex((word) => Object.hasOwn(OPERATORS, word))
   if (at < 0) return null
-  const [left, right] = [words.slice(0, at), words.slice(at + 1)].map(numberOf)
+  const [left, right] = [words.slice(0, at), words.slice(at + 1)].map(parseOperand)
   const compare = OPERATORS[words[at] ?? '']
   if (left === undefined || right === undefined || compare === undefined) return null
   return {
     text: words.join(' '),
-    zh: apart(`${left.zh} ${words[at]} ${right.zh}`),
-    test: (now) => {
-      const [a, b] = [left.read(now), right.read(now)]
+    zh: spaceCjk(`${left.zh} ${words[at]} ${right.zh}`),
+    test: (context) => {
+      const [a, b] = [left.read(context), right.read(context)]
       return a !== null && b !== null && compare(a, b)
     },
-    instead: (now) =>
+    describeActual: (context) =>
       [left, right]
-        .filter(({ isFigure }) => isFigure)
-        .map(({ text, read }) => `${text} is ${read(now) ?? 'not known'}`)
+        .filter(({ isMetric }) => isMetric)
+        .map(({ text, read }) => `${text} is ${read(context) ?? 'not known'}`)
         .join(', and '),
     past: null,
-    lit: () => [],
+    highlights: () => [],
   }
 }
 
-interface Read {
+interface Operand {
   readonly text: string
   readonly zh: string
-  readonly isFigure: boolean
-  readonly read: (now: StoryNow) => number | null
+  readonly isMetric: boolean
+  readonly read: (context: EvalContext) => number | null
 }
 
-function numberOf(words: readonly string[]): Read {
+function parseOperand(words: readonly string[]): Operand {
   const text = words.join(' ')
-  if (/^\d+(\.\d+)?$/.test(text)) return { text, zh: text, isFigure: false, read: () => Number(text) }
-  const figure = parseFigure(words)
-  return { text, zh: figure.zh ?? text, isFigure: true, read: (now) => asNumber(figure.read(now)) }
+  if (/^\d+(\.\d+)?$/.test(text)) return { text, zh: text, isMetric: false, read: () => Number(text) }
+  const metric = parseMetric(words)
+  return { text, zh: metric.zh ?? text, isMetric: true, read: (context) => asNumber(metric.read(context)) }
 }
 
-function asNumber(fact: RunFact | null): number | null {
+function asNumber(fact: CaptionValue | null): number | null {
   switch (fact?.kind) {
     case 'term':
       return fact.term
@@ -162,143 +183,151 @@ function asNumber(fact: RunFact | null): number | null {
   }
 }
 
-/** `term of n3`, read at any moment. */
-export interface ReadFigure {
+/** A parsed metric such as `term of n3`, which can be evaluated at any moment. */
+export interface ParsedMetric {
   readonly zh: string | null
-  readonly read: (now: StoryNow) => RunFact | null
+  readonly read: (context: EvalContext) => CaptionValue | null
 }
 
-/** Refuses by `UnknownWords`, as a condition does. */
-export function parseFigure(words: readonly string[]): ReadFigure {
+/** Parses a metric such as `term of n3`. Throws `ConditionSyntaxError` if it is unknown. */
+export function parseMetric(words: readonly string[]): ParsedMetric {
   const text = words.join(' ')
   const [, line] = /^seconds since (.+)$/.exec(text) ?? []
   if (line !== undefined)
     return {
       zh: `从 ${line} 起的秒数`,
-      read: ({ m, began }) => {
+      read: ({ moment, began }) => {
         const at = began(line)
-        return at === null ? null : seconds(m.at - at)
+        return at === null ? null : secondsValue(moment.at - at)
       },
     }
-  if (/^(who|how many) /.test(text)) return ofThose(words)
-  for (const row of FIGURES) {
-    const slots = match(row.words, words)
+  if (/^(who|how many) /.test(text)) return parseMemberQuery(words)
+  for (const row of STORY_METRICS) {
+    const slots = matchPattern(row.pattern, words)
     if (slots !== null)
       return {
-        zh: row.zh === undefined ? null : apart(fill(row.zh, slots)),
-        read: (now) => row.read(now, slots),
+        zh: row.zh === undefined ? null : spaceCjk(fillPattern(row.zh, slots)),
+        read: (context) => row.read(context, slots),
       }
   }
   const near = nearest(
     words,
-    FIGURES.map((row) => ({ words: row.words, example: row.example })),
+    STORY_METRICS.map((row) => ({ words: row.pattern, example: row.example })),
   )
-  throw new UnknownWords(`there is no {${text}}.${near === null ? '' : ` Do you mean {${near}}?`}`)
+  throw new ConditionSyntaxError(`there is no {${text}}.${near === null ? '' : ` Do you mean {${near}}?`}`)
 }
 
-/** `who leads`, `how many have color=red on disk`. */
-function ofThose(words: readonly string[]): ReadFigure {
+/** Parses a metric that lists or counts members, such as `who leads` or `how many have color=red on disk`. */
+function parseMemberQuery(words: readonly string[]): ParsedMetric {
   const isCount = words[0] === 'how'
-  const asked = words.slice(isCount ? 2 : 1)
-  const does = parseDoes(asked)
-  // With the same suggestion as a condition.
-  if (does === null) return unknown(['somebody', ...asked])
-  const names = (now: StoryNow): readonly string[] => thoseWho(now, does).map(({ name }) => name)
+  const predicateWords = words.slice(isCount ? 2 : 1)
+  const predicate = parsePredicate(predicateWords)
+  // Suggest a correction in the same way as for a condition.
+  if (predicate === null) return throwUnknownCondition(['somebody', ...predicateWords])
+  const names = (context: EvalContext): readonly string[] =>
+    membersMatching(context, predicate).map(({ name }) => name)
   return {
-    zh: isCount ? apart(`${fill(does.row.zh, does.slots).replace(/^的/, '')}的成员数`) : null,
-    read: (now) => (isCount ? count(names(now).length) : { kind: 'members', members: names(now) }),
+    zh: isCount
+      ? spaceCjk(`${fillPattern(predicate.row.zh, predicate.slots).replace(/^的/, '')}的成员数`)
+      : null,
+    read: (context) =>
+      isCount ? countValue(names(context).length) : { kind: 'members', members: names(context) },
   }
 }
 
-function ofMembers(words: readonly string[]): Condition | null {
-  const who = whoOf(words)
-  const does = who === null ? null : parseDoes(who.rest)
-  if (who === null || does === null) return null
-  const { row, slots } = does
+function parseMemberCondition(words: readonly string[]): StoryCondition | null {
+  const subject = parseSubject(words)
+  const predicate = subject === null ? null : parsePredicate(subject.rest)
+  if (subject === null || predicate === null) return null
+  const { row, slots } = predicate
   const test = row.test(slots)
   return {
     text: words.join(' '),
-    zh: apart(`${who.zh}${fill(row.zh, slots)}`),
-    test: (now) => who.holds(now, (member) => test(now, member)),
-    instead: (now) => whoDoes(now, does),
-    past: who.isSomebody && row.past !== undefined ? `nobody ${fill(row.past, slots)}` : null,
-    lit: (now) =>
-      now.m.members
-        .filter((member) => who.names(now, member) && test(now, member))
+    zh: spaceCjk(`${subject.zh}${fillPattern(row.zh, slots)}`),
+    test: (context) => subject.holds(context, (member) => test(context, member)),
+    describeActual: (context) => describeMatching(context, predicate),
+    past: subject.isSomebody && row.past !== undefined ? `nobody ${fillPattern(row.past, slots)}` : null,
+    highlights: (context) =>
+      context.moment.members
+        .filter((member) => subject.refersTo(context, member) && test(context, member))
         .flatMap((member) => [
           { kind: 'member', member: member.name },
-          ...(row.lit?.(slots, now, member) ?? []),
+          ...(row.highlights?.(slots, context, member) ?? []),
         ]),
   }
 }
 
-export interface ParsedDoes {
-  readonly row: Does
-  readonly slots: Slots
+export interface ParsedPredicate {
+  readonly row: Predicate
+  readonly slots: SlotValues
 }
 
-/** What stands behind a member: `has color=red on disk`. null for other words. */
-export function parseDoes(words: readonly string[]): ParsedDoes | null {
-  for (const row of DOES) {
-    const slots = match(row.one, words) ?? match(row.many, words)
+/** Parses the predicate that follows a subject, such as `has color=red on disk`. Returns null if none matches. */
+export function parsePredicate(words: readonly string[]): ParsedPredicate | null {
+  for (const row of PREDICATES) {
+    const slots = matchPattern(row.singular, words) ?? matchPattern(row.plural, words)
     if (slots !== null) return { row, slots }
   }
   return null
 }
 
-/** Names of those who do that. */
-export function thoseWho(now: StoryNow, { row, slots }: ParsedDoes): readonly MemberNow[] {
+/** Returns the members that satisfy a predicate. */
+export function membersMatching(
+  context: EvalContext,
+  { row, slots }: ParsedPredicate,
+): readonly MemberAtMoment[] {
   const test = row.test(slots)
-  return now.m.members.filter((member) => test(now, member))
+  return context.moment.members.filter((member) => test(context, member))
 }
 
-/** `n1 leads`, `nobody has color=red on disk`. */
-function whoDoes(now: StoryNow, does: ParsedDoes): string {
-  const names = thoseWho(now, does).map(({ name }) => name)
-  const { one, many } = does.row
-  if (names.length === 0) return `nobody ${typedAgain(one, does.slots)}`
-  return `${names.join(' ')} ${typedAgain(names.length === 1 ? one : many, does.slots)}`
+/** Describes which members satisfy a predicate, such as `n1 leads` or `nobody has color=red on disk`. */
+function describeMatching(context: EvalContext, predicate: ParsedPredicate): string {
+  const names = membersMatching(context, predicate).map(({ name }) => name)
+  const { singular, plural } = predicate.row
+  if (names.length === 0) return `nobody ${formatPattern(singular, predicate.slots)}`
+  return `${names.join(' ')} ${formatPattern(names.length === 1 ? singular : plural, predicate.slots)}`
 }
 
-function typedAgain(pattern: string, slots: Slots): string {
-  return fill(pattern.replaceAll('TEXT', '"TEXT"'), slots)
+function formatPattern(pattern: string, slots: SlotValues): string {
+  return fillPattern(pattern.replaceAll('TEXT', '"TEXT"'), slots)
 }
 
-function unknown(words: readonly string[]): never {
-  const who: Who | null = whoOf(words)
+function throwUnknownCondition(words: readonly string[]): never {
+  const subject: ConditionSubject | null = parseSubject(words)
   const text = words.join(' ')
-  const subject = who === null ? '' : words.slice(0, words.length - who.rest.length).join(' ')
-  const isMany = who?.isMany === true
+  const subjectText = subject === null ? '' : words.slice(0, words.length - subject.rest.length).join(' ')
+  const isMany = subject?.isPlural === true
   const rows =
-    who === null
-      ? SENTENCES.map((row) => ({ words: row.words, example: row.example }))
-      : DOES.map(({ one, many, example }) => ({ words: isMany ? many : one, example }))
-  const near = nearest(who?.rest ?? words, rows)
-  const meant = near === null ? '' : ` Do you mean "${subject === '' ? '' : `${subject} `}${near}"?`
-  throw new UnknownWords(
-    `no condition reads "${text}".${meant === '' ? ' Conditions are like these: n2 leads · 3 have color=red on disk · "put color red" is answered' : meant}`,
+    subject === null
+      ? CLUSTER_CONDITIONS.map((row) => ({ words: row.pattern, example: row.example }))
+      : PREDICATES.map(({ singular, plural, example }) => ({ words: isMany ? plural : singular, example }))
+  const near = nearest(subject?.rest ?? words, rows)
+  const suggestion =
+    near === null ? '' : ` Do you mean "${subjectText === '' ? '' : `${subjectText} `}${near}"?`
+  throw new ConditionSyntaxError(
+    `no condition reads "${text}".${suggestion === '' ? ' Conditions are like these: n2 leads · 3 have color=red on disk · "put color red" is answered' : suggestion}`,
   )
 }
 
-/** So much alike are words that were mistyped. */
-const ALIKE = 0.4
+/** The minimum similarity for suggesting a correction. */
+const MIN_SIMILARITY = 0.4
 
 function nearest(
   words: readonly string[],
   rows: readonly { readonly words: string; readonly example: string }[],
 ): string | null {
   const found = rows
-    .map((row) => ({ row, alike: likeness(words, likelyWords(row.words, words)) }))
-    .reduce((a, b) => (b.alike > a.alike ? b : a))
-  if (found.alike < ALIKE) return null
+    .map((row) => ({ row, score: phraseSimilarity(words, fillPatternForScoring(row.words, words)) }))
+    .reduce((a, b) => (b.score > a.score ? b : a))
+  if (found.score < MIN_SIMILARITY) return null
   const { row } = found
-  const shown = wordsOf(row.example) ?? []
-  const example = shown.flatMap((_, i) => match(row.words, shown.slice(i)) ?? [])
-  return fillFrom(row.words, words, example)
+  const shown = splitConditionWords(row.example) ?? []
+  const example = shown.flatMap((_, i) => matchPattern(row.words, shown.slice(i)) ?? [])
+  return fillPatternFromWords(row.words, words, example)
 }
 
-/** Chinese stands a space apart from Latin letters and figures. */
-function apart(text: string): string {
+/** Inserts a space between Chinese characters and adjacent Latin letters or digits. */
+function spaceCjk(text: string): string {
   return text
     .replaceAll(/(?<=[\u4e00-\u9fff])(?=[A-Za-z0-9])/g, ' ')
     .replaceAll(/(?<=[A-Za-z0-9])(?=[\u4e00-\u9fff])/g, ' ')

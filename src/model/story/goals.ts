@@ -1,20 +1,23 @@
-import type { Condition } from './condition.ts'
-import type { StoryNow } from './now.ts'
-import type { Outline } from './outline.ts'
+import type { StoryCondition } from './condition.ts'
+import type { EvalContext } from './eval-context.ts'
+import type { StoryOutline } from './outline.ts'
 
-/** Goals of an exercise: reached one after the other, each when it comes true and was not before. */
-export class Goals {
-  /** One for each of `partsOf`: all of a goal that is reached, those of the next one that are true now. */
+/** Tracks an exercise's goals, which must be reached in order. A goal is reached when it changes from false to true. */
+export class GoalProgress {
+  /**
+   * The status of every goal part: true for reached goals, the current value for the next goal, and false for later
+   * ones.
+   */
   parts: readonly boolean[] = []
-  private readonly goals: readonly Condition[]
+  private readonly goals: readonly StoryCondition[]
   private done = 0
   private armed = false
 
-  constructor(outline: Pick<Outline, 'goals'>) {
-    this.goals = goalsOf(outline)
+  constructor(outline: Pick<StoryOutline, 'goals'>) {
+    this.goals = goalConditions(outline)
   }
 
-  /** How many are reached. */
+  /** The number of goals reached so far. */
   get reached(): number {
     return this.done
   }
@@ -23,27 +26,27 @@ export class Goals {
     return this.done === this.goals.length
   }
 
-  /** To be called after every step, from where the reader begins. */
-  look(now: StoryNow): void {
+  /** Re-evaluates the next goal. Call it after every simulation step from the point where the user takes over. */
+  update(context: EvalContext): void {
     const goal = this.goals[this.done]
     if (goal === undefined) return
-    const own = partsOf(goal).map((part) => part.test(now))
+    const current = goalParts(goal).map((part) => part.test(context))
     this.parts = this.goals.flatMap((one, i) =>
-      i === this.done ? own : partsOf(one).map(() => i < this.done),
+      i === this.done ? current : goalParts(one).map(() => i < this.done),
     )
-    if (!own.every(Boolean)) this.armed = true
+    if (!current.every(Boolean)) this.armed = true
     else if (this.armed) {
       this.done++
-      this.armed = this.goals[this.done]?.test(now) === false
+      this.armed = this.goals[this.done]?.test(context) === false
     }
   }
 }
 
-export function goalsOf({ goals }: Pick<Outline, 'goals'>): readonly Condition[] {
-  return goals.flatMap(({ action }) => (action.does === 'goal' ? [action.condition] : []))
+export function goalConditions({ goals }: Pick<StoryOutline, 'goals'>): readonly StoryCondition[] {
+  return goals.flatMap(({ action }) => (action.kind === 'goal' ? [action.condition] : []))
 }
 
-/** What has to be true at one moment. */
-export function partsOf(goal: Condition): readonly Condition[] {
+/** Returns the conditions that must all hold at once for a goal to be reached. */
+export function goalParts(goal: StoryCondition): readonly StoryCondition[] {
   return goal.parts ?? [goal]
 }

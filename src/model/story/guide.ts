@@ -1,68 +1,68 @@
 import type { Lang } from '../../base/lang.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { decodeText } from '../recording/text-link.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { decodeLinkText } from '../recording/text-link.ts'
 import type { Prose } from './page.ts'
-import { likeness } from './pattern.ts'
-import { pageName, sourceOf, type StorySource } from './source.ts'
+import { phraseSimilarity } from './pattern.ts'
+import { sourceToPageName, pageNameToSource, type StorySource } from './source.ts'
 
-/** Our own pages in one language: the files of `guide/en` or `guide/zh`, and the order that `index.md` gives them. */
+/** The built-in guide in one language: the pages in `guide/en` or `guide/zh`, in the order given by `index.md`. */
 export interface Guide {
   readonly lang: Lang
-  /** By the names of their files. */
-  readonly cards: ReadonlyMap<string, PageCard>
-  /** Each page stands in one. Those that `index.md` does not name make the last. */
-  readonly groups: readonly Group[]
+  /** The pages, keyed by file name. */
+  readonly cards: ReadonlyMap<string, GuidePageInfo>
+  /** The sections of the guide. Every page is in one; those that `index.md` omits form the last. */
+  readonly groups: readonly GuideSection[]
 }
 
-/** What is known of a page before it is played. */
-export interface PageCard {
+/** A guide page's metadata and source, available without playing it. */
+export interface GuidePageInfo {
   readonly name: string
   readonly title: string
   readonly search: readonly string[]
   readonly next: readonly string[]
   readonly text: string
-  /** Of a page without a cluster: the stories that it links to. null for a story. */
-  readonly links: readonly Link[] | null
-  /** What such a page says before its list. */
+  /** For a playlist page, the stories that it links to. Null for a story. */
+  readonly links: readonly GuideLink[] | null
+  /** The introductory text of a playlist page. */
   readonly about: string
 }
 
-export interface Group {
+export interface GuideSection {
   readonly title: string
-  readonly links: readonly Link[]
+  readonly links: readonly GuideLink[]
 }
 
-/** An item of a list that begins with a link: `[Why a majority?](two-majorities.md) · 2 min`. */
-export interface Link {
+/** A list item that links to a guide page, such as `[Why a majority?](two-majorities.md) · 2 min`. */
+export interface GuideLink {
   readonly name: string
-  /** What stands behind the dot. */
-  readonly beside: string
-  /** 0 where it names none. */
+  /** The text after the `·` separator. */
+  readonly annotation: string
+  /** The estimated duration in minutes, or 0 if none is given. */
   readonly minutes: number
-  /** The paragraph below it: in a lecture, what leads on to the next story. */
+  /** The paragraph below the item. In a lecture, it is the transition to the next story. */
   readonly below: Prose | null
 }
 
-/** Of a story in a link. */
-const MOST_BYTES = 1_000_000
+/** The maximum size of a story embedded in a link. */
+const MAX_LINKED_STORY_BYTES = 1_000_000
 
-/** Whether a page is a story, and not one of links. */
-export function isPlayed(text: string): boolean {
+/** Returns whether a page is a playable story (it has a `lab` block) rather than a playlist. */
+export function isStoryPage(text: string): boolean {
   return /^```lab\b/m.test(text)
 }
 
-/** The stories of a lecture, in their order; none where there is no such lecture. */
-export function linksOf({ cards }: Guide, list: string | undefined): readonly Link[] {
+/** Returns the stories of a playlist in order, or none if it does not exist. */
+export function getPlaylistLinks({ cards }: Guide, list: string | undefined): readonly GuideLink[] {
   if (list === undefined) return []
   const names = list.split(',').filter((name) => cards.get(name)?.links === null)
-  return cards.get(list)?.links ?? names.map((name) => ({ name, beside: '', minutes: 0, below: null }))
+  return cards.get(list)?.links ?? names.map((name) => ({ name, annotation: '', minutes: 0, below: null }))
 }
 
-/** The link to a page in the guide's own list. */
-export function listed(
+/** Finds a page's entry and section in the guide's table of contents, or returns null. */
+export function findGuideListing(
   { groups }: Guide,
   name: string,
-): { readonly group: Group; readonly link: Link } | null {
+): { readonly group: GuideSection; readonly link: GuideLink } | null {
   for (const group of groups) {
     const link = group.links.find((one) => one.name === name)
     if (link !== undefined) return { group, link }
@@ -70,47 +70,53 @@ export function listed(
   return null
 }
 
-/** A story with its text. */
+/** A story's source text, with the reference that identifies it. */
 export interface FoundPage {
   readonly source: StorySource
   readonly text: string
 }
 
-/** What an address names; a lecture begins with its first story. Refuses in English, with the nearest name. */
+/**
+ * Looks up the story that a URL names; a playlist resolves to its first story. The error is in English and suggests the
+ * closest name.
+ */
 export function findPage(guide: Guide, source: StorySource): Result<FoundPage> {
-  if (source.kind === 'story') return linkedText(source)
-  const isList = source.id === '' || (guide.cards.get(pageName(source))?.links ?? null) !== null
+  if (source.kind === 'story') return decodeLinkedStory(source)
+  const isList = source.id === '' || (guide.cards.get(sourceToPageName(source))?.links ?? null) !== null
   if (isList) {
     const list = source.id === '' ? (source.list ?? '') : source.id
-    const [first] = linksOf(guide, list)
-    if (first === undefined) return refuse(`there is no playlist "${list}"`)
-    return findPage(guide, { ...sourceOf(first.name), list })
+    const [first] = getPlaylistLinks(guide, list)
+    if (first === undefined) return err(`there is no playlist "${list}"`)
+    return findPage(guide, { ...pageNameToSource(first.name), list })
   }
-  const card = guide.cards.get(pageName(source))
+  const card = guide.cards.get(sourceToPageName(source))
   return card === undefined
-    ? refuse(unknown(guide, source))
-    : ok({ source: sourceIn(card.name, source), text: card.text })
+    ? err(unknownPageMessage(guide, source))
+    : ok({ source: canonicalSource(card.name, source), text: card.text })
 }
 
-/** Anybody's page, out of its link. */
-export function linkedText(source: StorySource): Result<FoundPage> {
-  const text = decodeText(source.id, MOST_BYTES)
+/** Decodes a user-written story page embedded in a link. */
+export function decodeLinkedStory(source: StorySource): Result<FoundPage> {
+  const text = decodeLinkText(source.id, MAX_LINKED_STORY_BYTES)
   return text === null
-    ? refuse('this link holds no story: it was cut short, or its text is longer than a story may be')
+    ? err('this link holds no story: it was cut short, or its text is longer than a story may be')
     : ok({ source, text })
 }
 
-/** `#scene=lesson-forgetting` is a lesson all the same. */
-export function sourceIn(name: string, { list }: StorySource): StorySource {
-  return { ...sourceOf(name), ...(list !== undefined && { list }) }
+/**
+ * Returns the canonical source for a page name, keeping the playlist. For example, `#scene=lesson-forgetting` resolves
+ * to a lesson.
+ */
+export function canonicalSource(name: string, { list }: StorySource): StorySource {
+  return { ...pageNameToSource(name), ...(list !== undefined && { list }) }
 }
 
-function unknown({ cards }: Guide, { kind, id }: StorySource): string {
+function unknownPageMessage({ cards }: Guide, { kind, id }: StorySource): string {
   const [near] = [...cards.keys()]
-    .map(sourceOf)
+    .map(pageNameToSource)
     .filter((other) => other.kind === kind)
-    .map((other) => ({ id: other.id, alike: likeness([id], other.id) }))
-    .sort((a, b) => b.alike - a.alike)
-  const meant = near !== undefined && near.alike >= 0.4 ? `. Do you mean "${near.id}"?` : ''
-  return `there is no ${kind} "${id.slice(0, 40)}"${meant}`
+    .map((other) => ({ id: other.id, score: phraseSimilarity([id], other.id) }))
+    .sort((a, b) => b.score - a.score)
+  const suggestion = near !== undefined && near.score >= 0.4 ? `. Do you mean "${near.id}"?` : ''
+  return `there is no ${kind} "${id.slice(0, 40)}"${suggestion}`
 }

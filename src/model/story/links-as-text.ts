@@ -1,11 +1,11 @@
-import type { Block, Page, Prose } from './page.ts'
+import type { StoryBlock, StoryPage, Prose } from './page.ts'
 
-/** A stranger's page leads nowhere: each link is its words, with its address behind them. */
-export function linksAsText(page: Page): Page {
+/** Disables the links in an untrusted page, replacing each with its text followed by its URL. */
+export function disablePageLinks(page: StoryPage): StoryPage {
   return { ...page, next: [], blocks: page.blocks.map(blockAsText) }
 }
 
-function blockAsText(block: Block): Block {
+function blockAsText(block: StoryBlock): StoryBlock {
   switch (block.kind) {
     case 'say':
     case 'heading':
@@ -31,8 +31,8 @@ function blockAsText(block: Block): Block {
 
 function asText(prose: Prose): Prose {
   return prose.flatMap((span, i): Prose => {
-    const words = { ...span, href: null }
+    const plain = { ...span, href: null }
     const ends = span.href !== null && prose[i + 1]?.href !== span.href && span.text !== span.href
-    return ends ? [words, { ...words, kind: 'text', text: ` (${span.href})` }] : [words]
+    return ends ? [plain, { ...plain, kind: 'text', text: ` (${span.href})` }] : [plain]
   })
 }

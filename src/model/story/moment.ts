@@ -3,100 +3,108 @@ import type { ClusterConfig } from '../recording/config.ts'
 import type { Name } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { Release } from '../releases/releases.ts'
-import type { ReplyStatus, TraceKind, TraceOf } from '../events/trace.ts'
+import type { ReplyStatus, TraceKind, TraceEventOf } from '../events/trace.ts'
 
 /**
- * A run at one moment, as the guide's claims and sentences ask it. The engine answers from the simulation; nothing here can
- * change it. Good only while it is asked: what is to be kept is copied out.
+ * A read-only view of the simulation at one moment, for evaluating a story's conditions and captions. It is valid only
+ * during the call, so copy out anything that you keep.
  */
-export interface GuideMoment {
+export interface RunMoment {
   readonly pos: Pos
   readonly at: SimMicros
   readonly config: ClusterConfig
-  /** Everybody who belongs to the cluster or did, in member order. */
-  readonly members: readonly MemberNow[]
-  /** The running member that leads in the highest term. */
-  readonly leader: MemberNow | null
-  /** The groups of a partition; null while there is none. */
+  /** All current and former members, in member order. */
+  readonly members: readonly MemberAtMoment[]
+  /** The running leader with the highest term, or null. */
+  readonly leader: MemberAtMoment | null
+  /** The groups of the current partition, or null if there is none. */
   readonly sides: readonly (readonly Name[])[] | null
-  /** Nobody of that name yet: one who is down, does not belong and knows nothing. */
-  member(name: Name): MemberNow
-  /** What happened so far, oldest first. Heartbeats, their answers and log lines are left out. */
-  told<K extends TraceKind>(kind: K): readonly TraceOf<K>[]
-  /** Clients' requests whose command begins with these words (`put color red`), oldest first; with none, all of them. */
-  asked(command: string): readonly AskedRequest[]
-  /** The newest of `asked`; null for none. */
-  newest(command: string): AskedRequest | null
-  /** Messages that were sent and have neither arrived nor been lost, oldest first; no heartbeats. */
-  readonly underway: readonly TraceOf<'sent'>[]
-  /** Whether a heartbeat is on its way. */
-  readonly beats: boolean
-  /** The newest entry that a leader made of this write: `color=red`, `del color`. */
+  /** Returns the member with this name. For an unknown name, returns a placeholder that is down and has no state. */
+  member(name: Name): MemberAtMoment
+  /** Returns all events of a kind so far, oldest first. Heartbeats, their responses and log lines are omitted. */
+  events<K extends TraceKind>(kind: K): readonly TraceEventOf<K>[]
+  /**
+   * Returns the client requests whose command starts with `command`, such as `put color red`, oldest first. An empty
+   * string matches all.
+   */
+  requests(command: string): readonly RequestAtMoment[]
+  /** Returns the latest client request whose command starts with `command`, or null. */
+  latestRequest(command: string): RequestAtMoment | null
+  /** The messages in flight, oldest first, excluding heartbeats. */
+  readonly inFlight: readonly TraceEventOf<'sent'>[]
+  /** Whether a heartbeat is in flight. */
+  readonly heartbeatInFlight: boolean
+  /** Returns the latest entry that a leader appended for a write such as `color=red` or `del color`, or null. */
   entry(write: string): LogPoint | null
-  /** Claims of promises that were broken so far, by the names of their checkers; only runs in which one can break are watched. */
-  readonly broken: readonly string[]
+  /** The names of the invariants violated so far. They are checked only in runs where a violation is possible. */
+  readonly violations: readonly string[]
 }
 
-/** A member that is down is what its disk knows: a follower with the log that is there, and no keys. */
-export interface MemberNow {
+/**
+ * A member's state at one moment of a story. One that is down appears as a follower with its on-disk log and no keys.
+ */
+export interface MemberAtMoment {
   readonly name: Name
   readonly status: 'running' | 'paused' | 'down'
-  readonly standing: 'voter' | 'learner' | 'removed'
+  readonly membership: 'voter' | 'learner' | 'removed'
   readonly leads: boolean
-  /** It has told the cluster its name, and takes clients' requests. */
+  /** Whether the member has published its name to the cluster and accepts client requests. */
   readonly serves: boolean
-  /** Which etcd its process is; of one that is down, what the next one will be. */
+  /** The etcd release that the member runs, or will run when it next starts. */
   readonly release: Release
-  /** What it knows the cluster to have agreed on, `3.6`; null for a process that is down, or knows nothing yet. */
+  /** The cluster version as this member knows it, such as `3.6`. Null if it is down or does not know yet. */
   readonly clusterVersion: string | null
   readonly term: number
-  /** Whom it follows, itself when it leads. */
+  /** The leader that this member follows, or its own name if it is leader. */
   readonly lead: Name | null
   readonly last: LogPoint
-  /** The lowest index that its log still has. */
+  /** The lowest index still in the member's log. */
   readonly first: number
   readonly commit: number
   readonly applied: number
   readonly revision: number
-  /** The entry is in its log. */
+  /** Returns whether the entry is in the member's log. */
   has(entry: LogPoint | null): boolean
-  /** The entry would survive a crash now. */
+  /** Returns whether the entry is on the member's disk and would survive a crash now. */
   stores(entry: LogPoint | null): boolean
-  /** What its own key space has under a key, without asking anybody; null for nothing. */
-  key(key: string): KeyNow | null
-  /** Where its index in memory finds a key, oldest first; deletions too. `sub` counts the changes of one revision from 0. */
-  placesOf(key: string): readonly { readonly main: number; readonly sub: number }[]
-  /** A leader: up to which entry it has heard from that member. */
-  heardFrom(name: Name): number
-  /** Of its `db`: all bytes, and those that are free for new data. */
+  /** Reads a key from the member's local store, or returns null if it is absent. */
+  key(key: string): KeyAtMoment | null
+  /**
+   * Returns a key's revisions in the in-memory index, oldest first, including deletions. `sub` numbers the changes
+   * within a revision from 0.
+   */
+  revisionsOf(key: string): readonly { readonly main: number; readonly sub: number }[]
+  /** For a leader, returns the match index of the named member. */
+  matchIndexOf(name: Name): number
+  /** The total and free bytes of the member's `db` file. */
   readonly db: { readonly bytes: number; readonly free: number }
-  /** Names of its log files, oldest first. */
+  /** The names of the member's WAL files, oldest first. */
   readonly logFiles: readonly string[]
 }
 
-export interface KeyNow {
+export interface KeyAtMoment {
   readonly value: string
   readonly version: number
   readonly created: number
   readonly modified: number
 }
 
-/** A client's request and what became of it. */
-export interface AskedRequest {
+/** A client request and its outcome so far. */
+export interface RequestAtMoment {
   readonly command: string
   readonly client: Name
-  /** The member that took it. */
+  /** The member that received the request. */
   readonly to: Name
   readonly status: 'waiting' | ReplyStatus
-  /** What etcdctl prints, or the error. */
+  /** The output that etcdctl prints, or the error message. */
   readonly text: string
-  /** Of a read of one key. */
+  /** For a single-key read, the value found. */
   readonly value: string | null
   readonly revision: number
   readonly sentAt: SimMicros
   readonly doneAt: SimMicros | null
-  /** What a watch has printed so far. */
-  readonly heard: readonly string[]
-  /** Trace id of `client-sent`. */
+  /** The lines that a watch has printed so far. */
+  readonly watchOutput: readonly string[]
+  /** The trace ID of the request's `client-sent` event. */
   readonly id: number
 }

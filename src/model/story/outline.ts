@@ -1,172 +1,188 @@
-import { UnknownWords } from './condition.ts'
+import { ConditionSyntaxError } from './condition.ts'
 import {
-  BrokenStory,
-  type Block,
+  StorySyntaxError,
+  type StoryBlock,
   type LabBlock,
   type ListBlock,
   type ListItem,
-  type Page,
+  type StoryPage,
   type Prose,
 } from './page.ts'
-import { parsePlace, type ReadPlace } from './places.ts'
-import { parseStoryLine, writeOf, type ParsedLine, type StoryAction } from './script-line.ts'
-import { LOG, type Lights, type ShownBeside } from './shown.ts'
+import { parsePlaceholder, type PlaceholderEvaluator } from './placeholders.ts'
+import { parseStoryLine, extractWrite, type ParsedStoryLine, type StoryAction } from './script-line.ts'
+import { DEFAULT_SIDE_VIEW, type HighlightDirective, type SideView } from './side-view.ts'
 
-/** Something that is said at a moment, with what has to be read from the run there. */
-export interface SaidOutline {
-  /** Of its first paragraph. */
+/** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
+export interface CaptionOutline {
+  /** The source line number of the caption's first paragraph. */
   readonly line: number
-  /** The big line, the small one, and what is only read. */
+  /** The headline. `note` is the smaller line below it, and `more` is text for reading only. */
   readonly say: Prose
   readonly note: Prose | null
   readonly more: Prose[]
-  /** By the words in braces. */
-  readonly places: Map<string, ReadPlace>
-  readonly shown: ShownBeside
-  readonly lights: readonly Lights[]
-  /** The last line of its block: what it names is lit. */
-  readonly last: ParsedLine | null
+  /** The caption's placeholders, keyed by the text in braces. */
+  readonly placeholders: Map<string, PlaceholderEvaluator>
+  readonly shown: SideView
+  readonly highlights: readonly HighlightDirective[]
+  /** The last line of the preceding `lab` block, whose subject is highlighted. */
+  readonly last: ParsedStoryLine | null
 }
 
-export interface Branch {
+export interface BranchOutline {
   readonly line: number
   readonly prose: Prose
-  /** Of an answer; null for what people ask next. */
+  /** For a quiz answer, whether it is correct. Null for a follow-up question. */
   readonly right: boolean | null
-  /** Places in `said`; none for an answer that the story itself goes on with. */
-  readonly said: readonly number[]
+  /** Indexes into the outline's captions. Empty for an answer with which the main story continues. */
+  readonly captions: readonly number[]
 }
 
-export interface StopOutline {
-  /** Place in `said`. */
-  readonly said: number
+export interface StepOutline {
+  /** The index of this step's caption in the outline. */
+  readonly caption: number
   readonly chapter: Prose | null
-  readonly answers: readonly Branch[]
-  readonly asides: readonly Branch[]
+  readonly answers: readonly BranchOutline[]
+  readonly asides: readonly BranchOutline[]
 }
 
-/** What is done one after the other. */
-export type Step =
-  | (ParsedLine & { readonly kind: 'line' })
+/** One item in a story route: a script line, a caption, or a side-by-side comparison. */
+export type RouteItem =
+  | (ParsedStoryLine & { readonly kind: 'line' })
   | { readonly kind: 'said'; readonly said: number }
-  | { readonly kind: 'beside'; readonly line: number; readonly lines: readonly ParsedLine[] }
+  | { readonly kind: 'beside'; readonly line: number; readonly lines: readonly ParsedStoryLine[] }
 
-/** One run from its beginning: the way to where it begins to tell (`from`), and what it tells. */
-export interface Route {
+/** One run of a story from its beginning. The items before index `from` are setup, and the rest are presented. */
+export interface StoryRoute {
   readonly role: 'told' | 'branch' | 'solution' | 'near-miss'
-  readonly steps: readonly Step[]
+  readonly items: readonly RouteItem[]
   readonly from: number
 }
 
-export interface Outline {
-  /** Of `set seed=12`; null: any will do. */
+export interface StoryOutline {
+  /** The seed from `set seed=12`, or null if any seed will do. */
   readonly seed: number | null
-  readonly said: readonly SaidOutline[]
-  readonly stops: readonly StopOutline[]
-  readonly routes: readonly Route[]
-  readonly goals: readonly ParsedLine[]
+  readonly captions: readonly CaptionOutline[]
+  readonly steps: readonly StepOutline[]
+  readonly routes: readonly StoryRoute[]
+  readonly goals: readonly ParsedStoryLine[]
   readonly hints: readonly Prose[]
   readonly free: readonly string[]
-  readonly later: readonly ParsedLine[]
-  /** Said when the goal is reached. */
+  readonly later: readonly ParsedStoryLine[]
+  /** The paragraphs shown when the goal is reached. */
   readonly solved: readonly Prose[]
-  readonly solvedPlaces: ReadonlyMap<string, ReadPlace>
+  readonly solvedPlaceholders: ReadonlyMap<string, PlaceholderEvaluator>
 }
 
-/** What a page tells, and in which runs. Throws `BrokenStory`. */
-export function outlineOf({ blocks }: Page): Outline {
-  return new Outliner(blocks).made
+/** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StorySyntaxError`. */
+export function buildOutline({ blocks }: StoryPage): StoryOutline {
+  return new Outliner(blocks).outline
 }
 
-/** What others do while the reader works, the earliest first. */
-export function laterOf({
+/** Returns the scripted actions that occur while the user works on an exercise, earliest first. */
+export function scheduledActions({
   later,
-}: Pick<Outline, 'later'>): readonly Extract<StoryAction, { readonly does: 'later' }>[] {
+}: Pick<StoryOutline, 'later'>): readonly Extract<StoryAction, { readonly kind: 'later' }>[] {
   return later
-    .flatMap(({ action }) => (action.does === 'later' ? [action] : []))
+    .flatMap(({ action }) => (action.kind === 'later' ? [action] : []))
     .sort((a, b) => a.after - b.after)
 }
 
-/** Ours have forty at most. */
-const MOST_SAID = 200
+/** The maximum number of captions in a story. Built-in stories have at most forty. */
+const MAX_CAPTIONS = 200
 
-type Write = { -readonly [K in keyof StopOutline]: StopOutline[K] }
+type MutableStepOutline = { -readonly [K in keyof StepOutline]: StepOutline[K] }
 
-/** Where in a page the outline is: a chain of blocks with the run that they have made so far. */
-interface Place {
-  steps: Step[]
+/** The outliner's state while it walks a sequence of blocks, including the route built so far. */
+interface WalkState {
+  items: RouteItem[]
   from: number
-  role: Route['role']
-  /** Paragraphs behind a block: they make the next stop. */
+  role: StoryRoute['role']
+  /** Paragraphs after a `lab` block, which will form the next story step. */
   pending: { readonly prose: Prose; readonly line: number }[]
-  /** A block has come since the last stop. */
+  /** Whether a `lab` block has appeared since the last story step. */
   fresh: boolean
-  /** No block of this run has come yet: `set` may stand in the next one. */
+  /** Whether this run has had no block yet, so that the next one may contain `set`. */
   begins: boolean
-  stop: Write | null
-  stops: Write[]
+  step: MutableStepOutline | null
+  steps: MutableStepOutline[]
   chapter: Prose | null
-  lights: Lights[]
-  last: ParsedLine | null
+  highlights: HighlightDirective[]
+  last: ParsedStoryLine | null
 }
 
 class Outliner {
-  readonly made: Outline
-  private readonly said: SaidOutline[] = []
-  private readonly routes: Route[] = []
-  private readonly goals: ParsedLine[] = []
+  readonly outline: StoryOutline
+  private readonly captions: CaptionOutline[] = []
+  private readonly routes: StoryRoute[] = []
+  private readonly goals: ParsedStoryLine[] = []
   private readonly hints: Prose[] = []
   private readonly free: string[] = []
-  private readonly later: ParsedLine[] = []
+  private readonly later: ParsedStoryLine[] = []
   private readonly solved: Prose[] = []
-  private readonly solvedPlaces = new Map<string, ReadPlace>()
+  private readonly solvedPlaceholders = new Map<string, PlaceholderEvaluator>()
   private readonly writes: readonly string[]
-  private shown: ShownBeside = LOG
+  private shown: SideView = DEFAULT_SIDE_VIEW
   private seed: number | null = null
-  /** The way to the last question, or to where an exercise begins. */
-  private asked: readonly Step[] | null = null
+  /** The route to the latest quiz question, or to the start of the exercise. */
+  private routeToQuestion: readonly RouteItem[] | null = null
 
-  constructor(blocks: readonly Block[]) {
+  constructor(blocks: readonly StoryBlock[]) {
     this.writes = writesIn(blocks)
-    const stops = this.walk(blocks, [], 'told')
-    const { said, routes, goals, hints, free, later, solved, solvedPlaces } = this
-    this.made = { seed: this.seed, said, stops, routes, goals, hints, free, later, solved, solvedPlaces }
+    const steps = this.walk(blocks, [], 'told')
+    const { captions, routes, goals, hints, free, later, solved, solvedPlaceholders } = this
+    this.outline = {
+      seed: this.seed,
+      captions,
+      steps,
+      routes,
+      goals,
+      hints,
+      free,
+      later,
+      solved,
+      solvedPlaceholders,
+    }
   }
 
-  /** `base`: what was done before. */
-  private walk(blocks: readonly Block[], base: readonly Step[], role: Route['role']): readonly StopOutline[] {
-    const at: Place = {
-      steps: [...base],
+  /** Outlines a sequence of blocks. `base` is the route that leads up to them. */
+  private walk(
+    blocks: readonly StoryBlock[],
+    base: readonly RouteItem[],
+    role: StoryRoute['role'],
+  ): readonly StepOutline[] {
+    const at: WalkState = {
+      items: [...base],
       from: base.length,
       role,
       pending: [],
       fresh: role === 'branch',
       begins: true,
-      stop: null,
-      stops: [],
+      step: null,
+      steps: [],
       chapter: null,
-      lights: [],
+      highlights: [],
       last: null,
     }
-    for (const block of blocks) this.take(block, at)
-    this.say(at, false)
+    for (const block of blocks) this.visit(block, at)
+    this.flushStep(at, false)
     this.end(at)
-    return at.stops
+    return at.steps
   }
 
-  private take(block: Block, at: Place): void {
+  private visit(block: StoryBlock, at: WalkState): void {
     switch (block.kind) {
       case 'lab':
-        this.say(at, false)
+        this.flushStep(at, false)
         return this.lab(block, at)
       case 'say':
         if (at.role === 'near-miss') return
-        if (at.role === 'solution') this.solved.push(this.read(block.prose, block.line, this.solvedPlaces))
+        if (at.role === 'solution')
+          this.solved.push(this.read(block.prose, block.line, this.solvedPlaceholders))
         else if (at.fresh) at.pending.push(block)
-        else if (at.stop !== null) this.add(at.stop, block.prose, block.line)
+        else if (at.step !== null) this.add(at.step, block.prose, block.line)
         return
       case 'heading':
-        this.say(at, false)
+        this.flushStep(at, false)
         at.chapter = block.prose
         return
       case 'list':
@@ -178,189 +194,202 @@ class Outliner {
     }
   }
 
-  private lab({ mark, lines, line }: LabBlock, at: Place): void {
-    if (mark === 'anew') this.turn(at, [], at.role === 'branch' ? 'branch' : 'told')
+  private lab({ mark, lines, line }: LabBlock, at: WalkState): void {
+    if (mark === 'anew') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'told')
     if (mark === 'again') {
-      if (this.asked === null)
-        throw new BrokenStory(line, '"again" goes back to the last question, and there is none above')
-      this.turn(at, this.asked, 'told')
+      if (this.routeToQuestion === null)
+        throw new StorySyntaxError(line, '"again" goes back to the last question, and there is none above')
+      this.startRoute(at, this.routeToQuestion, 'told')
     }
     if (mark === 'solution' || mark === 'near-miss') {
-      if (at.role === 'told') this.asked = [...at.steps]
-      this.turn(at, this.asked ?? [], mark)
+      if (at.role === 'told') this.routeToQuestion = [...at.items]
+      this.startRoute(at, this.routeToQuestion ?? [], mark)
     }
     const parsed = lines.flatMap((one) => parseStoryLine(one) ?? [])
     at.fresh = true
-    at.lights = []
+    at.highlights = []
     if (mark === 'beside') {
       at.last = null
-      at.steps.push({ kind: 'beside', line, lines: parsed })
+      at.items.push({ kind: 'beside', line, lines: parsed })
       return
     }
     const { begins } = at
     at.begins = false
     for (const one of parsed) {
       const { action } = one
-      if (action.does === 'set' && !begins)
-        throw new BrokenStory(
+      if (action.kind === 'set' && !begins)
+        throw new StorySyntaxError(
           one.line,
           '"set" stands where a run begins: in its first block, under an answer, or behind "lab again"',
         )
-      if (action.does === 'seed' && this.seed !== null)
-        throw new BrokenStory(one.line, 'a page has one seed, for all of its runs')
-      if (action.does === 'seed') this.seed = action.seed
-      else if (action.does === 'goal') this.goals.push(one)
-      else if (action.does === 'free') this.free.push(action.setting)
-      else if (action.does === 'later') this.later.push(one)
-      else if (action.does === 'show') this.shown = action.shown
-      else if (action.does === 'light') at.lights.push(action.lights)
+      if (action.kind === 'seed' && this.seed !== null)
+        throw new StorySyntaxError(one.line, 'a page has one seed, for all of its runs')
+      if (action.kind === 'seed') this.seed = action.seed
+      else if (action.kind === 'goal') this.goals.push(one)
+      else if (action.kind === 'free') this.free.push(action.setting)
+      else if (action.kind === 'later') this.later.push(one)
+      else if (action.kind === 'show') this.shown = action.shown
+      else if (action.kind === 'light') at.highlights.push(action.highlight)
       else {
-        at.steps.push({ ...one, kind: 'line' })
+        at.items.push({ ...one, kind: 'line' })
         at.last = one
       }
     }
   }
 
-  private list(block: ListBlock, at: Place): void {
+  private list(block: ListBlock, at: WalkState): void {
     const { items, ordered, line } = block
     if (ordered) {
       if (this.goals.length === 0) return
-      this.say(at, false)
-      const places = this.said.at(-1)?.places
+      this.flushStep(at, false)
+      const places = this.captions.at(-1)?.placeholders
       if (places === undefined)
-        throw new BrokenStory(line, 'hints stand behind the paragraph that sets the task')
+        throw new StorySyntaxError(line, 'hints stand behind the paragraph that sets the task')
       this.hints.push(...items.map((item) => this.read(item.prose, item.line, places)))
       return
     }
     const isQuestion = items.some(({ right }) => right !== null)
     if (!isQuestion && items.every(({ blocks }) => blocks.length === 0)) return
-    this.say(at, isQuestion)
-    const { stop } = at
-    if (!isQuestion && (stop === null || at.role !== 'told')) return
-    if (stop === null || at.role !== 'told')
-      throw new BrokenStory(line, 'a question stands behind a block and the paragraph that asks it')
+    this.flushStep(at, isQuestion)
+    const { step } = at
+    if (!isQuestion && (step === null || at.role !== 'told')) return
+    if (step === null || at.role !== 'told')
+      throw new StorySyntaxError(line, 'a question stands behind a block and the paragraph that asks it')
     if (isQuestion && !items.some(({ right }) => right === true))
-      throw new BrokenStory(line, 'no answer is right: mark one - [x]')
-    if (isQuestion && stop.answers.length > 0)
-      throw new BrokenStory(line, 'a stop has one question: write a block and a paragraph before this one')
-    const here = [...at.steps]
-    if (isQuestion) this.asked = here
-    const branches = items.map((item) => this.branch(item, stop, here, at))
-    if (isQuestion) stop.answers = branches
-    else stop.asides = [...stop.asides, ...branches]
+      throw new StorySyntaxError(line, 'no answer is right: mark one - [x]')
+    if (isQuestion && step.answers.length > 0)
+      throw new StorySyntaxError(
+        line,
+        'a stop has one question: write a block and a paragraph before this one',
+      )
+    const here = [...at.items]
+    if (isQuestion) this.routeToQuestion = here
+    const branches = items.map((item) => this.branch(item, step, here, at))
+    if (isQuestion) step.answers = branches
+    else step.asides = [...step.asides, ...branches]
   }
 
   private branch(
     { line, prose, right, blocks }: ListItem,
-    stop: StopOutline,
-    here: readonly Step[],
-    at: Place,
-  ): Branch {
-    const asking = this.said[stop.said]
-    if (asking !== undefined) this.places(prose, line, asking.places)
-    const { shown, asked } = this
+    stop: StepOutline,
+    here: readonly RouteItem[],
+    at: WalkState,
+  ): BranchOutline {
+    const asking = this.captions[stop.caption]
+    if (asking !== undefined) this.places(prose, line, asking.placeholders)
+    const { shown, routeToQuestion } = this
     const hasBlock = blocks.some(({ kind }) => kind === 'lab')
-    const said = hasBlock
-      ? this.walk(blocks, here, 'branch').map((one) => one.said)
-      : this.asThingsStand(blocks, at)
-    if (hasBlock && said.length === 0)
-      throw new BrokenStory(line, 'nothing is said of this run: write an indented paragraph behind its block')
+    const captions = hasBlock
+      ? this.walk(blocks, here, 'branch').map((one) => one.caption)
+      : this.addInlineCaption(blocks, at)
+    if (hasBlock && captions.length === 0)
+      throw new StorySyntaxError(
+        line,
+        'nothing is said of this run: write an indented paragraph behind its block',
+      )
     this.shown = shown
-    this.asked = asked
-    return { line, prose, right, said }
+    this.routeToQuestion = routeToQuestion
+    return { line, prose, right, captions }
   }
 
-  /** What is said without a block: the moment of the stop, in other words. */
-  private asThingsStand(blocks: readonly Block[], at: Place): readonly number[] {
+  /** Adds a caption for a branch without a `lab` block, which describes the same moment as its parent step. */
+  private addInlineCaption(blocks: readonly StoryBlock[], at: WalkState): readonly number[] {
     const paragraphs = blocks.flatMap((block) => (block.kind === 'say' ? [block] : []))
     if (paragraphs.length === 0) return []
-    const said = this.newSaid(paragraphs, { lights: [], last: null, asks: false })
-    at.steps.push({ kind: 'said', said })
-    return [said]
+    const captions = this.addCaption(paragraphs, { highlights: [], last: null, hasQuestion: false })
+    at.items.push({ kind: 'said', said: captions })
+    return [captions]
   }
 
-  /** Makes a stop of the paragraphs that stand behind a block. `asks`: a question follows. */
-  private say(at: Place, asks: boolean): void {
+  /** Turns the pending paragraphs into a story step. `hasQuestion` is true if a quiz question follows. */
+  private flushStep(at: WalkState, hasQuestion: boolean): void {
     if (at.pending.length === 0) return
-    const said = this.newSaid(at.pending, { ...at, asks })
-    at.steps.push({ kind: 'said', said })
-    at.stop = { said, chapter: at.chapter, answers: [], asides: [] }
-    at.stops.push(at.stop)
+    const captions = this.addCaption(at.pending, { ...at, hasQuestion })
+    at.items.push({ kind: 'said', said: captions })
+    at.step = { caption: captions, chapter: at.chapter, answers: [], asides: [] }
+    at.steps.push(at.step)
     at.pending = []
     at.fresh = false
     at.chapter = null
   }
 
-  private newSaid(
+  private addCaption(
     paragraphs: readonly { readonly prose: Prose; readonly line: number }[],
-    { lights, last, asks }: Pick<Place, 'lights' | 'last'> & { readonly asks: boolean },
+    {
+      highlights,
+      last,
+      hasQuestion,
+    }: Pick<WalkState, 'highlights' | 'last'> & { readonly hasQuestion: boolean },
   ): number {
     const [first, second, ...more] = paragraphs
-    if (first === undefined) throw new Error('something is said where a paragraph stands')
-    if (this.said.length === MOST_SAID)
-      throw new BrokenStory(first.line, `a story has ${MOST_SAID} stops and answers at most: make two of it`)
-    const places = new Map<string, ReadPlace>()
-    for (const { prose, line } of paragraphs) this.places(prose, line, places)
-    // The paragraph above a question is the one that asks it.
-    const note = (asks ? more.at(-1) : undefined) ?? second
+    if (first === undefined) throw new Error('a caption has at least one paragraph')
+    if (this.captions.length === MAX_CAPTIONS)
+      throw new StorySyntaxError(
+        first.line,
+        `a story has ${MAX_CAPTIONS} stops and answers at most: make two of it`,
+      )
+    const placeholders = new Map<string, PlaceholderEvaluator>()
+    for (const { prose, line } of paragraphs) this.places(prose, line, placeholders)
+    // The paragraph just above the answers is the question.
+    const note = (hasQuestion ? more.at(-1) : undefined) ?? second
     const rest = [second, ...more].filter((one) => one !== undefined && one !== note)
-    this.said.push({
+    this.captions.push({
       line: first.line,
       say: first.prose,
       note: note?.prose ?? null,
       more: rest.flatMap((one) => (one === undefined ? [] : [one.prose])),
-      places,
+      placeholders,
       shown: this.shown,
-      lights,
+      highlights,
       last,
     })
-    return this.said.length - 1
+    return this.captions.length - 1
   }
 
-  private add(stop: StopOutline, prose: Prose, line: number): void {
-    const said = this.said[stop.said]
-    if (said !== undefined) said.more.push(this.read(prose, line, said.places))
+  private add(stop: StepOutline, prose: Prose, line: number): void {
+    const captions = this.captions[stop.caption]
+    if (captions !== undefined) captions.more.push(this.read(prose, line, captions.placeholders))
   }
 
-  private read(prose: Prose, line: number, into: Map<string, ReadPlace>): Prose {
+  private read(prose: Prose, line: number, into: Map<string, PlaceholderEvaluator>): Prose {
     this.places(prose, line, into)
     return prose
   }
 
-  private places(prose: Prose, line: number, into: Map<string, ReadPlace>): void {
+  private places(prose: Prose, line: number, into: Map<string, PlaceholderEvaluator>): void {
     for (const { kind, text } of prose) {
       if (kind !== 'place') continue
       try {
-        into.set(text, parsePlace(text, this.writes))
+        into.set(text, parsePlaceholder(text, this.writes))
       } catch (error) {
-        throw error instanceof UnknownWords ? new BrokenStory(line, error.message) : error
+        throw error instanceof ConditionSyntaxError ? new StorySyntaxError(line, error.message) : error
       }
     }
   }
 
-  /** Goes on in another run. */
-  private turn(at: Place, base: readonly Step[], role: Route['role']): void {
+  /** Ends the current route and starts a new one from `base`. */
+  private startRoute(at: WalkState, base: readonly RouteItem[], role: StoryRoute['role']): void {
     this.end(at)
-    at.steps = [...base]
+    at.items = [...base]
     at.from = base.length
     at.role = role
     at.begins = true
-    at.stop = null
+    at.step = null
   }
 
-  private end({ steps, from, role }: Place): void {
-    if (steps.length > from) this.routes.push({ role, steps, from })
+  private end({ items, from, role }: WalkState): void {
+    if (items.length > from) this.routes.push({ role, items, from })
   }
 }
 
-/** Every write that the page's lines make, as a log shows it. */
-function writesIn(blocks: readonly Block[]): readonly string[] {
+/** Returns every write that the page's script lines make, in the form shown in the log. */
+function writesIn(blocks: readonly StoryBlock[]): readonly string[] {
   return blocks.flatMap((block): readonly string[] => {
     if (block.kind === 'list') return block.items.flatMap((item) => writesIn(item.blocks))
     if (block.kind !== 'lab') return []
     return block.lines.flatMap((line) => {
       const parsed = parseStoryLine(line)
-      return (parsed === null ? null : writeOf(parsed)) ?? []
+      return (parsed === null ? null : extractWrite(parsed)) ?? []
     })
   })
 }

@@ -1,39 +1,43 @@
 import type { Lang } from '../../base/lang.ts'
 
-/** A piece of a sentence as it stands on a page. `place`: what only the run knows, by its name: `{leader}`. */
-export interface Span {
+/**
+ * An inline span of text on a story page. A `place` span is a placeholder such as `{leader}`, filled in from the run.
+ */
+export interface ProseSpan {
   readonly kind: 'text' | 'code' | 'place'
   readonly text: string
   readonly strong: boolean
-  /** Where a link leads; null where there is none. */
+  /** The link target, or null if the span is not a link. */
   readonly href: string | null
 }
 
-export type Prose = readonly Span[]
+export type Prose = readonly ProseSpan[]
 
-/** A line of a `lab` block. `line`: its number in the page, from 1. */
+/** One line of a `lab` block, with its 1-based line number in the page. */
 export interface ScriptLine {
   readonly text: string
   readonly line: number
 }
 
-/** What may stand behind `lab`: where a block goes on from, or whom it is for. */
-export const MARKS = ['again', 'anew', 'beside', 'solution', 'near-miss'] as const
-export type BlockMark = (typeof MARKS)[number]
+/**
+ * The modifiers that may follow `lab` in a code fence. They set where a block's run starts, or what the block is for.
+ */
+export const LAB_BLOCK_MODIFIERS = ['again', 'anew', 'beside', 'solution', 'near-miss'] as const
+export type LabBlockModifier = (typeof LAB_BLOCK_MODIFIERS)[number]
 
 export interface LabBlock {
   readonly kind: 'lab'
   readonly line: number
-  readonly mark: BlockMark | null
+  readonly mark: LabBlockModifier | null
   readonly lines: readonly ScriptLine[]
 }
 
 export interface ListItem {
   readonly line: number
-  /** Of an answer: whether it is right. null: it has no box. */
+  /** For a quiz answer, whether it is correct. Null for an item without a checkbox. */
   readonly right: boolean | null
   readonly prose: Prose
-  readonly blocks: readonly Block[]
+  readonly blocks: readonly StoryBlock[]
 }
 
 export interface ListBlock {
@@ -43,44 +47,44 @@ export interface ListBlock {
   readonly items: readonly ListItem[]
 }
 
-export type Block =
+export type StoryBlock =
   | LabBlock
   | ListBlock
   | { readonly kind: 'say'; readonly line: number; readonly prose: Prose }
   | { readonly kind: 'heading'; readonly line: number; readonly depth: number; readonly prose: Prose }
-  /** Another language, or none. */
+  /** A code block in any language other than `lab`. */
   | { readonly kind: 'code'; readonly line: number; readonly text: string }
-  | { readonly kind: 'quote'; readonly line: number; readonly blocks: readonly Block[] }
-  /** The first row is its head. */
+  | { readonly kind: 'quote'; readonly line: number; readonly blocks: readonly StoryBlock[] }
+  /** A table whose first row is the header. */
   | { readonly kind: 'table'; readonly line: number; readonly rows: readonly (readonly Prose[])[] }
 
-/** A Markdown page, as the grammar of stories sees it. */
-export interface Page {
+/** A story's Markdown page, parsed into blocks. */
+export interface StoryPage {
   readonly title: string
   readonly lang: Lang
-  /** What people type who look for it. */
+  /** Search phrases that should find this page. */
   readonly search: readonly string[]
-  /** Names of the stories that lead on. */
+  /** The names of the stories to suggest next. */
   readonly next: readonly string[]
-  /** The alert that rings: then it is a drill. */
+  /** The firing alert that makes this page a drill, or null. */
   readonly alert: string | null
-  /** Without the title. */
-  readonly blocks: readonly Block[]
+  /** The page's content, excluding the title. */
+  readonly blocks: readonly StoryBlock[]
 }
 
-/** What is wrong with a story: the line, and what to write instead or what was true. */
-export interface StoryFault {
+/** An error in a story: its line number, and a message that suggests a fix or describes what actually happened. */
+export interface StoryErrorInfo {
   readonly line: number
   readonly text: string
 }
 
-/** `line 7: n2 is running already`. */
-export function faultText({ line, text }: StoryFault): string {
+/** Formats a story error, such as `line 7: n2 is running already`. */
+export function formatStoryError({ line, text }: StoryErrorInfo): string {
   return `line ${line}: ${text}`
 }
 
-/** Thrown inside the story's parts and caught at their doors: a fault ends everything, however deep it is found. */
-export class BrokenStory extends Error {
+/** Thrown while parsing or playing a story, and caught at the entry points. Any such error aborts the whole story. */
+export class StorySyntaxError extends Error {
   constructor(
     readonly line: number,
     text: string,
@@ -88,12 +92,12 @@ export class BrokenStory extends Error {
     super(text)
   }
 
-  get fault(): StoryFault {
+  get info(): StoryErrorInfo {
     return { line: this.line, text: this.message }
   }
 }
 
-/** What a sentence says without its run: places stay as they stand. */
-export function proseText(prose: Prose): string {
+/** Converts prose to plain text, leaving placeholders unfilled in braces. */
+export function proseToText(prose: Prose): string {
   return prose.map(({ kind, text }) => (kind === 'place' ? `{${text}}` : text)).join('')
 }

@@ -1,11 +1,12 @@
 /**
- * How a table of words is written and read: `has WRITE on disk`. A word in capitals is a slot; all others stand as they are.
+ * The values captured by the slots of a pattern such as `has WRITE on disk`. Uppercase words are slots; all others are
+ * literal.
  */
-export type Slots = readonly string[]
+export type SlotValues = readonly string[]
 
 const MEMBER = /^(n\d{1,2}|the leader)$/
 
-/** What a slot takes. */
+/** The regular expression that each slot accepts. */
 const SLOTS: Readonly<Record<string, RegExp>> = {
   MEMBER,
   NODE: /^[nc]\d{1,2}$/,
@@ -17,8 +18,8 @@ const SLOTS: Readonly<Record<string, RegExp>> = {
   MESSAGE: /^(Msg[A-Z]\w+|request|answer)$/,
 }
 
-/** Words of a condition: what stands in quotes is one. null: a quote is not closed. */
-export function wordsOf(text: string): readonly string[] | null {
+/** Splits a condition into words, keeping quoted text together. Returns null if a quote is unclosed. */
+export function splitConditionWords(text: string): readonly string[] | null {
   const words: string[] = []
   let rest = text.trim()
   while (rest !== '') {
@@ -27,7 +28,7 @@ export function wordsOf(text: string): readonly string[] | null {
     words.push(word)
     rest = rest.slice(word.length).trimStart()
   }
-  // Who leads is one word, so that it fits wherever a member does.
+  // Treat "the leader" as one word, so that it fits any MEMBER slot.
   return words.reduce<string[]>((all, word) => {
     if (word === 'leader' && all.at(-1) === 'the') all[all.length - 1] = 'the leader'
     else all.push(word)
@@ -35,8 +36,8 @@ export function wordsOf(text: string): readonly string[] | null {
   }, [])
 }
 
-/** What the slots of a pattern hold; null where the words are others. */
-export function match(pattern: string, words: readonly string[]): Slots | null {
+/** Matches words against a pattern and returns the slot values, or null if they do not match. */
+export function matchPattern(pattern: string, words: readonly string[]): SlotValues | null {
   const parts = pattern.split(' ')
   if (parts.length !== words.length) return null
   const slots: string[] = []
@@ -45,23 +46,25 @@ export function match(pattern: string, words: readonly string[]): Slots | null {
     const takes = SLOTS[part]
     if (takes === undefined) {
       if (part !== word) return null
-    } else if (takes.test(word)) slots.push(unquoted(word))
+    } else if (takes.test(word)) slots.push(unquote(word))
     else return null
   }
   return slots
 }
 
-/** The pattern with its slots filled again, in their order. */
-export function fill(pattern: string, slots: Slots): string {
+/** Substitutes values into a pattern's slots, in order. */
+export function fillPattern(pattern: string, slots: SlotValues): string {
   let next = 0
   return pattern.replaceAll(/[A-Z]{2,}/g, (part) => (part in SLOTS ? (slots[next++] ?? part) : part))
 }
 
-/** As `fill`, with the first of these words that fits each slot: what somebody may have meant. */
-export function fillFrom(pattern: string, words: readonly string[], example: Slots): string {
+/**
+ * Fills each slot with the first of `words` that fits it, or else with the example value. Used to suggest corrections.
+ */
+export function fillPatternFromWords(pattern: string, words: readonly string[], example: SlotValues): string {
   const left = [...words]
   const slots = pattern.split(' ').filter((part) => part in SLOTS)
-  return fill(
+  return fillPattern(
     pattern,
     slots.map((slot, i) => {
       const at = left.findIndex((word) => SLOTS[slot]?.test(word))
@@ -72,29 +75,32 @@ export function fillFrom(pattern: string, words: readonly string[], example: Slo
   )
 }
 
-export function unquoted(word: string): string {
+export function unquote(word: string): string {
   return /^".*"$/s.test(word) ? word.slice(1, -1) : word
 }
 
-/** The pattern's own words, with those typed ones that only fit where they stand. */
-export function likelyWords(pattern: string, words: readonly string[]): string {
-  return fillFrom(pattern.replaceAll(/\b(KEY|WORD)\b/g, ''), words, [])
+/**
+ * Fills a pattern with the typed words for similarity scoring, omitting the KEY and WORD slots, which accept almost
+ * anything.
+ */
+export function fillPatternForScoring(pattern: string, words: readonly string[]): string {
+  return fillPatternFromWords(pattern.replaceAll(/\b(KEY|WORD)\b/g, ''), words, [])
 }
 
-/** 0 to 1: how much of what was typed is in a phrase, letter by letter; small words do not count. */
-export function likeness(typed: readonly string[], phrase: string): number {
+/** Returns the similarity of typed words to a phrase from 0 to 1, by edit distance and ignoring stop words. */
+export function phraseSimilarity(typed: readonly string[], phrase: string): number {
   const small = /^(is|are|a|an|the|has|have|of|to|in|on|be)$/
-  const asked = typed.filter((word) => !small.test(word))
+  const typedWords = typed.filter((word) => !small.test(word))
   const known = phrase.split(' ').filter((word) => !small.test(word))
-  if (asked.length === 0) return 0
-  const best = asked.map((word) =>
-    Math.max(0, ...known.map((other) => 1 - edits(word, other) / Math.max(word.length, other.length))),
+  if (typedWords.length === 0) return 0
+  const best = typedWords.map((word) =>
+    Math.max(0, ...known.map((other) => 1 - editDistance(word, other) / Math.max(word.length, other.length))),
   )
-  return best.reduce((sum, one) => sum + one, 0) / Math.max(asked.length, known.length)
+  return best.reduce((sum, one) => sum + one, 0) / Math.max(typedWords.length, known.length)
 }
 
-/** Levenshtein's distance. */
-function edits(a: string, b: string): number {
+/** Returns the Levenshtein distance between two strings. */
+function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {
     const next = [i]

@@ -1,42 +1,51 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { inputLine } from '../input/input-line.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { formatInputLine } from '../input/input-line.ts'
 import { parseInput } from '../input/input-parse.ts'
 import type { Input, Name } from '../input/input.ts'
-import { parsePos, printPos } from '../position-text.ts'
-import { LONGEST_RUN, type Pos } from '../position.ts'
+import { parsePos, formatPos } from '../position-text.ts'
+import { MAX_RUN_MICROS, type Pos } from '../position.ts'
 import { parseLabLine } from '../script/lab-script.ts'
 
-/** `at 12.480017s+3 crash n2`: a line of a recorded run. Time goes on to that very step, and nothing is waited for. */
+/**
+ * A story line that replays a recorded input, such as `at 12.480017s+3 crash n2`. It advances to exactly that step and
+ * waits for nothing.
+ */
 export interface RecordedLine {
   readonly pos: Pos
-  /** What is done there, not looked at yet: whom it may name only the run knows. null: nothing. */
-  readonly given: unknown
+  /**
+   * The input, not yet validated because only the run knows which members exist. Null if the line only advances time.
+   */
+  readonly rawInput: unknown
 }
 
-/** What stands behind `at`: a moment, and then a line that does one thing, or an Input in braces, as a recording has it. */
+/** Parses the text after `at`: a position, optionally followed by an input as lab script or as recording JSON. */
 export function parseRecordedLine(text: string): Result<RecordedLine> {
   const [, moment = '', rest = ''] = /^(\S*)\s*(.*)$/s.exec(text) ?? []
   const pos = parsePos(moment)
   if (!pos.ok) return pos
-  if (pos.value.at > LONGEST_RUN) return refuse('no run is longer than an hour')
-  if (rest === '') return ok({ pos: pos.value, given: null })
-  const given = rest.startsWith('{') ? jsonOf(rest) : inputOf(rest)
-  return given.ok ? ok({ pos: pos.value, given: given.value }) : given
+  if (pos.value.at > MAX_RUN_MICROS) return err('no run is longer than an hour')
+  if (rest === '') return ok({ pos: pos.value, rawInput: null })
+  const rawInput = rest.startsWith('{') ? jsonOf(rest) : inputOf(rest)
+  return rawInput.ok ? ok({ pos: pos.value, rawInput: rawInput.value }) : rawInput
 }
 
-/** `members`: whom it may name. */
-export function readRecorded(given: unknown, members: readonly Name[]): Result<Input> {
-  return parseInput(given, 'it', members)
+/** Validates the input of an `at` line. `members` lists the names it may refer to. */
+export function readRecordedLineInput(rawInput: unknown, members: readonly Name[]): Result<Input> {
+  return parseInput(rawInput, 'it', members)
 }
 
-/** The inverse of `parseRecordedLine`. Words are used where they say exactly the same. */
-export function recordedLine(pos: Pos, input: Input | null = null): string {
-  const at = `at ${printPos(pos)}`
+/**
+ * Formats an `at` line; the inverse of `parseRecordedLine`. Uses lab script if it round-trips exactly, and JSON
+ * otherwise.
+ */
+export function formatRecordedLine(pos: Pos, input: Input | null = null): string {
+  const at = `at ${formatPos(pos)}`
   if (input === null) return at
-  const words = inputLine(input)
-  const again = words === null || /[#'"]/.test(words) ? null : inputOf(words)
-  if (again?.ok === true && fieldsOf(again.value) === fieldsOf(input)) return `${at} ${words}`
-  // A quote within a text would end it for whoever looks for a comment.
+  const words = formatInputLine(input)
+  const reparsed = words === null || /[#'"]/.test(words) ? null : inputOf(words)
+  if (reparsed?.ok === true && fieldsOf(reparsed.value) === fieldsOf(input)) return `${at} ${words}`
+  // Use a Unicode escape for quotes inside strings, because the comment scanner would take them as the end of the
+  // string.
   return `${at} ${JSON.stringify(input).replaceAll(/\\./g, (pair) => (pair === '\\"' ? '\\u0022' : pair))}`
 }
 
@@ -50,13 +59,13 @@ function inputOf(text: string): Result<Input> {
   const { action } = line.value
   return action.kind === 'input'
     ? ok(action.input)
-    : refuse('"at" takes one thing that is done at once, like this: at 2.5s crash n2')
+    : err('"at" takes one thing that is done at once, like this: at 2.5s crash n2')
 }
 
 function jsonOf(text: string): Result<unknown> {
   try {
     return ok(JSON.parse(text) as unknown)
   } catch {
-    return refuse('what stands in braces behind "at" is no JSON')
+    return err('what stands in braces behind "at" is no JSON')
   }
 }

@@ -1,47 +1,51 @@
-/** What the name of one of our pages begins with, by the key that an address has for it. */
+/** The file name prefix of built-in pages, for each URL key. */
 const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', drill: 'night-', scene: '' } as const
 
 export type StoryKind = keyof typeof PREFIXES | 'story'
 
-/** The keys of an address that name a story; of several the first counts. */
+/** The URL keys that name a story. If several are present, the first in this list wins. */
 export const STORY_KINDS: readonly StoryKind[] = ['scene', 'lesson', 'story', 'exercise', 'drill']
 
 /**
- * A story as an address names it: `#scene=figure-8`, `#lesson=the-leader-dies`, `#drill=3`. Of the kind `story` it is anybody's page,
- * and its id is its text as `encodeText` writes it. Whether we have a page of that name is known when the guide has come.
+ * A reference to a story in a URL, such as `#scene=figure-8` or `#drill=3`. For the kind `story`, the page is
+ * user-written and `id` is its text, encoded by `encodeLinkText`. Whether a built-in page exists is known only once the
+ * guide has loaded.
  */
 export interface StorySource {
   readonly kind: StoryKind
   readonly id: string
-  /** The lecture that it is a part of: the name of a page of links, or names of stories with commas. An empty `id` means its first. */
+  /**
+   * The playlist that the story belongs to: a playlist page's name, or comma-separated story names. An empty `id` means
+   * its first story.
+   */
   readonly list?: string
 }
 
-/** The page of links that is not played: it tells which release of etcd has which bug. */
-export const SHELF = 'bugs'
+/** The name of the bug catalog page, which lists the bugs in each etcd release and is not played. */
+export const BUG_CATALOG_PAGE = 'bugs'
 
-export function isShelf({ kind, id }: StorySource): boolean {
-  return kind === 'scene' && id === SHELF
+export function isBugCatalog({ kind, id }: StorySource): boolean {
+  return kind === 'scene' && id === BUG_CATALOG_PAGE
 }
 
-/** Its file in `guide/en`, without `.md`. Empty for anybody's page. */
-export function pageName({ kind, id }: StorySource): string {
+/** Returns a story's file name in `guide/en`, without `.md`. Empty for a user-written story. */
+export function sourceToPageName({ kind, id }: StorySource): string {
   return kind === 'story' ? '' : PREFIXES[kind] + id
 }
 
-/** The address of one of our pages. */
-export function sourceOf(name: string): StorySource {
+/** Returns the URL reference for a built-in page name. */
+export function pageNameToSource(name: string): StorySource {
   const kinds = Object.keys(PREFIXES) as readonly (keyof typeof PREFIXES)[]
   const kind = kinds.find((one) => name.startsWith(PREFIXES[one])) ?? 'scene'
   return { kind, id: name.slice(PREFIXES[kind].length) }
 }
 
-/** The page that a link in a story leads to, `later-term.md`; null where it leads out of the guide. */
-export function linkedPage(href: string): string | null {
+/** Returns the name of the guide page that a link such as `later-term.md` points to, or null for an external link. */
+export function linkedPageName(href: string): string | null {
   return /^([\w-]+)\.md(#.*)?$/.exec(href)?.[1] ?? null
 }
 
-/** Tells one story from every other: a scene and an exercise may have the same id. */
-export function storyName({ kind, id }: StorySource): string {
+/** Returns a unique key for a story. It includes the kind, because a scene and an exercise can share an ID. */
+export function storyKey({ kind, id }: StorySource): string {
   return `${kind}:${id}`
 }

@@ -1,24 +1,24 @@
 import type { Lang } from '../../base/lang.ts'
 import type { Pos } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
-import type { Beside } from './beside.ts'
-import type { Facts } from './fact.ts'
-import type { Lit } from './lit.ts'
+import type { SideBySideRun } from './side-by-side.ts'
+import type { CaptionValues } from './caption-value.ts'
+import type { HighlightTarget } from './highlight-target.ts'
 import type { Prose } from './page.ts'
-import type { ShownBeside } from './shown.ts'
+import type { SideView } from './side-view.ts'
 
-/** A story that was played: what is said, and the moments of its runs that it is true of. Data only. */
+/** The result of playing a story, as plain data: its recorded runs, and its captions with their positions in them. */
 export interface PlayedStory {
   readonly title: string
   readonly lang: Lang
   readonly next: readonly string[]
-  /** It tells the story with these random numbers. */
+  /** The seed with which the story was played. */
   readonly seed: number
   readonly runs: readonly PlayedRun[]
-  readonly stops: readonly PlayedStop[]
-  /** What is to be reached in an exercise; null for a story that is told. */
-  readonly task: StoryTask | null
-  /** These are the stops before a task, which follows them. */
+  readonly steps: readonly StoryStep[]
+  /** The exercise to solve, or null for a story that is only watched. */
+  readonly task: StoryExercise | null
+  /** Set if these are the introductory steps of an exercise, which follows them. */
   readonly beforeTask?: true
 }
 
@@ -29,122 +29,131 @@ export interface PlayedRun {
 
 export interface PlayedLine {
   readonly text: string
-  /** Its number in the page. */
+  /** The line number in the page. */
   readonly line: number
-  /** What a terminal would show under it. */
+  /** The output that a terminal would show for the line. */
   readonly printed: string
-  /** Where the playhead stood when it began and when it had ended. */
+  /** The position at which the line started; `to` is where it ended. */
   readonly from: Pos
   readonly to: Pos
 }
 
-/** One thing that is said, and its moment. */
-export interface PlayedSaid {
-  /** Of its first paragraph in the page. */
+/** A story caption, with the run and position that it describes. */
+export interface StoryCaption {
+  /** The source line number of the caption's first paragraph. */
   readonly line: number
-  /** Place in `runs`. */
+  /** The index into the story's `runs`. */
   readonly run: number
   readonly pos: Pos
   readonly say: Prose
   readonly note: Prose | null
-  /** Only read. */
+  /** Additional paragraphs, for reading only. */
   readonly more: readonly Prose[]
-  /** By the words in braces. null: the run has nothing to tell there. */
-  readonly facts: Facts
-  readonly lit: readonly Lit[]
-  readonly shown: ShownBeside
-  /** On the way here: the first moment at which the sentence before may be false. null where none was said in this run. */
-  readonly fades: Pos | null
-  /** The run that stands beside this one, from its `lab beside` to the end of this run; null where it is alone. */
-  readonly beside: Beside | null
-  /** What was asked of the run on the way to it; all of it was true. */
+  /** The value of each placeholder, keyed by the text in braces. Null if the run has no value for it. */
+  readonly values: CaptionValues
+  readonly highlights: readonly HighlightTarget[]
+  readonly sideView: SideView
+  /** The earliest position on the way here at which the previous caption may be false. Null if this run had none. */
+  readonly previousExpiresAt: Pos | null
+  /** The comparison run, present from a `lab beside` block to the end of this run. Otherwise null. */
+  readonly beside: SideBySideRun | null
+  /** The conditions that were checked on the way to this caption. All of them held. */
   readonly checks: readonly string[]
 }
 
-export interface PlayedStop extends PlayedSaid {
+export interface StoryStep extends StoryCaption {
   readonly chapter: Prose | null
-  /** Of the question that stands here; none where nothing is asked. */
-  readonly answers: readonly PlayedBranch[]
-  /** What people ask next. */
-  readonly asides: readonly PlayedBranch[]
+  /** The answers to this step's quiz question. Empty if it has none. */
+  readonly answers: readonly StoryBranch[]
+  /** Follow-up questions that the user can explore. */
+  readonly asides: readonly StoryBranch[]
 }
 
-export interface PlayedBranch {
+export interface StoryBranch {
   readonly line: number
   readonly prose: Prose
   readonly right: boolean | null
-  /** Empty: the story itself goes on with it. */
-  readonly said: readonly PlayedSaid[]
+  /** The branch's captions. Empty if the main story continues with this answer. */
+  readonly captions: readonly StoryCaption[]
 }
 
-export interface StoryTask {
-  /** The parts of all goals, in their order. */
-  readonly goals: readonly Goal[]
+export interface StoryExercise {
+  /** The parts of all goals, in order. */
+  readonly goals: readonly GoalText[]
   readonly hints: readonly Prose[]
   readonly free: readonly string[]
   readonly solved: readonly Prose[]
-  /** Where the reader begins; of a drill, when the alert rings. */
+  /** The position at which the user takes over. In a drill, this is when the alert fires. */
   readonly begins: Pos
   readonly alert: string | null
-  /** The reader has a terminal, and does not see the picture: an alert rings, or the page shows `only clients`. */
+  /** Whether the stage is hidden and the user has only a terminal, as in a drill or with `show only clients`. */
   readonly covered: boolean
-  /** The lines of its first solution. */
+  /** The script lines of the first model solution. */
   readonly solution: readonly string[]
 }
 
-/** What somebody else does at this moment of an exercise, by an `after` line. */
+/** A line scheduled with `after` that is due at this position of an exercise. */
 export interface DueLine {
   readonly pos: Pos
   readonly text: string
 }
 
-/** As it is typed, `n4 leads`, and in Chinese. */
-export interface Goal {
+/** A goal's condition as written, such as `n4 leads`, and its Chinese translation. */
+export interface GoalText {
   readonly text: string
   readonly zh: string
 }
 
-/** What somebody's run of an exercise comes to. */
+/** The result of grading a user's run of an exercise. */
 export interface Grade {
   readonly title: string
-  /** As `Task.goals` and `Task.begins`. */
-  readonly goals: readonly Goal[]
+  /** With `begins`, copied from the exercise. */
+  readonly goals: readonly GoalText[]
   readonly begins: Pos
-  /** So many Inputs of the run are the exercise's start. */
+  /** The number of inputs in the run that belong to the exercise's setup. */
   readonly given: number
   readonly solved: boolean
-  /** The moment that proves it. */
+  /** The position at which the goal was met, or null. */
   readonly at: Pos | null
-  /** What was done to the run behind the exercise's start, until it was solved: requests and faults, one each. */
+  /** The number of requests and faults that the user issued between the setup and solving the exercise. */
   readonly actions: number
-  /** Settings that are neither the exercise's own nor free in it; `start`, `seed`, `cover` or `after` where the run broke that rule. Then it does not count. */
+  /**
+   * Reasons that the run does not count: settings changed without being `free`, or `start`, `seed`, `cover` or `after`
+   * for a broken rule.
+   */
   readonly differs: readonly string[]
-  /** Which of `Task.goals` were true at its end. */
+  /** For each goal, whether it held at the end of the run. */
   readonly parts: readonly boolean[]
-  /** The first moment at which most of them were true together; null for a run that does not count. */
+  /** The first position at which the most goals held at once. Null for a run that does not count. */
   readonly closest: { readonly pos: Pos; readonly parts: readonly boolean[] } | null
 }
 
-/** Whether all that was done in `start` was done in `run`, too, at the same times. */
-export function beginsWith(run: Recording, start: Recording): boolean {
+/** Returns whether `run` starts with all the inputs of `start`, at the same positions. */
+export function recordingStartsWith(run: Recording, start: Recording): boolean {
   return JSON.stringify(run.inputs.slice(0, start.inputs.length)) === JSON.stringify(start.inputs)
 }
 
-/** Whoever acts before a task begins has prevented its trouble, and not mended it. */
-export function actsEarly(run: Recording, start: Recording, begins: Pos): boolean {
+/** Returns whether the user acted before the exercise began, which would prevent the failure rather than fix it. */
+export function actsBeforeStart(run: Recording, start: Recording, begins: Pos): boolean {
   return (run.inputs[start.inputs.length]?.pos.at ?? Infinity) < begins.at
 }
 
-/** What is shown of a story from this stop on. Its task is its last stop; those before it are told as a story of their own. */
-export function partAt(story: PlayedStory, step: number): PlayedStory {
-  const { task, stops } = story
-  if (task === null || stops.length === 1) return story
-  return step >= stops.length - 1
-    ? { ...story, stops: stops.slice(-1) }
-    : { ...story, task: null, stops: stops.slice(0, -1), beforeTask: true }
+/**
+ * Returns the part of a story that contains the given step. An exercise is the last step; the steps before it form a
+ * story of their own.
+ */
+export function storyPartAt(story: PlayedStory, stepIndex: number): PlayedStory {
+  const { task, steps } = story
+  if (task === null || steps.length === 1) return story
+  return stepIndex >= steps.length - 1
+    ? { ...story, steps: steps.slice(-1) }
+    : { ...story, task: null, steps: steps.slice(0, -1), beforeTask: true }
 }
 
-/** All that a story says, in the order of its stops: each before its answers and what people ask next. */
-export function allSaid({ stops }: PlayedStory): readonly PlayedSaid[] {
-  return stops.flatMap((stop) => [stop, ...[...stop.answers, ...stop.asides].flatMap(({ said }) => said)])
+/** Returns all captions of a story in order: each step, followed by those of its answers and follow-up questions. */
+export function allCaptions({ steps }: PlayedStory): readonly StoryCaption[] {
+  return steps.flatMap((step) => [
+    step,
+    ...[...step.answers, ...step.asides].flatMap(({ captions }) => captions),
+  ])
 }

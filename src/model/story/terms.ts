@@ -1,22 +1,22 @@
-import { sourceOf, type StorySource } from './source.ts'
+import { pageNameToSource, type StorySource } from './source.ts'
 
-/** Where somebody who looks for something is led: a story, at the stop that speaks of it, counted from 0. */
-export interface StoryPlace {
+/** A location in a story: the story and the 0-based index of a step. */
+export interface StoryLocation {
   readonly source: StorySource
   readonly step: number
 }
 
-function scene(name: string): StoryPlace {
-  return { source: sourceOf(name), step: 0 }
+function scene(name: string): StoryLocation {
+  return { source: pageNameToSource(name), step: 0 }
 }
 
-/** `step` as in an address: from 1. */
-function lesson(id: string, step: number): StoryPlace {
+/** Creates a location in a lesson. `step` is 1-based, as in URLs. */
+function lesson(id: string, step: number): StoryLocation {
   return { source: { kind: 'lesson', id }, step: step - 1 }
 }
 
-/** The words that the page explains where they stand, and where each can be seen to happen; null where nothing shows it yet. */
-export const TERMS = {
+/** The glossary terms, each with the story step that demonstrates it, or null if none does yet. */
+export const GLOSSARY_TERMS = {
   member: scene('one-of-three'),
   leader: scene('write-path'),
   follower: scene('leader-dies'),
@@ -66,6 +66,6 @@ export const TERMS = {
   'main-sub-type': scene('two-trees'),
   'tree-index': scene('two-trees'),
   ok: lesson('the-life-of-a-write', 8),
-} as const satisfies Readonly<Record<string, StoryPlace | null>>
+} as const satisfies Readonly<Record<string, StoryLocation | null>>
 
-export type TermId = keyof typeof TERMS
+export type TermId = keyof typeof GLOSSARY_TERMS

@@ -1,93 +1,105 @@
 import type { Lang } from '../../base/lang.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { comparePos, type Pos } from '../position.ts'
 import { defaultConfig } from '../recording/config.ts'
 import type { RecordedInput, Recording } from '../recording/recording.ts'
-import { settingLines } from '../recording/setting-lines.ts'
+import { configToSetLines } from '../recording/setting-lines.ts'
 import { applyAssignment } from '../recording/settings.ts'
-import type { TaskScript } from './own-task.ts'
-import { recordedLine } from './recorded-line.ts'
-import { authorLine, type TaskFigures } from './task-figures.ts'
+import type { AssignmentScript } from './assignment.ts'
+import { formatRecordedLine } from './recorded-line.ts'
+import { formatAuthorStats, type SolutionStats } from './solution-stats.ts'
 
-/** Letters that somebody's own words may have. */
-export const MOST = { title: 60, words: 200 } as const
+/** The maximum lengths of user-written text in a generated page. */
+export const MAX_TEXT_LENGTHS = { title: 60, words: 200 } as const
 
-export interface TaskWords {
+export interface AssignmentPageOptions {
   readonly lang: Lang
   readonly title: string
-  /** What is to be brought about. */
+  /** The instruction shown to the student. */
   readonly assignment: string
-  /** The author's own; may be empty. */
-  readonly words: string
-  /** false: the solution stays at home. */
-  readonly travels: boolean
-  readonly figures: TaskFigures | null
+  /** The author's own description. May be empty. */
+  readonly description: string
+  /** Whether the page includes the solution. */
+  readonly includesSolution: boolean
+  readonly stats: SolutionStats | null
 }
 
-export interface Caption {
+export interface UserCaption {
   readonly pos: Pos
   readonly text: string
 }
 
-/** The `set` lines that make the cluster of a run. Refuses one that no lines make. */
-export function clusterLines({
+/** Returns the `set` lines that recreate a run's seed and cluster config, or an error if no such lines exist. */
+export function clusterSetupLines({
   seed,
   config,
 }: Pick<Recording, 'seed' | 'config'>): Result<readonly string[]> {
-  // A page that is sent today has to mean the same when there is a newer etcd.
-  let made = defaultConfig(3, config.release)
-  const lines = [`set release=${config.release}`, ...settingLines(config, made)]
+  // Always pin the release, so that a shared page means the same after the default release changes.
+  let current = defaultConfig(3, config.release)
+  const lines = [`set release=${config.release}`, ...configToSetLines(config, current)]
   for (const line of lines) {
-    const next = /^set [^\s#'"]+$/.test(line) ? applyAssignment(made, line.slice('set '.length)) : null
-    if (next?.ok === true) made = next.value
+    const next = /^set [^\s#'"]+$/.test(line) ? applyAssignment(current, line.slice('set '.length)) : null
+    if (next?.ok === true) current = next.value
   }
   const other = Object.entries(config).find(
-    ([key, value]) => JSON.stringify(value) !== JSON.stringify(made[key as keyof typeof made]),
+    ([key, value]) => JSON.stringify(value) !== JSON.stringify(current[key as keyof typeof current]),
   )
   return other === undefined
     ? ok([`set seed=${seed}`, ...lines])
-    : refuse(`no page can say how this cluster began (${other[0]}): make a new cluster, and do it there`)
+    : err(`no page can say how this cluster began (${other[0]}): make a new cluster, and do it there`)
 }
 
-export function inputLines(inputs: readonly RecordedInput[]): readonly string[] {
-  return inputs.map(({ pos, input }) => recordedLine(pos, input))
+export function inputsToLines(inputs: readonly RecordedInput[]): readonly string[] {
+  return inputs.map(({ pos, input }) => formatRecordedLine(pos, input))
 }
 
-/** A task as a page. Whatever its words are, they stay words. */
-export function taskPage(
-  script: TaskScript,
-  { lang, title, assignment, words, travels, figures }: TaskWords,
+/** Generates the Markdown page for an assignment. User text is escaped, so it cannot inject markup. */
+export function formatAssignmentPage(
+  script: AssignmentScript,
+  { lang, title, assignment, description, includesSolution, stats }: AssignmentPageOptions,
 ): string {
   const { beginning, goal, solution, alert, covered } = script
-  const rings = alert === null || covered ? '' : `\`${alert}\`${lang === 'zh' ? ' 告警响了。' : ' rings. '}`
+  const alertText =
+    alert === null || covered ? '' : `\`${alert}\`${lang === 'zh' ? ' 告警响了。' : ' rings. '}`
   const head = [
     ...(alert !== null && covered ? [`alert: ${alert}`] : []),
-    ...(figures === null ? [] : [authorLine(figures)]),
+    ...(stats === null ? [] : [formatAuthorStats(stats)]),
   ]
   return pageOf([
-    `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${asWords(title, MOST.title)}`,
+    `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_TEXT_LENGTHS.title)}`,
     block('lab', [...beginning, ...(covered && alert === null ? ['show only clients'] : []), `goal ${goal}`]),
-    rings + asWords(assignment, MOST.words),
-    asWords(words, MOST.words),
-    travels ? block('lab solution', solution) : '',
+    alertText + escapeMarkdown(assignment, MAX_TEXT_LENGTHS.words),
+    escapeMarkdown(description, MAX_TEXT_LENGTHS.words),
+    includesSolution ? block('lab solution', solution) : '',
   ])
 }
 
-/** A run as a page that stops at each caption, and ends with the last. Captions of one moment are one stop. */
-export function captionedPage(run: Recording, title: string, captions: readonly Caption[]): Result<string> {
-  const cluster = clusterLines(run)
+/**
+ * Generates a story page from a run, with one step per caption, ending at the last. Captions at the same position share
+ * a step.
+ */
+export function formatCaptionedPage(
+  run: Recording,
+  title: string,
+  captions: readonly UserCaption[],
+): Result<string> {
+  const cluster = clusterSetupLines(run)
   if (!cluster.ok) return cluster
-  const parts = [`# ${asWords(title, MOST.title)}`]
+  const parts = [`# ${escapeMarkdown(title, MAX_TEXT_LENGTHS.title)}`]
   let before: Pos | null = null
   let done = 0
   for (const { pos, text } of captions.toSorted((a, b) => comparePos(a.pos, b.pos))) {
     if (before === null || comparePos(before, pos) < 0) {
       const inputs = run.inputs.slice(done).filter((input) => comparePos(input.pos, pos) < 0)
       done += inputs.length
-      const lines = [...(before === null ? cluster.value : []), ...inputLines(inputs), recordedLine(pos)]
+      const lines = [
+        ...(before === null ? cluster.value : []),
+        ...inputsToLines(inputs),
+        formatRecordedLine(pos),
+      ]
       parts.push(block('lab', lines))
     }
-    parts.push(asWords(text, MOST.words))
+    parts.push(escapeMarkdown(text, MAX_TEXT_LENGTHS.words))
     before = pos
   }
   return ok(pageOf(parts))
@@ -101,10 +113,10 @@ function block(mark: string, lines: readonly string[]): string {
   return ['```' + mark, ...lines, '```'].join('\n')
 }
 
-/** One paragraph that is read as it was typed: no markup, no link, nothing that only the run knows. */
-function asWords(text: string, most: number): string {
+/** Escapes user text as one literal paragraph, with no markup, links or placeholders. */
+function escapeMarkdown(text: string, maxLength: number): string {
   return text
-    .slice(0, most)
+    .slice(0, maxLength)
     .replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
     .trim()
     .replaceAll(/[\\`*_[\]<>#&|~@]|^[-+=]|(?<=^\d+)[.)]|:(?=\/\/)|(?<=www)\./gi, '\\$&')

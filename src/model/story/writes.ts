@@ -1,23 +1,26 @@
 import type { ClientRequest } from '../input/client-request.ts'
 import type { SimMicros } from '../position.ts'
-import type { GuideMoment } from './moment.ts'
+import type { RunMoment } from './moment.ts'
 
-/** A write that has waited for less is only on its way. */
-const ON_ITS_WAY: SimMicros = 900_000
+/** How long a write may be pending before it counts as unanswered. */
+const PENDING_GRACE_MICROS: SimMicros = 900_000
 
-export function isWrite({ verb }: ClientRequest): boolean {
+export function isWriteRequest({ verb }: ClientRequest): boolean {
   return verb === 'put' || verb === 'del' || verb === 'txn'
 }
 
-/** Whether the newest write that has had its time was done, whoever sent it. False before the first. */
-export function areWritesAnswered(m: GuideMoment): boolean {
-  const [sent, done] = [m.told('client-sent'), m.told('client-done')]
+/**
+ * Returns whether the latest write from any client succeeded, ignoring writes that were only just sent. False if there
+ * is none.
+ */
+export function areWritesSucceeding(m: RunMoment): boolean {
+  const [sent, done] = [m.events('client-sent'), m.events('client-done')]
   for (let i = sent.length - 1; i >= 0; i--) {
     const write = sent[i]
-    if (write === undefined || !isWrite(write.what)) continue
+    if (write === undefined || !isWriteRequest(write.what)) continue
     const end = done.findLast(({ request, id }) => request === write.request || id < write.id)
     if (end?.request === write.request) return end.status === 'ok'
-    if (m.at - write.at >= ON_ITS_WAY) return false
+    if (m.at - write.at >= PENDING_GRACE_MICROS) return false
   }
   return false
 }

@@ -1,41 +1,47 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { RULE_NAMES, type RuleName } from '../../model/recording/config.ts'
-import { isRuleName } from '../../model/recording/settings.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { SAFETY_RULES, type SafetyRule } from '../../model/recording/config.ts'
+import { isSafetyRule } from '../../model/recording/settings.ts'
 import { parseRelease, type Release } from '../../model/releases/releases.ts'
 
-export interface Args {
+export interface ParsedArgs {
   readonly positional: readonly string[]
   /** The values of each given flag, in order. A flag that takes no value has `''`. */
   readonly flags: ReadonlyMap<string, readonly string[]>
 }
 
-export function flagOf(args: Args, name: string): string | null {
+export function getFlag(args: ParsedArgs, name: string): string | null {
   return args.flags.get(name)?.at(-1) ?? null
 }
 
-/** A whole number from `least` to `most`. */
-export function wholeFlag(args: Args, name: string, least: number, most: number): Result<number | null> {
-  const text = flagOf(args, name)
+/** Parses an integer flag between `min` and `max` inclusive. The value is null if the flag is absent. */
+export function parseIntegerFlag(
+  args: ParsedArgs,
+  name: string,
+  min: number,
+  max: number,
+): Result<number | null> {
+  const text = getFlag(args, name)
   if (text === null) return ok(null)
   const value = /^\d{1,16}$/.test(text) ? Number(text) : -1
-  return value >= least && value <= most
+  return value >= min && value <= max
     ? ok(value)
-    : refuse(`--${name} is a whole number from ${least} to ${most}, not "${text}"`)
+    : err(`--${name} is a whole number from ${min} to ${max}, not "${text}"`)
 }
 
-/** `--release 3.7` or `--release 3.7.2`; null when it is not given. */
-export function releaseFlag(args: Args): Result<Release | null> {
-  const text = flagOf(args, 'release')
+/** Parses `--release 3.7` or `--release 3.7.2`. The value is null if the flag is absent. */
+export function parseReleaseFlag(args: ParsedArgs): Result<Release | null> {
+  const text = getFlag(args, 'release')
   if (text === null) return ok(null)
   const release = parseRelease(text)
-  return release.ok ? release : refuse(`--release: ${release.error}`)
+  return release.ok ? release : err(`--release: ${release.error}`)
 }
 
-/** `--off RULE`, as often as wanted: each rule once, by name. */
-export function rulesFlag(args: Args): Result<readonly RuleName[]> {
-  const rules = new Set<RuleName>()
+/** Parses the repeatable `--off RULE` flag into a sorted list of distinct safety rules. */
+export function parseDisabledRulesFlag(args: ParsedArgs): Result<readonly SafetyRule[]> {
+  const rules = new Set<SafetyRule>()
   for (const name of args.flags.get('off') ?? []) {
-    if (!isRuleName(name)) return refuse(`there is no rule "${name}": the rules are ${RULE_NAMES.join(', ')}`)
+    if (!isSafetyRule(name))
+      return err(`there is no rule "${name}": the rules are ${SAFETY_RULES.join(', ')}`)
     rules.add(name)
   }
   return ok([...rules].sort())

@@ -9,13 +9,13 @@ async function check(html: string, ...flags: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-check-docs-'))
   writeFileSync(join(folder, 'index.html'), `<!doctype html><html><body>${html}`)
   let said = ''
-  const tell = (text: string): void => void (said += text)
-  const exit = await main(['check-docs', folder, ...flags], { out: tell, err: tell })
+  const write = (text: string): void => void (said += text)
+  const exit = await main(['check-docs', folder, ...flags], { out: write, err: write })
   rmSync(folder, { recursive: true })
   return { exit, said }
 }
 
-test('each printed answer gets its verdict, whatever the site has put around it', async () => {
+test('each documented output gets a verdict, regardless of the site’s markup', async () => {
   const table = '$ etcdutl snapshot status b.db -w table\n| HASH | REVISION | TOTAL KEYS | TOTAL SIZE |'
   const { exit, said } = await check(
     `<script src=/e/etcd-run.js data-release=3.6></script>
@@ -37,7 +37,7 @@ test('each printed answer gets its verdict, whatever the site has put around it'
   expect(exit).toBe(1)
 })
 
-test('the page says which release it is about', async () => {
+test('a release declared by the page overrides --release', async () => {
   const block = '<pre>$ etcdctl version\netcdctl version: 3.5.2\nAPI version: 3.5</pre>'
   expect((await check(`<div data-etcd-release=v3.5></div>${block}`, '--release', '3.6')).exit).toBe(0)
   expect((await check(block, '--release', '3.6')).said).toMatch(
@@ -45,7 +45,7 @@ test('the page says which release it is about', async () => {
   )
 })
 
-test('other keys than the page has made fail only a strict check; a site without blocks fails every one', async () => {
+test('output that depends on other keys fails only with --strict, and a site without code blocks always fails', async () => {
   const block = '<pre>$ etcdctl get c\nc\n3</pre>'
   expect([(await check(block)).exit, (await check(block, '--strict')).exit]).toEqual([0, 1])
   expect(await check('<p>etcdctl</p>')).toMatchObject({
@@ -54,7 +54,7 @@ test('other keys than the page has made fail only a strict check; a site without
   })
 })
 
-test('a page that is right about another cluster, or leaves a variable to its reader, is not outdated; a mistyped release fails', async () => {
+test('output from a different cluster or with unset variables is not outdated, but a mistyped release is an error', async () => {
   const blocks = [
     '$ etcdctl put $KEY $VALUE\nOK',
     '$ etcdctl endpoint health\n127.0.0.1:2379 is unhealthy: failed to commit proposal: context deadline exceeded',

@@ -1,46 +1,49 @@
 import { parseHTML } from 'linkedom'
 
-import { blocksOf, releaseOf } from '../../embed/code-blocks/page-blocks.ts'
+import { findCodeBlocks, readDeclaredRelease } from '../../embed/code-blocks/find-code-blocks.ts'
 import { PageSession } from '../../sim/code-blocks/page-session.ts'
-import type { BlockAnswer, PageBlock } from '../../model/blocks.ts'
-import { NEWEST, parseRelease, type Release } from '../../model/releases/release-name.ts'
-import { type Args, releaseFlag } from './args.ts'
-import { judge, type DocsVerdict, type Judged } from './docs-verdict.ts'
-import { badUsage, type Io } from './io.ts'
-import { papersIn } from './papers.ts'
-import { readText } from './recording-source.ts'
+import type { BlockResult, DocBlock } from '../../model/doc-blocks.ts'
+import { DEFAULT_RELEASE, parseRelease, type Release } from '../../model/releases/release-name.ts'
+import { type ParsedArgs, parseReleaseFlag } from './args.ts'
+import { compareDocumentedOutput, type DocsVerdict, type OutputComparison } from './docs-verdict.ts'
+import { usageError, type CommandIo } from './io.ts'
+import { findDocuments } from './find-documents.ts'
+import { readTextFile } from './recording-source.ts'
 
-interface Finding extends Judged {
+interface Finding extends OutputComparison {
   readonly file: string
-  /** Counted from 1 among those that run. */
+  /** Number of the block among the page's runnable blocks, starting at 1. */
   readonly block: number
   readonly release: Release
   readonly command: string
 }
 
 const SHOWN_LINES = 6
-/** What a reader would type; a page that logs in tells which passwords it means. */
+/** Password to enter at a prompt, unless the page gives the user's password in a `--user` flag. */
 const PASSWORD = 'password'
 
 /**
- * `etcdscope check-docs`: runs each built page from top to bottom on a cluster of its own, and lists the printed answers that are not those
- * of its release. Exit code 1 when one is outdated, with `--strict` also when one differs; 2 when no page has a block.
+ * Runs `etcdscope check-docs`: executes each built page's code blocks on a new cluster and lists documented output that
+ * does not match the page's release. Exits with 1 if any is outdated (or differs, with `--strict`), and with 2 if no
+ * page has a runnable block.
  */
-export function checkDocsCommand(args: Args, io: Io): number {
+export function checkDocsCommand(args: ParsedArgs, io: CommandIo): number {
   const { positional, flags } = args
-  const usual = releaseFlag(args)
-  if (!usual.ok) return badUsage(io, usual.error)
-  if (positional.length === 0) return badUsage(io, 'check-docs needs the folder of a built site, or a page')
-  const files = papersIn(positional, /\.html?$/i)
-  if (!files.ok) return badUsage(io, files.error)
+  const defaultRelease = parseReleaseFlag(args)
+  if (!defaultRelease.ok) return usageError(io, defaultRelease.error)
+  if (positional.length === 0) return usageError(io, 'check-docs needs the folder of a built site, or a page')
+  const files = findDocuments(positional, /\.html?$/i)
+  if (!files.ok) return usageError(io, files.error)
   const findings: Finding[] = []
   let pages = 0
   for (const file of files.value) {
-    const html = readText(file)
-    if (!html.ok) return badUsage(io, html.error)
-    const found = /etcd[cu]tl|curl/.test(html.value) ? checkPage(html.value, usual.value ?? NEWEST) : []
+    const html = readTextFile(file)
+    if (!html.ok) return usageError(io, html.error)
+    const found = /etcd[cu]tl|curl/.test(html.value)
+      ? checkPage(html.value, defaultRelease.value ?? DEFAULT_RELEASE)
+      : []
     if ('error' in found) {
-      if (!found.isOther) return badUsage(io, `${file}: ${found.error}`)
+      if (!found.isUnsupported) return usageError(io, `${file}: ${found.error}`)
       io.err(`${file} is left out: ${found.error}\n`)
     } else if (found.length > 0) {
       pages++
@@ -48,7 +51,7 @@ export function checkDocsCommand(args: Args, io: Io): number {
     }
   }
   if (pages === 0)
-    return badUsage(
+    return usageError(
       io,
       `found no block to run in ${files.value.length} HTML files: check-docs reads a site after it is built`,
     )
@@ -56,7 +59,7 @@ export function checkDocsCommand(args: Args, io: Io): number {
   const wrong = findings.filter(({ verdict }) => verdict === 'outdated' || verdict === 'differs')
   if (flags.has('json')) io.out(`${JSON.stringify({ pages, commands: findings })}\n`)
   else {
-    io.out(wrong.map(humanRows).join(''))
+    io.out(wrong.map(formatFinding).join(''))
     if (count('differs') > 0)
       io.out(
         'What DIFFERS may only suppose keys or members that no block makes: data-before can make them.\n',
@@ -72,49 +75,61 @@ export function checkDocsCommand(args: Args, io: Io): number {
   return (flags.has('strict') ? wrong.length : count('outdated')) > 0 ? 1 : 0
 }
 
-/** Or why the page's release is none. `isOther`: it is about an etcd that is not here, and not mistyped. */
+/**
+ * Checks the commands of one HTML page. Returns an error if its release is invalid, with `isUnsupported` set if the
+ * release is well formed but not simulated.
+ */
 function checkPage(
   html: string,
-  usual: Release,
-): readonly Omit<Finding, 'file'>[] | { readonly error: string; readonly isOther: boolean } {
+  defaultRelease: Release,
+): readonly Omit<Finding, 'file'>[] | { readonly error: string; readonly isUnsupported: boolean } {
   const { document } = parseHTML(html)
   const script = document.querySelector('script[src*="etcd-run"]')
-  const blocks = blocksOf(document, script)
-  if (!blocks.some(({ runs }) => runs)) return []
-  const named = releaseOf(document, script) ?? usual
+  const blocks = findCodeBlocks(document, script)
+  if (!blocks.some(({ runnable }) => runnable)) return []
+  const named = readDeclaredRelease(document, script) ?? defaultRelease
   const release = parseRelease(named)
-  if (!release.ok) return { error: release.error, isOther: /^[234]\.\d(?:\.\d+)?$/.test(named) }
-  return runPage(blocks, release.value).flatMap(({ lines }, i) =>
+  if (!release.ok) return { error: release.error, isUnsupported: /^[234]\.\d(?:\.\d+)?$/.test(named) }
+  return runDocBlocks(blocks, release.value).flatMap(({ lines }, i) =>
     lines
       .filter(({ command }) => /etcd[cu]tl|curl/.test(command))
-      .map((line) => ({ block: i + 1, release: release.value, command: line.command, ...judge(line) })),
+      .map((line) => ({
+        block: i + 1,
+        release: release.value,
+        command: line.command,
+        ...compareDocumentedOutput(line),
+      })),
   )
 }
 
-/** As a reader who goes from top to bottom, gives passwords, and stops what stays open. One answer for each block that runs. */
-export function runPage(blocks: readonly PageBlock[], release: Release): readonly BlockAnswer[] {
+/**
+ * Runs a page's blocks from top to bottom, answering password prompts and stopping commands that keep running. Returns
+ * one result per runnable block.
+ */
+export function runDocBlocks(blocks: readonly DocBlock[], release: Release): readonly BlockResult[] {
   const session = new PageSession(blocks, release)
   const page = blocks.map(({ text }) => text).join('\n')
-  return blocks.flatMap(({ runs }, block) => {
-    const own = (answers: readonly BlockAnswer[]): BlockAnswer | undefined =>
-      answers.find((one) => one.block === block)
-    let answer = runs ? own(session.act({ does: 'run', block })) : undefined
-    while (answer?.state === 'secret') {
+  return blocks.flatMap(({ runnable }, block) => {
+    const findResult = (results: readonly BlockResult[]): BlockResult | undefined =>
+      results.find((one) => one.block === block)
+    let result = runnable ? findResult(session.act({ action: 'run', block })) : undefined
+    while (result?.state === 'secret') {
       const user =
-        /(?:user (?:add|passwd)|--user)[= ](\w+)/.exec(answer.lines.at(-1)?.command ?? '')?.[1] ?? ''
+        /(?:user (?:add|passwd)|--user)[= ](\w+)/.exec(result.lines.at(-1)?.command ?? '')?.[1] ?? ''
       const text = new RegExp(`--user[= ]"?${user}:([^\\s"]+)`).exec(page)?.[1] ?? PASSWORD
-      answer = own(session.act({ does: 'type', block, text }))
+      result = findResult(session.act({ action: 'type', block, text }))
     }
-    if (answer !== undefined && answer.state !== 'ended') answer = own(session.act({ does: 'stop', block }))
-    return answer ?? []
+    if (result !== undefined && result.state !== 'ended')
+      result = findResult(session.act({ action: 'stop', block }))
+    return result ?? []
   })
 }
 
-function humanRows({ file, block, release, command, verdict, printed, answered }: Finding): string {
-  const rows = (who: string, lines: readonly string[]): string => {
+function formatFinding({ file, block, release, command, verdict, printed, answered }: Finding): string {
+  const rows = (label: string, lines: readonly string[]): string => {
     const shown = [...lines.slice(0, SHOWN_LINES), ...(lines.length > SHOWN_LINES ? ['…'] : [])]
     return (shown.length === 0 ? ['(nothing)'] : shown)
-      .map((line, i) => `  ${(i === 0 ? who : '').padEnd(13)}${line}\n`)
+      .map((line, i) => `  ${(i === 0 ? label : '').padEnd(13)}${line}\n`)
       .join('')
   }
   const line = command.replace(/\s*\\\n\s*/g, ' ')

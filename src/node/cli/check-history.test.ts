@@ -27,14 +27,14 @@ async function verdictOf(text: string): Promise<string> {
   return verdict
 }
 
-/** `0 :invoke :write 3` as Jepsen's logs have it. */
+/** Formats lines such as `0 :invoke :write 3` as a Jepsen log. */
 function log(...lines: readonly string[]): string {
   return lines.map((line) => `INFO  jepsen.util - ${line.replaceAll(' :', '\t:')}\n`).join('')
 }
 
 const WRITE_1 = ['0 :invoke :write 1', '0 :ok :write 1'] as const
 
-test('a log of Jepsen is judged, its nemesis and other lines left aside', async () => {
+test('a Jepsen log is checked, ignoring nemesis and unrelated lines', async () => {
   const noise = 'INFO  jepsen.core - Everything set up\nINFO  jepsen.util - :nemesis\t:info\t:start\tnil\n'
   expect(await verdictOf(noise + log(...WRITE_1, '1 :invoke :read nil', '1 :ok :read 1'))).toBe(
     'linearizable',
@@ -42,7 +42,7 @@ test('a log of Jepsen is judged, its nemesis and other lines left aside', async 
   expect(await verdictOf(noise + log(...WRITE_1, '1 :invoke :read nil', '1 :ok :read nil'))).toBe('illegal')
 })
 
-test('a write that timed out may still come, and a read that failed says nothing', async () => {
+test('a timed-out write may still take effect, and a failed read constrains nothing', async () => {
   const lost = [
     '2 :invoke :write 2',
     '2 :info :write :timed-out',
@@ -54,7 +54,7 @@ test('a write that timed out may still come, and a read that failed says nothing
   expect(await verdictOf(log(...WRITE_1, ...reads))).toBe('illegal')
 })
 
-test('a compare-and-swap that failed found another value: in a log, as Porcupine has it, not in EDN', async () => {
+test('a failed compare-and-swap implies a different value in a log, as in Porcupine, but not in EDN', async () => {
   expect(await verdictOf(log(...WRITE_1, '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]'))).toBe('illegal')
   expect(await verdictOf(log(...WRITE_1, '1 :invoke :cas [2 3]', '1 :fail :cas [2 3]'))).toBe('linearizable')
   const edn = `[{:process 0, :type :invoke, :f :write, :value 1} {:process 0, :type :ok, :f :write, :value 1}
@@ -62,7 +62,7 @@ test('a compare-and-swap that failed found another value: in a log, as Porcupine
   expect(await verdictOf(edn)).toBe('linearizable')
 })
 
-test('EDN comes as a list, as a vector or line by line, with keys and versions or without', async () => {
+test('EDN is accepted as a list, a vector or one entry per line, with or without keys and versions', async () => {
   const line = (type: string, f: string, value: string): string =>
     `{:type :${type}, :f :${f}, :value ${value}, :process 0, :time 12, :index 3}`
   const put = [line('invoke', 'write', '[x [nil 7]]'), line('ok', 'write', '[x [1 7]]')]
@@ -73,13 +73,13 @@ test('EDN comes as a list, as a vector or line by line, with keys and versions o
   ]
   const other = [line('invoke', 'read', '[y [nil nil]]'), line('ok', 'read', '[y [0 nil]]')]
   const nemesis = '{:type :info, :f :kill, :process :nemesis, :value nil} ; n1'
-  const whole = [...put, nemesis, ...swap, ...other]
-  expect(await verdictOf([...whole, ...reads('[x [2 8]]')].join('\n'))).toBe('linearizable')
-  expect(await verdictOf(`; first\n(${[...whole, ...reads('[x [3 8]]')].join('\n')})`)).toBe('illegal')
-  expect(await verdictOf(`[${[...whole, ...reads('[x [2 7]]')].join('\n')}]`)).toBe('illegal')
+  const history = [...put, nemesis, ...swap, ...other]
+  expect(await verdictOf([...history, ...reads('[x [2 8]]')].join('\n'))).toBe('linearizable')
+  expect(await verdictOf(`; first\n(${[...history, ...reads('[x [3 8]]')].join('\n')})`)).toBe('illegal')
+  expect(await verdictOf(`[${[...history, ...reads('[x [2 7]]')].join('\n')}]`)).toBe('illegal')
 })
 
-test('Porcupine’s keys grow, and one that was never written is read as an empty text', async () => {
+test('Porcupine histories support append, and an unwritten key reads as an empty string', async () => {
   const line = (type: string, f: string, value: string): string =>
     `{:process 0, :type :${type}, :f :${f}, :key "5", :value ${value}}\n`
   const both = (f: string, value: string): string =>
@@ -91,7 +91,7 @@ test('Porcupine’s keys grow, and one that was never written is read as an empt
   expect(await verdictOf(begins + both('get', '"x 1 yx 0 y"'))).toBe('illegal')
 })
 
-test('people see who overlapped with whom, programs the operations', async () => {
+test('text output draws the overlapping operations, and JSON output lists them', async () => {
   const text = log(
     '0 :invoke :write 1',
     '1 :invoke :write 2',
@@ -130,6 +130,6 @@ test.each([
   ['["\\q"]', 'it is not EDN'],
   [log('0 :ok :read 1'), 'entry 1 answers process 0, which had not asked'],
   [log('0 :invoke :txn nil'), 'entry 1: :txn is none of :read, :write, :cas, :get, :put and :append'],
-])('a bad file gets one sentence: %j', async (text, sentence) => {
-  expect(await check(text)).toEqual({ out: '', err: `etcdscope: FILE: ${sentence}\n`, exit: 2 })
+])('an invalid file produces a one-line error: %j', async (text, message) => {
+  expect(await check(text)).toEqual({ out: '', err: `etcdscope: FILE: ${message}\n`, exit: 2 })
 })

@@ -1,47 +1,52 @@
 import { performance } from 'node:perf_hooks'
 
-import { judge, type Judgement } from '../../sim/linearizability/judge.ts'
+import {
+  checkLinearizability,
+  type LinearizabilityResult,
+} from '../../sim/linearizability/check-linearizability.ts'
 import type { Operation } from '../../sim/linearizability/operation.ts'
-import type { Args } from './args.ts'
+import type { ParsedArgs } from './args.ts'
 import { parseHistory } from './history-file.ts'
-import { badUsage, type Io } from './io.ts'
-import { readText } from './recording-source.ts'
+import { usageError, type CommandIo } from './io.ts'
+import { readTextFile } from './recording-source.ts'
 
-/** `etcdscope check-history`: whether what the clients of a recorded history were told can be explained. */
-export function checkHistoryCommand(args: Args, io: Io): number {
+/**
+ * Runs `etcdscope check-history`: checks whether a recorded client history is linearizable. Exits with 0 only if it is.
+ */
+export function checkHistoryCommand(args: ParsedArgs, io: CommandIo): number {
   const [path, ...more] = args.positional
-  if (path === undefined || more.length > 0) return badUsage(io, 'check-history needs one file')
-  const text = readText(path)
-  if (!text.ok) return badUsage(io, text.error)
+  if (path === undefined || more.length > 0) return usageError(io, 'check-history needs one file')
+  const text = readTextFile(path)
+  if (!text.ok) return usageError(io, text.error)
   const history = parseHistory(text.value)
-  if (!history.ok) return badUsage(io, `${path}: ${history.error}`)
+  if (!history.ok) return usageError(io, `${path}: ${history.error}`)
   const began = performance.now()
-  const judgement = judge(history.value)
+  const result = checkLinearizability(history.value)
   const ms = Math.round(performance.now() - began)
-  const { verdict } = judgement
-  const smallest = verdict === 'illegal' ? judgement.smallest : []
+  const { verdict } = result
+  const smallest = verdict === 'illegal' ? result.smallest : []
   const operations = history.value.length
   if (args.flags.has('json')) io.out(`${JSON.stringify({ verdict, operations, ms, smallest })}\n`)
-  else io.out(`${operations} operations, ${ms} ms: ${verdict}\n${reasonOf(judgement)}`)
+  else io.out(`${operations} operations, ${ms} ms: ${verdict}\n${formatReason(result)}`)
   return verdict === 'linearizable' ? 0 : 1
 }
 
-function reasonOf(judgement: Judgement): string {
-  if (judgement.verdict === 'linearizable') return ''
-  if (judgement.verdict === 'unknown') return 'There are too many possible orders to try them all.\n'
-  const { smallest } = judgement
+function formatReason(result: LinearizabilityResult): string {
+  if (result.verdict === 'linearizable') return ''
+  if (result.verdict === 'unknown') return 'There are too many possible orders to try them all.\n'
+  const { smallest } = result
   const key = smallest[0]?.key ?? ''
   const of = key === '' ? '' : ` of ${key}`
-  return `No order explains what these clients were told${of}:\n\n${historyPicture(smallest)}`
+  return `No order explains what these clients were told${of}:\n\n${drawHistory(smallest)}`
 }
 
-const WIDTH_MOST = 60
+const MAX_DIAGRAM_WIDTH = 60
 
-/** A line for each operation, from its call to its answer; what stands above or below another's line overlaps with it. */
-function historyPicture(operations: readonly Operation[]): string {
+/** Draws each operation as a text bar from its call to its response, so that concurrent operations overlap. */
+function drawHistory(operations: readonly Operation[]): string {
   const times = operations.flatMap(({ call, end }) => (end === null ? [call] : [call, end]))
   const moments = [...new Set(times)].sort((a, b) => a - b)
-  const step = Math.max(1, Math.min(4, Math.floor(WIDTH_MOST / moments.length)))
+  const step = Math.max(1, Math.min(4, Math.floor(MAX_DIAGRAM_WIDTH / moments.length)))
   const width = moments.length * step + 1
   const columnOf = (time: number): number => moments.indexOf(time) * step
   const clients = Math.max(...operations.map(({ client }) => client.length))

@@ -1,39 +1,42 @@
 import { closeSync } from 'node:fs'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { DataFile } from '../../etcd/datadir/data-file.ts'
-import { type MemberRead, ownName } from '../../etcd/datadir/facts.ts'
-import { openDirs } from '../../etcd/datadir/inspect.ts'
-import { labConfig } from '../../etcd/datadir/lab-run.ts'
+import { type ParsedMember, findMemberName } from '../../etcd/datadir/parsed-member.ts'
+import { openDataDirs } from '../../etcd/datadir/inspect.ts'
+import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { nameOf, readPath } from './data-files.ts'
+import { dataDirName, readDataFiles } from './data-files.ts'
 
-/** The cluster whose data dirs lie at `paths` (dirs or archives); `alone` starts by itself, with --force-new-cluster. */
+/**
+ * Builds a cluster config from the data dirs or archives at `paths`. If `alone` names a member, only that one starts,
+ * with `--force-new-cluster`.
+ */
 export function readDataDirs(paths: readonly string[], alone: string | null): Result<ClusterConfig> {
   const open: number[] = []
   try {
     const files: DataFile[] = []
     for (const path of paths) {
-      const read = readPath(path, open)
-      if (typeof read === 'string') return refuse(`${path}: ${read}`)
-      if (!read.ok) return refuse(`${path}: ${read.error}`)
+      const read = readDataFiles(path, open)
+      if (typeof read === 'string') return err(`${path}: ${read}`)
+      if (!read.ok) return err(`${path}: ${read.error}`)
       for (const file of read.value) files.push(file)
     }
-    const opened = openDirs(files, nameOf(paths[0] ?? ''))
+    const opened = openDataDirs(files, dataDirName(paths[0] ?? ''))
     if (!opened.ok) return opened
     const { members } = opened.value
-    if (alone === null) return labConfig(members, null)
-    const lone = placeOf(members, alone)
-    return lone.ok ? labConfig(members, lone.value) : lone
+    if (alone === null) return configFromDataDirs(members, null)
+    const lone = findMemberIndex(members, alone)
+    return lone.ok ? configFromDataDirs(members, lone.value) : lone
   } finally {
     for (const file of open) closeSync(file)
   }
 }
 
-/** By the member's name, or by its directory's. */
-function placeOf(members: readonly MemberRead[], name: string): Result<number> {
-  const place = members.findIndex((member) => ownName(member) === name || member.dir.name === name)
-  if (place >= 0) return ok(place)
-  const names = members.map((member) => ownName(member) ?? member.dir.name)
-  return refuse(`there is no data dir of "${name}": they are of ${names.join(', ')}`)
+/** Returns the index of the member with this name or directory name. */
+function findMemberIndex(members: readonly ParsedMember[], name: string): Result<number> {
+  const index = members.findIndex((member) => findMemberName(member) === name || member.dir.name === name)
+  if (index >= 0) return ok(index)
+  const names = members.map((member) => findMemberName(member) ?? member.dir.name)
+  return err(`there is no data dir of "${name}": they are of ${names.join(', ')}`)
 }

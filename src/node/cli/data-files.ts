@@ -1,51 +1,57 @@
 import { readdirSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { DataFile } from '../../etcd/datadir/data-file.ts'
-import { filesIn } from '../../etcd/datadir/inspect.ts'
-import { fileSource } from './file-source.ts'
+import { expandArchive } from '../../etcd/datadir/inspect.ts'
+import { openFileSource } from './file-source.ts'
 
-const DEPTH_MOST = 6
+const MAX_DEPTH = 6
 
-/** The files at a path, or why its bytes are no archive; a text when it cannot be read at all. */
-export function readPath(path: string, open: number[]): Result<readonly DataFile[]> | string {
+/**
+ * Lists the files of a directory, archive or single file, adding the opened descriptors to `open`. Returns an error
+ * result for an invalid archive, or a plain string if the path cannot be read.
+ */
+export function readDataFiles(path: string, open: number[]): Result<readonly DataFile[]> | string {
   try {
-    if (statSync(path).isDirectory()) return ok(readTree(path, placed(path), 0, open))
-    const source = fileSource(path, open)
-    const files = filesIn(`${besides(path)}/${basename(path)}`, source)
+    if (statSync(path).isDirectory()) return ok(readTree(path, toAbsolutePosixPath(path), 0, open))
+    const source = openFileSource(path, open)
+    const files = expandArchive(`${standaloneDir(path)}/${basename(path)}`, source)
     if (!files.ok) return files
-    if (files.value.length === 0) return refuse('the archive holds no file')
-    // What an archive holds lies below the archive.
+    if (files.value.length === 0) return err('the archive holds no file')
+    // Prefix the files of an archive with the archive's name.
     return files.value.length === 1 && files.value[0]?.source === source
       ? files
-      : ok(files.value.map((file) => ({ ...file, path: `${nameOf(path)}/${file.path}` })))
+      : ok(files.value.map((file) => ({ ...file, path: `${dataDirName(path)}/${file.path}` })))
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
     return `it cannot be read (${code})`
   }
 }
 
-/** Where a directory's files stand in a tree of members: at their whole path, so that two of one name stay two. */
-function placed(path: string): string {
+/** Returns the absolute path with forward slashes, so that two data dirs with the same name stay distinct. */
+function toAbsolutePosixPath(path: string): string {
   return resolve(path).split(/[\\/]/).join('/')
 }
 
-/** A file that was named by itself is looked at by itself, also where it lies in a data dir. */
-function besides(path: string): string {
-  return placed(dirname(path)).replace(/(\/member)?\/(snap|wal)$/, '')
+/**
+ * Returns the parent directory of a file without any `member/snap` or `member/wal` suffix, so that the file is
+ * inspected on its own even inside a data dir.
+ */
+function standaloneDir(path: string): string {
+  return toAbsolutePosixPath(dirname(path)).replace(/(\/member)?\/(snap|wal)$/, '')
 }
 
-/** What a directory or an archive is called. */
-export function nameOf(path: string): string {
+/** Returns the base name of a directory or archive, without the archive extension. */
+export function dataDirName(path: string): string {
   return basename(resolve(path)).replace(/\.(tar\.gz|tgz|tar|zip)$/, '')
 }
 
 function readTree(dir: string, under: string, depth: number, open: number[]): DataFile[] {
-  if (depth > DEPTH_MOST) return []
+  if (depth > MAX_DEPTH) return []
   return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
     const path = `${under}/${entry.name}`
     if (entry.isDirectory()) return readTree(join(dir, entry.name), path, depth + 1, open)
-    return entry.isFile() ? [{ path, source: fileSource(join(dir, entry.name), open) }] : []
+    return entry.isFile() ? [{ path, source: openFileSource(join(dir, entry.name), open) }] : []
   })
 }

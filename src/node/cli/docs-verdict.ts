@@ -1,52 +1,68 @@
-import type { AnswerLine } from '../../model/blocks.ts'
+import type { CommandOutput } from '../../model/doc-blocks.ts'
 
 /**
- * How what a page prints for a command stands to what it answers. `outdated`: that release cannot print it, whatever the cluster holds.
- * `differs`: it could, on a cluster with other keys or members than the page has made. `unchecked`: nothing is printed, or our answer to such
- * a command was never held against a real one.
+ * How a command's documented output compares with its simulated output. `outdated`: the release cannot print it in any
+ * cluster state. `differs`: it could, with other keys or members than the page creates. `unchecked`: no output is
+ * documented, or this kind of command has not been verified against real etcd.
  */
 export type DocsVerdict = 'same' | 'outdated' | 'differs' | 'unchecked'
 
-export interface Judged {
+export interface OutputComparison {
   readonly verdict: DocsVerdict
   readonly printed: readonly string[]
   readonly answered: readonly string[]
 }
 
-/** Commands whose answers the captured sessions and `npm run test:conformance -- blocks` hold against real ones. Help texts and metrics are not among them. */
-const HELD =
+/**
+ * Matches the commands whose simulated output is verified against real etcd, by captured sessions and
+ * `npm run test:conformance -- blocks`. Excludes help texts and metrics.
+ */
+const VERIFIED_COMMANDS =
   /etcdctl\b.* (?:put|get|del|txn|watch|compact\w*|lease|member|endpoint|alarm|defrag|snapshot|move-leader|user|role|auth|lock|elect|version|downgrade)\b|etcdutl\b.* (?:snapshot|version|hashkv)\b|curl\b.*\/(?:v3\/|version|health|readyz|livez)/s
-const MISUSED =
+const USAGE_ERROR =
   /^Error: (?:unknown (?:command|flag|shorthand flag)|flag needs|invalid argument|accepts \d|required flag|.* (?:needs|requires|does not accept|command needs) )/
-/** They print keys and values. */
+/** Matches commands whose output depends on stored data. */
 const PRINTS_DATA = / (?:get|del|watch|txn|elect|lock|(?:user|role|alarm|lease) list)\b|\/v3\//
-/** A page shows a cluster that is in trouble, and its own is in none. */
-const TROUBLE = /unhealthy|unstarted|^Failed to /
-/** A comment that is an answer, not a remark. */
-const ANSWER_IN_COMMENT = /^(?:[{[]["{]|OK$|Error:|lease [0-9a-f]{8}|Member +[0-9a-f]{8})/
-const LOG = /^(?:\{"level"|\d{4}-\d\d-\d\d[T ])|^(?:\.\.\.|…|\^C)$/
+/** Matches documented output from an unhealthy cluster, which the page's healthy simulated cluster cannot reproduce. */
+const UNHEALTHY_OUTPUT = /unhealthy|unstarted|^Failed to /
+/** Matches a shell comment that documents output instead of explaining the command. */
+const OUTPUT_IN_COMMENT = /^(?:[{[]["{]|OK$|Error:|lease [0-9a-f]{8}|Member +[0-9a-f]{8})/
+const IGNORED_LINE = /^(?:\{"level"|\d{4}-\d\d-\d\d[T ])|^(?:\.\.\.|…|\^C)$/
 
-export function judge({ command, printed: told, remarks, pieces }: AnswerLine): Judged {
-  const comments = linesOf(remarks)
+/** Compares the output that a page documents for a command with the output of the simulated cluster. */
+export function compareDocumentedOutput({
+  command,
+  expectedOutput: documented,
+  remarks,
+  pieces,
+}: CommandOutput): OutputComparison {
+  const comments = significantLines(remarks)
   const printed =
-    linesOf(told).length > 0 ? linesOf(told) : comments.filter((line) => ANSWER_IN_COMMENT.test(line))
-  const answered = linesOf(
+    significantLines(documented).length > 0
+      ? significantLines(documented)
+      : comments.filter((line) => OUTPUT_IN_COMMENT.test(line))
+  const answered = significantLines(
     pieces.map((piece) => (piece.to === 'out' || piece.to === 'err' ? piece.text : '')).join(''),
   )
-  const isLacking =
+  const isUnsupported =
     pieces.some((piece) => piece.to === 'note' && ['lacks', 'endless'].includes(piece.note.kind)) ||
     answered.some((line) => line.includes('not there yet'))
-  if (isLacking || /--help| -h\b| help\b/.test(command)) return { verdict: 'unchecked', printed, answered }
-  const misuse = /etcd[cu]tl/.test(command) ? answered.find((line) => MISUSED.test(line)) : undefined
-  // A variable that the page does not set leaves a word out.
+  if (isUnsupported || /--help| -h\b| help\b/.test(command))
+    return { verdict: 'unchecked', printed, answered }
+  const misuse = /etcd[cu]tl/.test(command) ? answered.find((line) => USAGE_ERROR.test(line)) : undefined
+  // The usage error may only be due to a variable that the page never sets.
   if (misuse !== undefined && command.includes('$') && !misuse.includes('unknown'))
     return { verdict: 'unchecked', printed, answered }
   if (misuse !== undefined)
     return { verdict: printed.includes(misuse) ? 'same' : 'outdated', printed, answered: [misuse] }
-  if (printed.length === 0 || !HELD.test(command) || /[|>]/.test(command.replace(/'[^']*'|"[^"]*"/g, '')))
+  if (
+    printed.length === 0 ||
+    !VERIFIED_COMMANDS.test(command) ||
+    /[|>]/.test(command.replace(/'[^']*'|"[^"]*"/g, ''))
+  )
     return { verdict: 'unchecked', printed, answered }
   const verdict = compare(command, printed, answered)
-  const isOtherCluster = verdict === 'outdated' && printed.some((line) => TROUBLE.test(line))
+  const isOtherCluster = verdict === 'outdated' && printed.some((line) => UNHEALTHY_OUTPUT.test(line))
   return { verdict: isOtherCluster ? 'differs' : verdict, printed, answered }
 }
 
@@ -58,7 +74,7 @@ function compare(command: string, printed: readonly string[], answered: readonly
     const reason = (line: string): string =>
       /(?:etcdserver: |.*Error: )([^"]*)/.exec(line.slice(Math.max(0, line.indexOf('etcdserver: '))))?.[1] ??
       line
-    if (shapeOf(theirError) === shapeOf(ourError)) return 'same'
+    if (normalizeLine(theirError) === normalizeLine(ourError)) return 'same'
     return reason(theirError) === reason(ourError) ? 'outdated' : 'differs'
   }
   if (ourError !== undefined || answered.length === 0) return 'differs'
@@ -66,36 +82,39 @@ function compare(command: string, printed: readonly string[], answered: readonly
   if (shown.length === 0) return 'differs'
   const [theirHead, ourHead] = [shown, answered].map((lines) => lines.find((line) => /^[|│]/.test(line)))
   if (theirHead !== undefined && ourHead !== undefined)
-    return shapeOf(theirHead) === shapeOf(ourHead) ? 'same' : 'outdated'
+    return normalizeLine(theirHead) === normalizeLine(ourHead) ? 'same' : 'outdated'
   if (/^[{[]["{]/.test(shown[0] ?? '') && /^[{[]["{]/.test(answered[0] ?? '')) {
     const names = (lines: readonly string[]): string =>
       [...new Set(lines.join().match(/"[\w-]+"(?= ?:)/g))].sort().join()
     if (names(shown) === names(answered)) return 'same'
-    // Pages about upgrades show members of other releases.
+    // Pages about upgrades show members of other releases, so a different `/version` response is not outdated.
     return PRINTS_DATA.test(command) || command.includes('/version') ? 'differs' : 'outdated'
   }
   if (PRINTS_DATA.test(command)) {
-    const idless = (lines: readonly string[]): string => lines.join('\n').replace(/[0-9a-f]{15,}/g, 'ID')
-    if (idless(shown) === idless(answered)) return 'same'
+    const maskIds = (lines: readonly string[]): string => lines.join('\n').replace(/[0-9a-f]{15,}/g, 'ID')
+    if (maskIds(shown) === maskIds(answered)) return 'same'
     const values = answered.filter((_, i) => i % 2 === 1)
-    return / get /.test(command) && idless(shown) === idless(values) ? 'outdated' : 'differs'
+    return / get /.test(command) && maskIds(shown) === maskIds(values) ? 'outdated' : 'differs'
   }
-  const ours = new Set(answered.map(shapeOf))
-  if (shown.every((line) => ours.has(shapeOf(line)))) return 'same'
-  // Words of the page that are no answer of anybody's may stand among the lines.
-  return shown.some((line) => ours.has(shapeOf(line))) && shown.length > answered.length
+  const ours = new Set(answered.map(normalizeLine))
+  if (shown.every((line) => ours.has(normalizeLine(line)))) return 'same'
+  // The extra lines may be the page's own prose, mixed in with the output.
+  return shown.some((line) => ours.has(normalizeLine(line))) && shown.length > answered.length
     ? 'differs'
     : 'outdated'
 }
 
-/** Without comments behind them, log lines and `...`. */
-function linesOf(text: string): readonly string[] {
+/** Splits output into trimmed lines, dropping trailing comments, log lines and `...`. */
+function significantLines(text: string): readonly string[] {
   const lines = text.split('\n').map((line) => line.replace(/\s+# .*/, '').trim())
-  return lines.filter((line) => line !== '' && !LOG.test(line))
+  return lines.filter((line) => line !== '' && !IGNORED_LINE.test(line))
 }
 
-/** What of a line is the same on every cluster: ids, addresses, names of members, sizes, times, numbers and patches are not. */
-function shapeOf(line: string): string {
+/**
+ * Normalizes an output line by masking what varies between clusters: ids, addresses, member names, sizes, times,
+ * numbers and patch versions.
+ */
+function normalizeLine(line: string): string {
   return line
     .replace(
       /(?<=version:? )(\d)\.(\d+)\S*/i,

@@ -2,8 +2,8 @@ import { fstatSync, openSync, readSync } from 'node:fs'
 
 import type { ByteSource } from '../../base/byte-source.ts'
 
-/** A file read by slices. It stays open, and its number goes into `open`, for whoever closes it. */
-export function fileSource(path: string, open: number[]): ByteSource {
+/** Opens a file for reading in slices. Adds its descriptor to `open`, and the caller must close it. */
+export function openFileSource(path: string, open: number[]): ByteSource {
   const file = openSync(path, 'r')
   open.push(file)
   const { size } = fstatSync(file)

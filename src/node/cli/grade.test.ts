@@ -1,18 +1,21 @@
 import { expect, test } from 'vitest'
 
-import { played } from '../../../tests/played.ts'
+import { playStoryOrThrow } from '../../../tests/play-story.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
 import { main } from './main.ts'
-import { readGuide } from './our-pages.ts'
+import { readGuide } from './read-guide.ts'
 
-/** What a student copies: the beginning of an exercise and his own lines, on a seed of his own. */
-function linkOf(id: string, own: string, seed: number, settings = {}): string {
+/** Builds a student's submission link: the exercise's setup followed by `studentLines`, on the given seed. */
+function submissionLink(id: string, studentLines: string, seed: number, settings = {}): string {
   const [, start = ''] =
     /```lab\n([^]*?)^goal/m.exec(readGuide('en').cards.get(`exercise-${id}`)?.text ?? '') ?? []
-  const [run] = played(`# An attempt\n\n~~~lab\n${start.replace(/^free .*/m, '')}${own}\n~~~`, {
-    seed,
-    settings,
-  }).runs
+  const [run] = playStoryOrThrow(
+    `# An attempt\n\n~~~lab\n${start.replace(/^free .*/m, '')}${studentLines}\n~~~`,
+    {
+      seed,
+      settings,
+    },
+  ).runs
   return `https://etcdscope.example/#v=1&exercise=${id}&r=${run === undefined ? '' : encodeRecording(run.recording)}`
 }
 
@@ -22,13 +25,13 @@ async function grade(...argv: readonly string[]): Promise<{ readonly out: string
   return { out, exit }
 }
 
-test('a solution counts, a near miss and a changed rule do not, on every student’s own seed', async () => {
+test('a solution passes on any seed, but a near miss or a changed setting does not', async () => {
   const solution = 'crash n1\ncrash n2\netcdctl put color red'
   const nearMiss = `crash n4\n${solution}`
   const { out, exit } = await grade(
-    `Ada ${linkOf('as-many-as-you-can', solution, 7)}`,
-    linkOf('as-many-as-you-can', nearMiss, 8),
-    linkOf('as-many-as-you-can', solution, 9, { checkQuorum: 'false' }),
+    `Ada ${submissionLink('as-many-as-you-can', solution, 7)}`,
+    submissionLink('as-many-as-you-can', nearMiss, 8),
+    submissionLink('as-many-as-you-can', solution, 9, { checkQuorum: 'false' }),
     '--json',
   )
   expect(exit).toBe(0)
@@ -40,12 +43,12 @@ test('a solution counts, a near miss and a changed rule do not, on every student
   ])
 })
 
-test('a setting that is free in an exercise may be changed', async () => {
-  const { out } = await grade(linkOf('undisturbed', 'heal', 3, { preVote: 'true' }))
+test('a setting that the exercise marks as free may be changed', async () => {
+  const { out } = await grade(submissionLink('undisturbed', 'heal', 3, { preVote: 'true' }))
   expect(out).toMatch(/undisturbed +solved after [\d.]+ s in 1 action\n$/)
 })
 
-test('a link that names no exercise is told of, and a table has a row for it', async () => {
+test('a link without an exercise is reported and still gets a CSV row', async () => {
   const { out, exit } = await grade('Bo #v=1&seed=4', '--csv')
   expect(exit).toBe(1)
   expect(out).toBe(

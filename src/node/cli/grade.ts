@@ -1,89 +1,92 @@
 import { ok, type Result } from '../../base/result.ts'
 import { gradeAttempt } from '../../sim/story/grade-run.ts'
-import { printPos } from '../../model/position-text.ts'
+import { formatPos } from '../../model/position-text.ts'
 import {
-  gradeLine,
-  gradesCsv,
-  printable,
+  gradeSubmissionLine,
+  formatGradesCsv,
+  sanitizeText,
   secondsTaken,
-  whyUncounted,
-  type AttemptedRun,
-  type Graded,
+  describeInvalidSubmission,
+  type SubmittedRun,
+  type GradedSubmission,
 } from '../../model/story/attempts.ts'
-import { findPage, linkedText } from '../../model/story/guide.ts'
+import { findPage, decodeLinkedStory } from '../../model/story/guide.ts'
 import type { StorySource } from '../../model/story/source.ts'
 import type { Grade } from '../../model/story/story.ts'
-import { flagOf, type Args } from './args.ts'
-import { badUsage, type Io } from './io.ts'
-import { readGuide } from './our-pages.ts'
-import { readText } from './recording-source.ts'
+import { getFlag, type ParsedArgs } from './args.ts'
+import { usageError, type CommandIo } from './io.ts'
+import { readGuide } from './read-guide.ts'
+import { readTextFile } from './recording-source.ts'
 
-interface Row extends Pick<Grade, 'solved' | 'actions' | 'differs'> {
-  /** Which conditions of the goal were met together. */
+interface GradeRow extends Pick<Grade, 'solved' | 'actions' | 'differs'> {
+  /** For each condition of the goal, whether it held when the submission came closest to solving it. */
   readonly parts: readonly boolean[]
-  /** What stood before the link in its line. */
+  /** The student's name: the text before the link on its line. */
   readonly who: string
   readonly link: string
   readonly exercise: string | null
   readonly at: string | null
-  /** From the task's beginning to `at`. */
+  /** Simulated seconds from the start of the assignment to `at`, or null if it was not solved. */
   readonly seconds: number | null
-  /** Why it could not be judged. */
+  /** Why the submission could not be graded, or null if it was. */
   readonly problem: string | null
 }
 
-/** `etcdscope grade`: says of a whole class's links which of them solve their exercise. */
-export async function gradeCommand(args: Args, io: Io): Promise<number> {
-  const path = flagOf(args, 'file')
-  const file = path === null ? ok('') : readText(path)
-  if (!file.ok) return badUsage(io, file.error)
+/**
+ * Runs `etcdscope grade`: reports which of the submitted links solve their exercise. Exits with 1 if any cannot be
+ * graded.
+ */
+export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
+  const path = getFlag(args, 'file')
+  const file = path === null ? ok('') : readTextFile(path)
+  if (!file.ok) return usageError(io, file.error)
   const lines = [...args.positional, ...file.value.split('\n')].map((line) => line.trim())
   const graded = await Promise.all(
-    lines.filter((line) => line !== '').map((line) => gradeLine(line, gradeOf)),
+    lines.filter((line) => line !== '').map((line) => gradeSubmissionLine(line, gradeRun)),
   )
-  const solutions = graded.map(rowOf)
-  if (solutions.length === 0) return badUsage(io, 'grade needs links, or --file with one a line')
+  const solutions = graded.map(toGradeRow)
+  if (solutions.length === 0) return usageError(io, 'grade needs links, or --file with one a line')
   const { flags } = args
   if (flags.has('json')) io.out(`${JSON.stringify({ solutions })}\n`)
-  else if (flags.has('csv')) io.out(gradesCsv(graded))
-  else io.out(graded.map(humanRow).join(''))
+  else if (flags.has('csv')) io.out(formatGradesCsv(graded))
+  else io.out(graded.map(formatRow).join(''))
   return solutions.some(({ problem }) => problem !== null) ? 1 : 0
 }
 
-function gradeOf(source: StorySource, run: AttemptedRun | null): Result<Grade> {
-  const page = source.kind === 'story' ? linkedText(source) : findPage(readGuide('en'), source)
+function gradeRun(source: StorySource, run: SubmittedRun | null): Result<Grade> {
+  const page = source.kind === 'story' ? decodeLinkedStory(source) : findPage(readGuide('en'), source)
   return page.ok ? gradeAttempt(page.value.text, run) : page
 }
 
-function rowOf({ attempt: { who, link, task }, grade }: Graded): Row {
-  const judged = grade.ok ? grade.value : null
-  const { solved = false, at = null, actions = 0, differs = [] } = judged ?? {}
+function toGradeRow({ attempt: { studentName, link, task }, grade }: GradedSubmission): GradeRow {
+  const result = grade.ok ? grade.value : null
+  const { solved = false, at = null, actions = 0, differs = [] } = result ?? {}
   return {
-    who,
+    who: studentName,
     link,
     exercise: task === '' ? null : task,
     solved,
-    at: at === null ? null : printPos(at),
-    seconds: judged && secondsTaken(judged),
+    at: at === null ? null : formatPos(at),
+    seconds: result && secondsTaken(result),
     actions,
     differs,
-    parts: judged?.closest?.parts ?? [],
+    parts: result?.closest?.parts ?? [],
     problem: grade.ok ? null : grade.error,
   }
 }
 
-function humanRow({ attempt: { who, link, task }, grade }: Graded): string {
-  const name = who === '' ? `${link.slice(0, 36)}…` : who
-  const said =
+function formatRow({ attempt: { studentName, link, task }, grade }: GradedSubmission): string {
+  const name = studentName === '' ? `${link.slice(0, 36)}…` : studentName
+  const outcome =
     grade.ok && grade.value.differs.length === 0
-      ? outcomeOf(grade.value)
-      : `${grade.ok ? 'does not count: ' : ''}${whyUncounted(grade)}`
-  return `${printable(`${name.padEnd(38)} ${task.padEnd(24)} ${said}`)}\n`
+      ? formatOutcome(grade.value)
+      : `${grade.ok ? 'does not count: ' : ''}${describeInvalidSubmission(grade)}`
+  return `${sanitizeText(`${name.padEnd(38)} ${task.padEnd(24)} ${outcome}`)}\n`
 }
 
-function outcomeOf(grade: Grade): string {
+function formatOutcome(grade: Grade): string {
   const actions = `${grade.actions} ${grade.actions === 1 ? 'action' : 'actions'}`
   if (grade.solved) return `solved after ${secondsTaken(grade)?.toFixed(1)} s in ${actions}`
-  const met = grade.goals.filter((_, place) => grade.closest?.parts[place] === true).map(({ text }) => text)
+  const met = grade.goals.filter((_, index) => grade.closest?.parts[index] === true).map(({ text }) => text)
   return `not solved (${actions})${met.length === 0 ? '' : `; met: ${met.join(', ')}`}`
 }

@@ -1,91 +1,106 @@
 import { parseEDNString } from 'edn-data'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { Operation } from '../../sim/linearizability/operation.ts'
 
-/** What one client asked, or was told, whichever way it was written. */
-interface Entry {
+/** One invocation or completion in a client history, independent of the file format. */
+interface HistoryEntry {
   readonly process: number
   readonly type: 'invoke' | 'ok' | 'fail' | 'info'
-  readonly does: string
-  /** Porcupine's histories of keys have it apart; undefined elsewhere. */
+  readonly functionName: string
+  /** The key in Porcupine's key-value histories, which give it as a separate field. Undefined in other formats. */
   readonly key: unknown
   readonly value: unknown
 }
 
-/** A call with its answer, and where both stand; `answer` null: there is none. */
+/**
+ * An invocation paired with its response, and their positions in the file. `response` and `end` are null if there was
+ * none.
+ */
 interface Exchange {
-  readonly call: Entry
+  readonly call: HistoryEntry
   readonly at: number
-  readonly answer: Entry | null
+  readonly response: HistoryEntry | null
   readonly end: number | null
 }
 
-/** `INFO  jepsen.util - 3  :invoke  :cas  [1 2]`, or the same from the process on. */
-const LOGGED = /(?:^|\s)(\d+\s+:(?:invoke|ok|fail|info)\s+:.*)$/
-const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'] satisfies readonly Entry['type'][]
+/** Matches a Jepsen log line such as `INFO  jepsen.util - 3  :invoke  :cas  [1 2]`, with or without the prefix. */
+const LOG_LINE_PATTERN = /(?:^|\s)(\d+\s+:(?:invoke|ok|fail|info)\s+:.*)$/
+const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'] satisfies readonly HistoryEntry['type'][]
 
 /**
- * A recorded history of registers or keys: Jepsen's logs and EDN, and Porcupine's. Times are places in the file, from 1. A
- * compare-and-swap that failed says in a log that the value was another, as Porcupine reads it; in EDN only that nothing was done.
+ * Parses a register or key-value history in Jepsen's log or EDN format, or in Porcupine's. Times are 1-based positions
+ * in the file. In a log, a failed compare-and-swap means that the value was different, as Porcupine assumes. In EDN it
+ * means only that nothing changed.
  */
 export function parseHistory(text: string): Result<readonly Operation[]> {
   const isEdn = /^\s*[;[({#]/.test(text)
-  const entries = isEdn ? ednEntries(text) : ok(loggedEntries(text))
+  const entries = isEdn ? parseEdnEntries(text) : ok(parseLogEntries(text))
   if (!entries.ok) return entries
-  const exchanges = exchangesOf(entries.value)
+  const exchanges = pairEntries(entries.value)
   if (!exchanges.ok) return exchanges
   const operations: Operation[] = []
   for (const exchange of exchanges.value) {
-    const operation = operationOf(exchange, isEdn)
-    if (!operation.ok) return refuse(`entry ${exchange.at}: ${operation.error}`)
+    const operation = toOperation(exchange, isEdn)
+    if (!operation.ok) return err(`entry ${exchange.at}: ${operation.error}`)
     operations.push(operation.value)
   }
-  return operations.length > 0 ? ok(operations) : refuse('it has no history of registers or keys')
+  return operations.length > 0 ? ok(operations) : err('it has no history of registers or keys')
 }
 
-/** null: the entry of somebody who is no client. */
-function ednEntries(text: string): Result<readonly (Entry | null)[]> {
+/** Parses an EDN history. Entries from processes that are not clients, such as the nemesis, are null. */
+function parseEdnEntries(text: string): Result<readonly (HistoryEntry | null)[]> {
   let forms: readonly unknown[]
   try {
     const options = { mapAs: 'object', keywordAs: 'string', listAs: 'array' } as const
     forms = parseEDNString(`[${text}\n]`, options) as readonly unknown[]
   } catch {
-    return refuse('it is not EDN')
+    return err('it is not EDN')
   }
   const [first] = forms
-  const entries: (Entry | null)[] = []
+  const entries: (HistoryEntry | null)[] = []
   for (const form of forms.length === 1 && Array.isArray(first) ? (first as unknown[]) : forms) {
-    const entry = entryOf(form)
-    if (!entry.ok) return refuse(`entry ${entries.length + 1} ${entry.error}`)
+    const entry = parseEdnEntry(form)
+    if (!entry.ok) return err(`entry ${entries.length + 1} ${entry.error}`)
     entries.push(entry.value)
   }
   return ok(entries)
 }
 
-function entryOf(form: unknown): Result<Entry | null> {
+function parseEdnEntry(form: unknown): Result<HistoryEntry | null> {
   const map = typeof form === 'object' && form !== null && 'val' in form ? form.val : form
-  if (typeof map !== 'object' || map === null) return refuse('is no operation')
+  if (typeof map !== 'object' || map === null) return err('is no operation')
   const { process, type, f, key, value } = map as Readonly<Record<string, unknown>>
-  if (!TYPES.includes(type) || typeof f !== 'string') return refuse('has no :type and :f of an operation')
+  if (!TYPES.includes(type) || typeof f !== 'string') return err('has no :type and :f of an operation')
   return ok(
-    typeof process === 'number' ? { process, type: type as Entry['type'], does: f, key, value } : null,
-  )
-}
-
-function loggedEntries(text: string): readonly (Entry | null)[] {
-  const lines = text.split('\n').map((line) => LOGGED.exec(line.trimEnd())?.[1])
-  const options = { keywordAs: 'string', listAs: 'array' } as const
-  const forms = parseEDNString(`[${lines.map((line) => `[${line ?? ''}]\n`).join('')}]`, options)
-  return (forms as readonly (readonly unknown[])[]).map(([process, type, does, value]) =>
     typeof process === 'number'
-      ? { process, type: type as Entry['type'], does: String(does), key: undefined, value }
+      ? { process, type: type as HistoryEntry['type'], functionName: f, key, value }
       : null,
   )
 }
 
-/** In order of their calls. Who asks again was not answered. */
-function exchangesOf(entries: readonly (Entry | null)[]): Result<readonly Exchange[]> {
+function parseLogEntries(text: string): readonly (HistoryEntry | null)[] {
+  const lines = text.split('\n').map((line) => LOG_LINE_PATTERN.exec(line.trimEnd())?.[1])
+  const options = { keywordAs: 'string', listAs: 'array' } as const
+  const forms = parseEDNString(`[${lines.map((line) => `[${line ?? ''}]\n`).join('')}]`, options)
+  return (forms as readonly (readonly unknown[])[]).map(([process, type, functionName, value]) =>
+    typeof process === 'number'
+      ? {
+          process,
+          type: type as HistoryEntry['type'],
+          functionName: String(functionName),
+          key: undefined,
+          value,
+        }
+      : null,
+  )
+}
+
+/**
+ * Pairs invocations with their responses, in call order. If a process invokes again first, its earlier call has no
+ * response.
+ */
+function pairEntries(entries: readonly (HistoryEntry | null)[]): Result<readonly Exchange[]> {
   const exchanges: Exchange[] = []
   const open = new Map<number, number>()
   for (const [i, entry] of entries.entries()) {
@@ -93,64 +108,71 @@ function exchangesOf(entries: readonly (Entry | null)[]): Result<readonly Exchan
     const { process, type } = entry
     if (type === 'invoke') {
       open.set(process, exchanges.length)
-      exchanges.push({ call: entry, at: i + 1, answer: null, end: null })
+      exchanges.push({ call: entry, at: i + 1, response: null, end: null })
       continue
     }
-    const place = open.get(process)
-    const begun = place === undefined ? undefined : exchanges[place]
-    if (place === undefined || begun === undefined)
-      return refuse(`entry ${i + 1} answers process ${process}, which had not asked`)
+    const index = open.get(process)
+    const begun = index === undefined ? undefined : exchanges[index]
+    if (index === undefined || begun === undefined)
+      return err(`entry ${i + 1} answers process ${process}, which had not asked`)
     open.delete(process)
-    if (type !== 'info') exchanges[place] = { ...begun, answer: entry, end: i + 1 }
+    if (type !== 'info') exchanges[index] = { ...begun, response: entry, end: i + 1 }
   }
   return ok(exchanges)
 }
 
-function operationOf({ call, at, answer, end }: Exchange, isEdn: boolean): Result<Operation> {
-  const { does } = call
-  const isOk = answer?.type === 'ok'
-  const { key, value, version } = saidBy(isOk ? answer : call)
-  const base = { client: String(call.process), key: textOf(key) ?? '', call: at }
-  const told = { ...base, end, ...(typeof version === 'number' && isOk && { version }) }
-  // Porcupine reads nothing into the failure of anything but a compare-and-swap.
-  const write = isOk ? told : { ...base, end: null }
-  const isUndone = answer?.type === 'fail' && isEdn
+function toOperation({ call, at, response, end }: Exchange, isEdn: boolean): Result<Operation> {
+  const { functionName } = call
+  const isOk = response?.type === 'ok'
+  const { key, value, version } = unpackValue(isOk ? response : call)
+  const base = { client: String(call.process), key: valueToString(key) ?? '', call: at }
+  const completed = { ...base, end, ...(typeof version === 'number' && isOk && { version }) }
+  // Porcupine draws no conclusion from a failed operation, except for a compare-and-swap.
+  const write = isOk ? completed : { ...base, end: null }
+  const isUndone = response?.type === 'fail' && isEdn
   const note = isOk ? '' : isUndone ? ': failed' : ': no answer'
-  const text = textOf(value)
-  switch (does) {
+  const text = valueToString(value)
+  switch (functionName) {
     case 'read':
     case 'get':
       return ok(
         isOk
-          ? { ...told, found: text, what: `${does}: ${text ?? 'nothing'}` }
-          : { ...told, what: `${does}${note}` },
+          ? { ...completed, found: text, what: `${functionName}: ${text ?? 'nothing'}` }
+          : { ...completed, what: `${functionName}${note}` },
       )
     case 'write':
     case 'put': {
-      const what = `${does} ${text ?? 'nothing'}${note}`
-      return ok(isUndone ? { ...told, what } : { ...write, wrote: text, what })
+      const what = `${functionName} ${text ?? 'nothing'}${note}`
+      return ok(isUndone ? { ...completed, what } : { ...write, wrote: text, what })
     }
     case 'append': {
       const what = `append ${text ?? ''}${note}`
-      return ok(isUndone ? { ...told, what } : { ...write, added: text ?? '', what })
+      return ok(isUndone ? { ...completed, what } : { ...write, added: text ?? '', what })
     }
     case 'cas': {
-      if (!isPair(value)) return refuse(':cas needs two values')
-      const [from = null, to = null] = value.map(textOf)
+      if (!isPair(value)) return err(':cas needs two values')
+      const [from = null, to = null] = value.map(valueToString)
       const what = `cas ${from ?? 'nothing'} ${to ?? 'nothing'}`
-      if (answer?.type === 'fail')
-        return ok({ ...told, ...(!isEdn && { missed: from }), what: `${what}: failed` })
+      if (response?.type === 'fail')
+        return ok({ ...completed, ...(!isEdn && { missed: from }), what: `${what}: failed` })
       return ok({ ...write, found: from, wrote: to, what: `${what}${note}` })
     }
     default:
-      return refuse(`:${does} is none of :read, :write, :cas, :get, :put and :append`)
+      return err(`:${functionName} is none of :read, :write, :cas, :get, :put and :append`)
   }
 }
 
-/** `3`, `[key 3]` or `[key [version 3]]`, where a compare-and-swap has two values for the 3. */
-function saidBy({ does, key, value }: Entry): { key: unknown; value: unknown; version?: unknown } {
+/**
+ * Extracts the key, value and version from `3`, `[key 3]` or `[key [version 3]]`. A compare-and-swap has a pair in
+ * place of the 3.
+ */
+function unpackValue({ functionName, key, value }: HistoryEntry): {
+  key: unknown
+  value: unknown
+  version?: unknown
+} {
   if (key !== undefined) return { key, value }
-  const isValue = (one: unknown): boolean => (does === 'cas' ? isPair(one) : !Array.isArray(one))
+  const isValue = (one: unknown): boolean => (functionName === 'cas' ? isPair(one) : !Array.isArray(one))
   if (isValue(value) || !Array.isArray(value)) return { key: '', value }
   const [of, inner] = value as unknown[]
   if (isValue(inner) || !Array.isArray(inner)) return { key: of, value: inner }
@@ -161,8 +183,10 @@ function isPair(value: unknown): value is readonly [unknown, unknown] {
   return Array.isArray(value) && value.length === 2 && !value.some(Array.isArray)
 }
 
-/** Porcupine's clients read an empty text where there is no key. */
-function textOf(value: unknown): string | null {
+/**
+ * Converts a value to a string, or to null if it is missing. Porcupine's clients read a missing key as an empty string.
+ */
+function valueToString(value: unknown): string | null {
   if (value === null || value === undefined || value === '') return null
   return typeof value === 'string' ? value : JSON.stringify(value)
 }

@@ -1,41 +1,41 @@
-import { inspect as en } from '../../web/i18n/en/inspect.ts'
+import { inspectTexts as en } from '../../web/i18n/en/inspect.ts'
 import {
-  type Advice,
-  adviceOf,
-  backupAdvice,
-  behindIt,
-  headline,
-  plannedFor,
-  spaceAdvice,
-  spaceHeadline,
-  spaceParts,
-  type InspectT,
-  startText,
-} from '../../web/i18n/inspect-words.ts'
-import { areaTexts } from '../../web/i18n/texts.ts'
-import { inspect as zh } from '../../web/i18n/zh/inspect.ts'
+  type InspectAdvice,
+  adviceForWarning,
+  adviceForBackup,
+  formatVerdictDetails,
+  formatVerdictHeadline,
+  findWarningNeedingPlan,
+  adviceForSpaceUsage,
+  formatSpaceHeadline,
+  dbSpaceBreakdown,
+  type InspectTranslator,
+  formatReleaseBootResult,
+} from '../../web/i18n/inspect-report.ts'
+import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { inspectTexts as zh } from '../../web/i18n/zh/inspect.ts'
 import type {
   InspectedMember,
-  OpenedView,
-  SpaceView,
-  VerdictView,
+  OpenedFilesView,
+  SpaceUsageView,
+  BootVerdictView,
 } from '../../model/protocol/view/inspect.ts'
-import { MINORS } from '../../model/releases/releases.ts'
+import { MINOR_VERSIONS } from '../../model/releases/releases.ts'
 
-/** What the page says of the same files, as lines of text. */
-export function toldInWords(opened: OpenedView, space: SpaceView | null): string {
-  const t = areaTexts({ en, zh }, 'en')
+/** Formats the Inspect page's findings about a set of data files as plain text. */
+export function formatInspectReport(opened: OpenedFilesView, space: SpaceUsageView | null): string {
+  const t = createCatalogTranslator({ en, zh }, 'en')
   const { verdict, backup } = opened
-  const head = headline(opened, t)
+  const head = formatVerdictHeadline(opened, t)
   const advice = [
-    ...(backup === null ? [] : [backupAdvice(backup, t)]),
-    ...(verdict?.warnings ?? []).map((warning) => adviceOf(warning, opened, t)),
+    ...(backup === null ? [] : [adviceForBackup(backup, t)]),
+    ...(verdict?.warnings ?? []).map((warning) => adviceForWarning(warning, opened, t)),
   ]
   const parts = [
     opened.members.flatMap(memberLine),
-    [head, ...behindIt(opened, t)],
+    [head, ...formatVerdictDetails(opened, t)],
     ...advice.map((one) => adviceLines(one, head)),
-    backup === null && plannedFor(verdict?.warnings ?? []) === undefined
+    backup === null && findWarningNeedingPlan(verdict?.warnings ?? []) === undefined
       ? []
       : ['inspect --plan prints every command of the way back, machine by machine, and plays it first.'],
     verdict === null ? [] : releaseLines(verdict, t),
@@ -53,32 +53,32 @@ function memberLine({ dir, wal, memberId }: InspectedMember): readonly string[] 
   return [`${dir}: member ${memberId}, term ${term}, commit ${commit}, ${entries} entries to ${lastIndex}`]
 }
 
-function releaseLines(verdict: VerdictView, t: InspectT): readonly string[] {
-  return MINORS.flatMap((release) => {
+function releaseLines(verdict: BootVerdictView, t: InspectTranslator): readonly string[] {
+  return MINOR_VERSIONS.flatMap((release) => {
     const { fatal } = verdict.byRelease[release]
-    const line = `  ${release}  ${startText(verdict, release, t)}`
+    const line = `  ${release}  ${formatReleaseBootResult(verdict, release, t)}`
     return fatal === null ? [line] : [line, `       ${fatal}`]
   })
 }
 
-/** What eats the space? */
-function spaceLines(space: SpaceView, t: InspectT): readonly string[] {
+/** Formats a breakdown of the space used in the db file. */
+function spaceLines(space: SpaceUsageView, t: InspectTranslator): readonly string[] {
   const { size, prefixes } = space
-  const advice = spaceAdvice(space, t)
-  const parts = spaceParts(space).map(([part, bytes]) => t(`${part}Bytes`, { bytes }))
+  const advice = adviceForSpaceUsage(space, t)
+  const parts = dbSpaceBreakdown(space).map(([part, bytes]) => t(`${part}Bytes`, { bytes }))
   return [
-    spaceHeadline(space, t),
+    formatSpaceHeadline(space, t),
     `${t('fileIs', { size })} ${parts.join(', ')}`,
-    ...prefixes.slice(0, PREFIXES_TOLD).map((one) => `  ${t('bytes', one)}  ${one.prefix}`),
+    ...prefixes.slice(0, MAX_LISTED_PREFIXES).map((one) => `  ${t('bytes', one)}  ${one.prefix}`),
     ...(advice === null ? [] : adviceLines(advice, '')),
   ]
 }
 
-const PREFIXES_TOLD = 5
+const MAX_LISTED_PREFIXES = 5
 
-function adviceLines({ says, more, commands }: Advice, head: string): readonly string[] {
+function adviceLines({ summary, details, commands }: InspectAdvice, head: string): readonly string[] {
   return [
-    ...[says, more].filter((text) => text !== '' && text !== head),
+    ...[summary, details].filter((text) => text !== '' && text !== head),
     ...commands.map((command) => `  ${command}`),
   ]
 }

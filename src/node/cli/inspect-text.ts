@@ -1,36 +1,42 @@
 import { readFileSync } from 'node:fs'
 
-import { pasted as en } from '../../web/i18n/en/pasted.ts'
-import { clusterWords } from '../../web/i18n/pasted-words.ts'
-import { areaTexts } from '../../web/i18n/texts.ts'
-import { pasted as zh } from '../../web/i18n/zh/pasted.ts'
-import { readPasted } from '../../model/diagnose/read-pasted.ts'
-import { calledOf, clusterOf, type Pasted } from '../../model/diagnose/reading.ts'
-import { SAYINGS } from '../../model/diagnose/sayings.ts'
-import { badUsage, type Io } from './io.ts'
+import { diagnosisTexts as en } from '../../web/i18n/en/diagnosis.ts'
+import { describeDiagnosedCluster } from '../../web/i18n/diagnosis-summary.ts'
+import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { diagnosisTexts as zh } from '../../web/i18n/zh/diagnosis.ts'
+import { diagnoseText } from '../../model/diagnose/diagnose-text.ts'
+import { reportedMemberName, summarizeCluster, type Diagnosis } from '../../model/diagnose/diagnosis.ts'
+import { KNOWN_ERRORS } from '../../model/diagnose/known-errors.ts'
+import { usageError, type CommandIo } from './io.ts'
 
-/** `inspect --text FILE`, or `-` for what comes in: what etcdctl printed, a log, an error, the name of an alert. */
-export function inspectText(path: string, json: boolean, io: Io): number {
+/**
+ * Runs `inspect --text FILE` (`-` for stdin), which diagnoses etcdctl output, a log, an error message or an alert name.
+ */
+export function inspectText(path: string, json: boolean, io: CommandIo): number {
   let text: string
   try {
     text = readFileSync(path === '-' ? 0 : path, 'utf8')
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
-    return badUsage(io, `${path}: it cannot be read (${code})`)
+    return usageError(io, `${path}: it cannot be read (${code})`)
   }
-  const reading = readPasted(text)
-  if (!reading.ok) {
-    const problem = t(reading.error)
+  const diagnosis = diagnoseText(text)
+  if (!diagnosis.ok) {
+    const problem = t(diagnosis.error)
     if (json) io.out(`${JSON.stringify({ problem })}\n`)
     io.err(`etcdscope: ${problem}\n`)
     return 1
   }
-  io.out(json ? `${JSON.stringify(factsOf(reading.value), null, 2)}\n` : told(reading.value))
+  io.out(
+    json
+      ? `${JSON.stringify(diagnosisToJson(diagnosis.value), null, 2)}\n`
+      : formatDiagnosis(diagnosis.value),
+  )
   return 0
 }
 
-function factsOf(reading: Pasted): unknown {
-  const { voters, quorum, up, leader, behind, releases } = clusterOf(reading)
+function diagnosisToJson(diagnosis: Diagnosis): unknown {
+  const { voters, quorum, up, leader, behind, releases } = summarizeCluster(diagnosis)
   const spare = Math.max(0, up - quorum)
   return {
     cluster: {
@@ -38,41 +44,41 @@ function factsOf(reading: Pasted): unknown {
       quorum,
       up,
       may_fail: spare,
-      leader: leader === null ? null : calledOf(leader),
+      leader: leader === null ? null : reportedMemberName(leader),
       releases,
     },
-    members: reading.members.map((member, i) => ({ ...member, behind: behind[i] ?? null })),
-    sayings: reading.sayings.map(({ id, line, times }) => ({
+    members: diagnosis.members.map((member, i) => ({ ...member, behind: behind[i] ?? null })),
+    sayings: diagnosis.knownErrors.map(({ id, line, times }) => ({
       id,
       line,
       times,
       means: t(`says-${id}`),
-      scene: SAYINGS[id].scene,
-      next: SAYINGS[id].next,
+      scene: KNOWN_ERRORS[id].scene,
+      next: KNOWN_ERRORS[id].nextCommands,
     })),
   }
 }
 
-const t = areaTexts({ en, zh }, 'en')
+const t = createCatalogTranslator({ en, zh }, 'en')
 
-function told(reading: Pasted): string {
-  const { behind, leader } = clusterOf(reading)
-  const members = reading.members.map((member, i) => {
-    const late = behind[i] ?? null
+function formatDiagnosis(diagnosis: Diagnosis): string {
+  const { behind, leader } = summarizeCluster(diagnosis)
+  const members = diagnosis.members.map((member, i) => {
+    const lag = behind[i] ?? null
     const state = [
       member.version ?? '',
       member === leader ? t('leader') : '',
       member.learner ? t('learner') : '',
-      member.answers === false ? t('silent') : late === null ? '' : t('behind', { n: late }),
+      member.responds === false ? t('silent') : lag === null ? '' : t('behind', { n: lag }),
     ]
-    return `  ${calledOf(member)}  ${state.filter((word) => word !== '').join(', ')}`.trimEnd()
+    return `  ${reportedMemberName(member)}  ${state.filter((word) => word !== '').join(', ')}`.trimEnd()
   })
   const parts = [
-    [...clusterWords(reading, t), ...members],
-    ...reading.sayings.map(({ id, line, times }) => [
+    [...describeDiagnosedCluster(diagnosis, t), ...members],
+    ...diagnosis.knownErrors.map(({ id, line, times }) => [
       t(`says-${id}`),
       `  ${line}${times > 1 ? ` (${t('times', { n: times })})` : ''}`,
-      ...SAYINGS[id].next.map((command) => `  $ ${command}`),
+      ...KNOWN_ERRORS[id].nextCommands.map((command) => `  $ ${command}`),
     ]),
   ]
   return parts

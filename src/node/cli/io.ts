@@ -1,11 +1,11 @@
-/** Where a command writes. */
-export interface Io {
+/** The stdout and stderr of a CLI command. */
+export interface CommandIo {
   readonly out: (text: string) => void
   readonly err: (text: string) => void
 }
 
-/** One sentence on stderr, and the exit code of bad usage. */
-export function badUsage(io: Io, sentence: string): number {
-  io.err(`etcdscope: ${sentence}\n`)
+/** Prints a usage error to stderr and returns exit code 2. */
+export function usageError(io: CommandIo, message: string): number {
+  io.err(`etcdscope: ${message}\n`)
   return 2
 }

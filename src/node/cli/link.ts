@@ -1,143 +1,152 @@
 import { writeFileSync } from 'node:fs'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { posterPath } from '../../embed/element/frame-address.ts'
-import { elementSnippet } from '../../embed/element/snippet.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { posterPath } from '../../embed/element/frame-url.ts'
+import { formatElementSnippet } from '../../embed/element/snippet.ts'
 import { parseHash } from '../../web/api/url-state.ts'
-import { printExpected, ETCDSCOPE_VERSION } from '../../model/recording/expected.ts'
+import { formatFingerprint, ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
-import { missingRules } from '../../model/recording/missing-rules.ts'
+import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
 import type { Pos } from '../../model/position.ts'
-import { parsePos, printPos } from '../../model/position-text.ts'
+import { parsePos, formatPos } from '../../model/position-text.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { refusalText } from '../../model/recording/refusal-text.ts'
+import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { findPage } from '../../model/story/guide.ts'
-import { encodeText } from '../../model/recording/text-link.ts'
-import { flagOf, type Args } from './args.ts'
-import { badUsage, type Io } from './io.ts'
-import { readGuide } from './our-pages.ts'
-import { pictureOf } from './link-picture.ts'
-import { readText } from './recording-source.ts'
-import { carryOut, planOf } from './run.ts'
-import { shownAt } from './shown-at.ts'
+import { encodeLinkText } from '../../model/recording/text-link.ts'
+import { getFlag, type ParsedArgs } from './args.ts'
+import { usageError, type CommandIo } from './io.ts'
+import { readGuide } from './read-guide.ts'
+import { renderLinkPoster } from './link-poster.ts'
+import { readTextFile } from './recording-source.ts'
+import { executeRunPlan, parseRunPlan } from './run.ts'
+import { fingerprintAt } from './fingerprint-at.ts'
 
-/** Flags that an address has under the same name. */
-const LOOK = ['embed', 'controls', 'lock', 'signs', 'select', 'lens', 'lang', 'theme'] as const
-const STORIES = ['scene', 'lesson', 'exercise'] as const
+/** Flags that map to URL parameters of the same name. */
+const VIEW_FLAGS = ['embed', 'controls', 'lock', 'signs', 'select', 'lens', 'lang', 'theme'] as const
+const STORY_FLAGS = ['scene', 'lesson', 'exercise'] as const
 
-/** `etcdscope link`: the address of a moment, or what to paste into a page. */
-export async function linkCommand(args: Args, io: Io): Promise<number> {
-  const named = storyOf(args)
-  const run = named ?? momentOf(args)
-  if (!run.ok) return badUsage(io, run.error)
-  const look = LOOK.flatMap((key) => {
-    const value = flagOf(args, key)
+/** Runs `etcdscope link`: prints the URL of a moment in a run, or an HTML snippet that embeds it. */
+export async function linkCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
+  const named = storyParams(args)
+  const run = named ?? runParams(args)
+  if (!run.ok) return usageError(io, run.error)
+  const viewParams = VIEW_FLAGS.flatMap((key) => {
+    const value = getFlag(args, key)
     return value === null ? [] : [`${key}=${value}`]
   })
   const [first = '', ...rest] = run.value
-  const hash = [first, ...look, ...rest].join('&')
-  const [refused] = parseHash(hash).refusals
-  if (refused !== undefined) return badUsage(io, refusalText(refused))
-  const base = flagOf(args, 'base') ?? ''
+  const hash = [first, ...viewParams, ...rest].join('&')
+  const [error] = parseHash(hash).errors
+  if (error !== undefined) return usageError(io, formatUserError(error))
+  const base = getFlag(args, 'base') ?? ''
   const link = `${base}#${hash}`
   const { flags } = args
-  const snippet = flags.has('html') || flags.has('picture') ? await snippetOf(args, hash, run.value) : ok('')
-  if (!snippet.ok) return badUsage(io, snippet.error)
+  const snippet =
+    flags.has('html') || flags.has('picture') ? await buildSnippet(args, hash, run.value) : ok('')
+  if (!snippet.ok) return usageError(io, snippet.error)
   if (flags.has('json')) io.out(`${JSON.stringify({ link })}\n`)
   else if (flags.has('html')) io.out(`${snippet.value}\n`)
-  else io.out(`${flagOf(args, 'picture') ?? link}\n`)
+  else io.out(`${getFlag(args, 'picture') ?? link}\n`)
   return 0
 }
 
-/** The element with its still picture: the one that the build has drawn, the file of `--picture`, which is written here, or itself. */
-async function snippetOf(args: Args, hash: string, run: readonly string[]): Promise<Result<string>> {
-  const [, wide, high = '1'] = /^(\d+(?:\.\d+)?)(?:\/(\d+))?$/.exec(flagOf(args, 'ratio') ?? '3/2') ?? []
-  const ratio = Number(wide) / Number(high)
-  if (!(ratio >= 0.5 && ratio <= 2.5)) return refuse('--ratio is width to height, like 4/3, from 1/2 to 5/2')
-  const picture = await pictureOf(args.flags.has('embed') ? hash : `${hash}&embed=stage`, ratio)
+/**
+ * Builds the `<etcd-scope>` snippet with its poster. The image is the `--picture` file (written here), else the
+ * prebuilt poster, else a data URL.
+ */
+async function buildSnippet(args: ParsedArgs, hash: string, run: readonly string[]): Promise<Result<string>> {
+  const [, width, height = '1'] = /^(\d+(?:\.\d+)?)(?:\/(\d+))?$/.exec(getFlag(args, 'ratio') ?? '3/2') ?? []
+  const ratio = Number(width) / Number(height)
+  if (!(ratio >= 0.5 && ratio <= 2.5)) return err('--ratio is width to height, like 4/3, from 1/2 to 5/2')
+  const picture = await renderLinkPoster(args.flags.has('embed') ? hash : `${hash}&embed=stage`, ratio)
   if (!picture.ok) return picture
-  const [base, file] = [flagOf(args, 'base') ?? '', flagOf(args, 'picture')]
+  const [base, file] = [getFlag(args, 'base') ?? '', getFlag(args, 'picture')]
   try {
     if (file !== null) writeFileSync(file, picture.value.svg)
   } catch {
-    return refuse(`${file ?? ''} cannot be written`)
+    return err(`${file ?? ''} cannot be written`)
   }
-  const name = flagOf(args, 'scene') ?? flagOf(args, 'lesson')
-  const drawn =
+  const name = getFlag(args, 'scene') ?? getFlag(args, 'lesson')
+  const builtPoster =
     name === null || ratio !== 3 / 2 || args.flags.has('select')
       ? null
       : base +
         posterPath(
-          flagOf(args, 'lang') ?? 'en',
+          getFlag(args, 'lang') ?? 'en',
           name,
-          flagOf(args, 'step') ?? 1,
-          picture.value.isWhole ? 'all' : null,
+          getFlag(args, 'step') ?? 1,
+          picture.value.isFullDetail ? 'all' : null,
         )
   const story = storyFile(args)
-  const said = new Map<string, string>()
-  if (story !== null) said.set('src', story)
-  else if (!STORIES.some((kind) => args.flags.has(kind))) said.set('href', `#${run.join('&')}`)
-  for (const key of [...STORIES, 'step', 'ratio', ...LOOK]) {
-    const value = flagOf(args, key)
-    if (value !== null && key !== 'lens') said.set(key === 'embed' ? 'parts' : key, value)
+  const attributes = new Map<string, string>()
+  if (story !== null) attributes.set('src', story)
+  else if (!STORY_FLAGS.some((kind) => args.flags.has(kind))) attributes.set('href', `#${run.join('&')}`)
+  for (const key of [...STORY_FLAGS, 'step', 'ratio', ...VIEW_FLAGS]) {
+    const value = getFlag(args, key)
+    if (value !== null && key !== 'lens') attributes.set(key === 'embed' ? 'parts' : key, value)
   }
   return ok(
-    elementSnippet(`${base}etcd-scope.js`, said, {
+    formatElementSnippet(`${base}etcd-scope.js`, attributes, {
       ...picture.value,
-      src: file ?? drawn ?? picture.value.src,
+      src: file ?? builtPoster ?? picture.value.src,
     }),
   )
 }
 
-function storyFile({ positional: [given] }: Args): string | null {
+function storyFile({ positional: [given] }: ParsedArgs): string | null {
   return given?.endsWith('.md') === true ? given : null
 }
 
-/** The address of a story: a short one where it has a name. null when none is given. */
-function storyOf(args: Args): Result<readonly string[]> | null {
-  const step = args.flags.has('step') ? [`step=${flagOf(args, 'step') ?? ''}`] : []
+/** Returns the URL parameters for a story given by id or as a Markdown file, or null if the arguments name none. */
+function storyParams(args: ParsedArgs): Result<readonly string[]> | null {
+  const step = args.flags.has('step') ? [`step=${getFlag(args, 'step') ?? ''}`] : []
   const file = storyFile(args)
   if (file !== null) {
-    const text = readText(file)
-    return text.ok ? ok([`story=${encodeText(text.value)}`, ...step]) : text
+    const text = readTextFile(file)
+    return text.ok ? ok([`story=${encodeLinkText(text.value)}`, ...step]) : text
   }
-  const kind = STORIES.find((one) => args.flags.has(one))
+  const kind = STORY_FLAGS.find((one) => args.flags.has(one))
   if (kind === undefined) return null
-  const id = flagOf(args, kind) ?? ''
+  const id = getFlag(args, kind) ?? ''
   const found = findPage(readGuide('en'), { kind, id })
   if (!found.ok) return found
   return ok([`${kind}=${id}`, ...step])
 }
 
-function momentOf(args: Args): Result<readonly string[]> {
+function runParams(args: ParsedArgs): Result<readonly string[]> {
   if (args.positional.length === 0 && !args.flags.has('script') && !args.flags.has('seed'))
-    return refuse('link needs --script FILE, --scene NAME, --seed N, a story or a recording')
-  const plan = planOf(args)
+    return err('link needs --script FILE, --scene NAME, --seed N, a story or a recording')
+  const plan = parseRunPlan(args)
   if (!plan.ok) return plan
   const ends = new Map<number, Pos>()
-  const { recording } = carryOut(plan.value, (line, pos) => ends.set(line, pos))
-  const at = placeOf(flagOf(args, 'at'), ends, plan.value.until ?? recording.end ?? null)
+  const { recording } = executeRunPlan(plan.value, (line, pos) => ends.set(line, pos))
+  const at = resolvePosition(getFlag(args, 'at'), ends, plan.value.until ?? recording.end ?? null)
   if (!at.ok) return at
-  return ok(addressOf(recording, at.value))
+  return ok(recordingToUrlParams(recording, at.value))
 }
 
-/** What an address says of a moment of a run. */
-export function addressOf(recording: Recording, at: Pos): readonly string[] {
-  const off = missingRules(recording.config)
+/**
+ * Returns the URL parameters that open a recording at `at`, including the fingerprint that detects a changed replay.
+ */
+export function recordingToUrlParams(recording: Recording, at: Pos): readonly string[] {
+  const off = getDisabledRules(recording.config)
   return [
-    `v=1&t=${printPos(at)}`,
+    `v=1&t=${formatPos(at)}`,
     `engine=${ETCDSCOPE_VERSION}`,
-    `expect=${printExpected(shownAt(recording, at))}`,
+    `expect=${formatFingerprint(fingerprintAt(recording, at))}`,
     ...(off.length === 0 ? [] : [`off=${off.join()}`]),
     `r=${encodeRecording(recording)}`,
   ]
 }
 
-/** `12.480s`, or `after line 6` of the script. */
-function placeOf(text: string | null, ends: ReadonlyMap<number, Pos>, end: Pos | null): Result<Pos> {
-  if (text === null) return end === null ? refuse('say --at which moment') : ok(end)
+/**
+ * Resolves `--at`, which is a time such as `12.480s` or a script position such as `after line 6`. Defaults to the end
+ * of the run.
+ */
+function resolvePosition(text: string | null, ends: ReadonlyMap<number, Pos>, end: Pos | null): Result<Pos> {
+  if (text === null) return end === null ? err('say --at which moment') : ok(end)
   const line = /^after line (\d{1,6})$/.exec(text.trim())
   if (line === null) return parsePos(text)
   const pos = ends.get(Number(line[1]))
-  return pos === undefined ? refuse(`the run has no line ${line[1] ?? ''}`) : ok(pos)
+  return pos === undefined ? err(`the run has no line ${line[1] ?? ''}`) : ok(pos)
 }

@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
-import { defaultConfig, RULE_NAMES } from '../../model/recording/config.ts'
+import { defaultConfig, SAFETY_RULES } from '../../model/recording/config.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { COMMANDS, main } from './main.ts'
 import type { RunReport } from './run-report.ts'
-import { ETCDSCOPE_VERSION } from '../../model/recording/expected.ts'
+import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-cli-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -47,7 +47,7 @@ restart n3
 etcdctl get nothing --consistency=q
 `
 
-test('run plays a seed for 30 s and prints every field that programs read', async () => {
+test('run simulates 30 s by default and prints every JSON field', async () => {
   const result = await report('run', '--seed', '7', '--members', '5')
   expect(result).toMatchObject({ seed: 7, at: '30.000s', violations: [], client: [], revision: 1 })
   expect(result.traceHash).toMatch(/^[0-9a-f]{16}$/)
@@ -74,7 +74,7 @@ test('run plays a seed for 30 s and prints every field that programs read', asyn
   expect(result.events).toBeGreaterThan(1000)
 })
 
-test('run tells who ended by itself, with the last line of its log', async () => {
+test('run reports a member that exited with a fatal error, and its last log line', async () => {
   const script = file('forgets.lab', 'wait until leader\nwait 1s\ncrash n1\nwipe n1\nrestart n1\n')
   const line = expect.stringContaining('already been bootstrapped') as string
   expect((await report('run', '--script', script)).died).toMatchObject([{ member: 'n1', line }])
@@ -83,7 +83,7 @@ test('run tells who ended by itself, with the last line of its log', async () =>
   )
 })
 
-test('a script’s run, saved, replays to the same hash at the same moment', async () => {
+test('a saved script run replays to the same trace hash', async () => {
   const script = file('story.lab', SCRIPT)
   const saved = join(folder, 'story.json')
   const run = await report('run', '--script', script, '--seed', '5', '--save', saved)
@@ -103,7 +103,7 @@ test('a script’s run, saved, replays to the same hash at the same moment', asy
   expect(await report('run', link)).toEqual(again)
 })
 
-test('a recording is played until 5 s after its last Input', async () => {
+test('a recording plays until 5 s after its last input', async () => {
   const recording: Recording = {
     version: RECORDING_VERSION,
     seed: 1,
@@ -118,7 +118,7 @@ test('a recording is played until 5 s after its last Input', async () => {
   expect(until.members[1]).toMatchObject({ alive: true })
 })
 
-test('without --json it speaks to people', async () => {
+test('without --json, run prints a human-readable report', async () => {
   const { out, exit } = await etcdscope('run', '--until', '5s')
   expect(exit).toBe(0)
   expect(out).toMatch(
@@ -126,7 +126,7 @@ test('without --json it speaks to people', async () => {
   )
 })
 
-test('swarm finds nothing when every rule is on, and what breaks when one is off', async () => {
+test('swarm finds no violation with all safety rules on, and finds one with a rule off', async () => {
   const fine = await etcdscope('swarm', '--seeds', '1..4', '--time', '10s', '--json')
   expect(fine.exit).toBe(0)
   expect(JSON.parse(fine.out)).toMatchObject({ runs: 4, violations: [], unconverged: [] })
@@ -145,7 +145,7 @@ test('swarm finds nothing when every rule is on, and what breaks when one is off
   expect(violations[0]?.seed).toBe(runs)
 })
 
-test('swarm --off list prints the rules, a name first on each line', async () => {
+test('swarm --off list prints one safety rule per line, name first', async () => {
   const { out, exit } = await etcdscope('swarm', '--off', 'list')
   expect(exit).toBe(0)
   expect(
@@ -153,10 +153,10 @@ test('swarm --off list prints the rules, a name first on each line', async () =>
       .trim()
       .split('\n')
       .map((line) => line.split(' ')[0]),
-  ).toEqual([...RULE_NAMES])
+  ).toEqual([...SAFETY_RULES])
 })
 
-test('swarm takes a file of settings', async () => {
+test('swarm reads settings from a config file', async () => {
   const config = file('swarm.json', '{"members": 4, "fsyncMs": 20}')
   expect((await etcdscope('swarm', '--seeds', '1', '--time', '5s', '--config', config)).exit).toBe(0)
   const wrong = file('wrong.json', '{"fsyncMs": "slow"}')
@@ -167,23 +167,23 @@ const bad: readonly (readonly [string, readonly string[], string])[] = [
   ['an unknown command', ['dance'], "unknown command 'dance'"],
   ['an unknown flag', ['run', '--colour'], "unknown option '--colour'"],
   ['a flag without its value', ['run', '--seed'], "'--seed <n>' argument missing"],
-  ['a seed that is none', ['run', '--seed', 'x'], '--seed is a whole number'],
+  ['an invalid seed', ['run', '--seed', 'x'], '--seed is a whole number'],
   ['too many members', ['run', '--members', '10'], '--members is a whole number from 1 to 9'],
   ['a time without a unit', ['run', '--until', '30'], '"30" is not a time'],
   ['an unknown setting', ['run', '--set', 'colour=red'], 'there is no setting "colour"'],
-  ['a setting that is none', ['run', '--set', 'preVote'], '"preVote" is not key=value'],
-  ['a file that is not there', ['run', 'nowhere.json'], 'nowhere.json cannot be read (ENOENT)'],
-  ['a link that was cut short', ['run', 'https://example.org/#v=1&r=abcd'], 'This link is broken'],
+  ['a setting without a value', ['run', '--set', 'preVote'], '"preVote" is not key=value'],
+  ['a missing file', ['run', 'nowhere.json'], 'nowhere.json cannot be read (ENOENT)'],
+  ['a truncated link', ['run', 'https://example.org/#v=1&r=abcd'], 'This link is broken'],
   ['a recording with its own seed', ['run', 'x.json', '--seed', '1'], 'leave --seed out'],
-  ['seeds that are none', ['swarm', '--seeds', '9..1'], '--seeds is written 1..1000'],
+  ['an invalid seed range', ['swarm', '--seeds', '9..1'], '--seeds is written 1..1000'],
   ['an unknown rule', ['swarm', '--off', 'gravity'], 'there is no rule "gravity"'],
-  ['a swarm of something', ['swarm', 'bees'], 'swarm takes no "bees"'],
+  ['a positional argument to swarm', ['swarm', 'bees'], 'swarm takes no "bees"'],
 ]
 
-test.each(bad)('%s is one sentence on stderr and exit 2', async (_what, argv, words) => {
+test.each(bad)('%s prints one line to stderr and exits with 2', async (_what, argv, message) => {
   const { out, err, exit } = await etcdscope(...argv)
   expect([out, exit]).toEqual(['', 2])
-  expect(err).toContain(words)
+  expect(err).toContain(message)
   expect(err.trim().split('\n')).toHaveLength(1)
 })
 
@@ -205,36 +205,36 @@ test.each(COMMANDS)(
   },
 )
 
-test('bad files are one sentence, too', async () => {
+test('an invalid input file prints an error and exits with 2', async () => {
   const wrong: readonly (readonly [string, string, string])[] = [
     ['text.json', 'hello', 'is not JSON'],
     ['other.json', '{"a":1}', 'it has no version'],
     ['later.json', '{"version":9}', 'version 9'],
   ]
-  for (const [name, text, words] of wrong) {
+  for (const [name, text, message] of wrong) {
     const { err, exit } = await etcdscope('run', file(name, text))
     expect(exit).toBe(2)
-    expect(err).toContain(words)
+    expect(err).toContain(message)
   }
   const { err, exit } = await etcdscope('run', '--script', file('bad.lab', 'wait 1s\nfly'))
   expect(exit).toBe(2)
   expect(err).toContain('line 2: there is no verb "fly"')
 })
 
-test('a saved run ends where it ended, without being told where', async () => {
+test('a saved run replays to its original end without --until', async () => {
   const saved = join(folder, 'ends.json')
   const run = await report('run', '--script', file('ends.lab', SCRIPT), '--seed', '5', '--save', saved)
   expect(await report('run', saved)).toEqual({ ...run, client: [] })
 })
 
-test('a script that is stopped in the middle of a line leaves the run as it is there', async () => {
+test('a script stopped in the middle of a line matches the full run at that position', async () => {
   const script = file(
     'stopped.lab',
     'wait until leader\nwait 1s\netcdctl watch k &\netcdctl put k v\nwait 1s\n',
   )
-  const whole = join(folder, 'whole.json')
-  const run = await report('run', '--script', script, '--save', whole)
-  const recording = parseRecording(JSON.parse(readFileSync(whole, 'utf8')))
+  const fullRun = join(folder, 'whole.json')
+  const run = await report('run', '--script', script, '--save', fullRun)
+  const recording = parseRecording(JSON.parse(readFileSync(fullRun, 'utf8')))
   if (!recording.ok) throw new Error(recording.error)
   const put = recording.value.inputs.find(
     ({ input }) => input.kind === 'client' && input.request.verb === 'put',
@@ -248,18 +248,18 @@ test('a script that is stopped in the middle of a line leaves the run as it is t
   ]) {
     const cut = join(folder, 'cut.json')
     const part = await report('run', '--script', script, '--until', until, '--save', cut)
-    expect(part.traceHash).toBe((await report('run', whole, '--until', until)).traceHash)
+    expect(part.traceHash).toBe((await report('run', fullRun, '--until', until)).traceHash)
     expect(part.at).toBe((await report('run', cut)).at)
     expect(readFileSync(cut, 'utf8')).not.toContain('"interrupt"')
   }
 })
 
-test('a script may begin with the mark that some editors write', async () => {
+test('a script may start with a byte order mark', async () => {
   const { client } = await report('run', '--script', file('bom.lab', '\uFEFFwait until leader\n'))
   expect(client).toMatchObject([{ line: 'wait until leader', exit: 0 }])
 })
 
-test('what a link says beside its run is passed over, what nobody knows is named', async () => {
+test('run ignores a link’s view parameters and warns about unknown ones', async () => {
   const { err, exit } = await etcdscope(
     'run',
     '#v=1&seed=3&members=3&lens=console&colour=red',
@@ -269,7 +269,7 @@ test('what a link says beside its run is passed over, what nobody knows is named
   expect([err, exit]).toEqual(['etcdscope: "colour" in the link is unknown and was ignored\n', 0])
 })
 
-test('the address of a scene, a lesson or an exercise plays its run, up to the step that it names', async () => {
+test('a link to a scene, lesson or exercise runs up to the given step', async () => {
   const opening = await report('run', '#scene=two-majorities')
   const answer = await report('run', '#scene=two-majorities&step=2')
   expect(answer.seed).toBe(opening.seed)
@@ -282,7 +282,7 @@ test('the address of a scene, a lesson or an exercise plays its run, up to the s
   expect(await etcdscope('run', '#exercise=undisturbed')).toMatchObject({ err: '', exit: 0 })
 })
 
-test('a link says what its moment shows, and is found out when that is no longer so', async () => {
+test('a link records its expected state, and check-links detects a mismatch', async () => {
   const script = file(
     'link.lab',
     'set members=5\nwait until leader\netcdctl put color red\ncrash leader\nwait until leader\n',
@@ -299,11 +299,11 @@ test('a link says what its moment shows, and is found out when that is no longer
   expect(exit).toBe(0)
   expect(out).toMatch(/^#v=1&.*&embed=stage\+tape&.*&expect=-,2,13&r=/)
   const link = out.trim()
-  const papers = file(
+  const documentPath = file(
     'papers.html',
     `[as it was](https://a.b/${link})\n\n<iframe src="${link.replace('-,2,13', 'n3,2,13').replaceAll('&', '&amp;')}">\n<etcd-scope scene="two-leadres">`,
   )
-  const checked = await etcdscope('check-links', papers, '--json')
+  const checked = await etcdscope('check-links', documentPath, '--json')
   const { links } = JSON.parse(checked.out) as {
     links: readonly { line: number; ok: boolean; expected: string }[]
   }
@@ -316,14 +316,14 @@ test('a link says what its moment shows, and is found out when that is no longer
   expect(checked.exit).toBe(1)
 })
 
-test('check-links reads minified pages, shortcodes and the stories that they name, and says when it found nothing', async () => {
+test('check-links handles minified pages, shortcodes and story files, and fails if it finds no links', async () => {
   file('outage.md', '# One\n\n```lab\nwait until n9 leads\n```\n\nNever.\n')
-  const papers = file(
+  const documentPath = file(
     'minified.html',
     `<etcd-scope scene=two-leaders step=2></etcd-scope><etcd-scope scene='two-leadres'>
     {{< etcdscope scene="two-leaders" step=9 />}} {{< etcdscope src="outage.md" />}} <etcd-scope src=/gone/outage.md>`,
   )
-  const rows = (await etcdscope('check-links', papers)).out.split('\n')
+  const rows = (await etcdscope('check-links', documentPath)).out.split('\n')
   expect(rows).toEqual(
     [
       /^ok /,
@@ -341,7 +341,7 @@ test('check-links reads minified pages, shortcodes and the stories that they nam
   })
 })
 
-test('what link --html writes holds a still picture of that very moment, in the shape of the frame', async () => {
+test('link --html includes a poster of the linked moment in the frame’s aspect ratio', async () => {
   const own = await etcdscope(
     'link',
     '--seed',
@@ -363,7 +363,7 @@ test('what link --html writes holds a still picture of that very moment, in the 
   )
 })
 
-test('a link that cannot be made is refused with one sentence', async () => {
+test('link prints a one-line error for invalid arguments', async () => {
   for (const [argv, why] of [
     [['--scene', 'nothing'], 'there is no scene "nothing"'],
     [['--seed', '1', '--at', 'after line 2'], 'the run has no line 2'],
@@ -375,9 +375,9 @@ test('a link that cannot be made is refused with one sentence', async () => {
   }
 })
 
-test('a rescue does not start on a db that is ahead of its log, since 3.5.36', async () => {
+test('since 3.5.36, --force-new-cluster fails on a db that is ahead of its WAL', async () => {
   const dir = fileURLToPath(new URL('../../../tests/fixtures/started/log-zeroed-35.tar.gz', import.meta.url))
-  const rescued = async (release: string): Promise<string> =>
+  const forceNewCluster = async (release: string): Promise<string> =>
     (
       await etcdscope(
         'run',
@@ -391,6 +391,8 @@ test('a rescue does not start on a db that is ahead of its log, since 3.5.36', a
         '3s',
       )
     ).out
-  expect(await rescued('3.5.35')).toContain('leader m1')
-  expect(await rescued('3.5.36')).toContain('adjusted commit index 16 exceeds the last WAL entry index 3')
+  expect(await forceNewCluster('3.5.35')).toContain('leader m1')
+  expect(await forceNewCluster('3.5.36')).toContain(
+    'adjusted commit index 16 exceeds the last WAL entry index 3',
+  )
 })

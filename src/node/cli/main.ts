@@ -1,13 +1,13 @@
 import { checkDocsCommand } from './check-docs.ts'
 import { checkHistoryCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
-import { LANGS } from '../../web/i18n/catalogue.ts'
+import { LANGS } from '../../web/i18n/catalog.ts'
 import { runProgram, type CommandSpec } from './program.ts'
 import { exportCommand } from './export.ts'
 import { findCommand } from './find.ts'
 import { gradeCommand } from './grade.ts'
 import { inspectCommand } from './inspect.ts'
-import type { Io } from './io.ts'
+import type { CommandIo } from './io.ts'
 import { linkCommand } from './link.ts'
 import { runCommand } from './run.ts'
 import { storyCommand } from './story.ts'
@@ -175,7 +175,7 @@ export const COMMANDS: readonly CommandSpec[] = [
 ]
 
 /** Runs the `etcdscope` command, and returns its exit code. */
-export function main(argv: readonly string[], io: Io): Promise<number> {
+export function main(argv: readonly string[], io: CommandIo): Promise<number> {
   const description = 'Simulate, fuzz and inspect etcd clusters.'
   return runProgram({ name: 'etcdscope', description, commands: COMMANDS }, argv, io)
 }

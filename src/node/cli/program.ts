@@ -1,8 +1,8 @@
 import { Command, CommanderError, Option } from 'commander'
 
-import { ETCDSCOPE_VERSION } from '../../model/recording/expected.ts'
-import type { Args } from './args.ts'
-import type { Io } from './io.ts'
+import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
+import type { ParsedArgs } from './args.ts'
+import type { CommandIo } from './io.ts'
 
 /** A subcommand, with everything that its `--help` prints. */
 export interface CommandSpec {
@@ -16,7 +16,7 @@ export interface CommandSpec {
   /** Treats unknown flags as arguments. */
   readonly acceptsAnyFlag?: true
   /** Returns the exit code. */
-  run(args: Args, io: Io): number | Promise<number>
+  run(args: ParsedArgs, io: CommandIo): number | Promise<number>
 }
 
 export interface ProgramSpec {
@@ -26,7 +26,7 @@ export interface ProgramSpec {
 }
 
 /** Parses a command line and runs its subcommand. Returns the exit code: 0 on success, 1 if a check failed, 2 for bad usage. */
-export async function runProgram(spec: ProgramSpec, argv: readonly string[], io: Io): Promise<number> {
+export async function runProgram(spec: ProgramSpec, argv: readonly string[], io: CommandIo): Promise<number> {
   let exitCode = 0
   const program = new Command(spec.name)
     .description(spec.description)
@@ -77,7 +77,7 @@ export async function runProgram(spec: ProgramSpec, argv: readonly string[], io:
 
 /** Runs a program with this process's arguments and standard streams, and sets the exit code. */
 export async function runAsProcess(
-  program: (argv: readonly string[], io: Io) => Promise<number>,
+  program: (argv: readonly string[], io: CommandIo) => Promise<number>,
 ): Promise<void> {
   // The reader may close the pipe early: `etcdscope run … | head`.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {

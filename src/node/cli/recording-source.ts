@@ -1,25 +1,25 @@
 import { readFileSync } from 'node:fs'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { playStory } from '../../sim/story/play-story.ts'
 import { findPage } from '../../model/story/guide.ts'
-import { faultText } from '../../model/story/page.ts'
+import { formatStoryError } from '../../model/story/page.ts'
 import { STORY_KINDS } from '../../model/story/source.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
-import { readGuide } from './our-pages.ts'
-import { type ClusterConfig, pageConfig } from '../../model/recording/config.ts'
+import { readGuide } from './read-guide.ts'
+import { type ClusterConfig, defaultPageConfig } from '../../model/recording/config.ts'
 import type { Pos } from '../../model/position.ts'
 import { parsePos } from '../../model/position-text.ts'
-import { addressProblemText } from '../../model/recording/address-problem.ts'
+import { formatUrlError } from '../../model/recording/url-error-text.ts'
 import { decodeRecording } from '../../model/recording/decode-recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { NEWEST, parseRelease } from '../../model/releases/releases.ts'
-import { applySetting, refusesConfig } from '../../model/recording/settings.ts'
+import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
+import { applySetting, validateConfig } from '../../model/recording/settings.ts'
 
-const FILE_BYTES_MOST = 16 * 1024 * 1024
+const MAX_FILE_BYTES = 16 * 1024 * 1024
 
-/** Keys of an address, of which only some matter here. */
+/** All known URL parameters. The CLI uses only some of them, and warns about any that are not listed. */
 const LINK_KEYS = [
   'v',
   'r',
@@ -52,62 +52,62 @@ const LINK_KEYS = [
   'playlist',
 ]
 
-/** A recording, and the moment that a link names. */
-export interface Source {
+/** A recording given on the command line, and the position that its link names, if any. */
+export interface RecordingSource {
   readonly recording: Recording
   readonly at: Pos | null
-  /** What was passed over, a sentence each. */
+  /** Warnings about parts of the link that were ignored. */
   readonly notes?: readonly string[]
 }
 
-/** What `run` was given: the page's address, the bare `r` of one, or a file of JSON. */
-export function readSource(text: string): Result<Source> {
+/** Loads a recording from a CLI argument: a link, the bare value of its `r` parameter, or the path of a JSON file. */
+export function loadRecordingSource(text: string): Result<RecordingSource> {
   const hash = text.indexOf('#')
   if (hash >= 0) return fromHash(text.slice(hash + 1))
   if (/^(v=1&|r=)/.test(text)) return fromHash(text)
-  const file = readText(text)
+  const file = readTextFile(text)
   if (file.ok) return fromJson(text, file.value)
   if (/^[A-Za-z0-9_-]{40,}$/.test(text)) return fromLink(text, null)
   return file
 }
 
-/** The whole file as text, or one sentence. */
-export function readText(path: string): Result<string> {
+/** Reads a UTF-8 file without its byte order mark. Returns an error if it is unreadable or larger than 16 MB. */
+export function readTextFile(path: string): Result<string> {
   let bytes: Buffer
   try {
     bytes = readFileSync(path)
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
-    return refuse(`${path} cannot be read (${code})`)
+    return err(`${path} cannot be read (${code})`)
   }
-  return bytes.length > FILE_BYTES_MOST
-    ? refuse(`${path} is larger than 16 MB`)
+  return bytes.length > MAX_FILE_BYTES
+    ? err(`${path} is larger than 16 MB`)
     : ok(bytes.toString('utf8').replace(/^\uFEFF/, ''))
 }
 
-export function readJson(path: string): Result<unknown> {
-  const text = readText(path)
+export function readJsonFile(path: string): Result<unknown> {
+  const text = readTextFile(path)
   if (!text.ok) return text
   try {
     return ok(JSON.parse(text.value) as unknown)
   } catch {
-    return refuse(`${path} is not JSON`)
+    return err(`${path} is not JSON`)
   }
 }
 
-function fromJson(path: string, text: string): Result<Source> {
+function fromJson(path: string, text: string): Result<RecordingSource> {
   let value: unknown
   try {
     value = JSON.parse(text)
   } catch {
-    return refuse(`${path} is not JSON`)
+    return err(`${path} is not JSON`)
   }
   const recording = parseRecording(value)
-  return recording.ok ? ok({ recording: recording.value, at: null }) : refuse(`${path}: ${recording.error}`)
+  return recording.ok ? ok({ recording: recording.value, at: null }) : err(`${path}: ${recording.error}`)
 }
 
-/** What an address says, by its keys. */
-export function readAddress(link: string): ReadonlyMap<string, string> {
+/** Parses the hash of a link into its decoded parameters. */
+export function parseLinkParams(link: string): ReadonlyMap<string, string> {
   const keys = new Map<string, string>()
   for (const part of link.slice(link.indexOf('#') + 1).split('&')) {
     const equals = part.indexOf('=')
@@ -116,13 +116,13 @@ export function readAddress(link: string): ReadonlyMap<string, string> {
   return keys
 }
 
-function fromHash(hash: string): Result<Source> {
-  const keys = readAddress(hash)
+function fromHash(hash: string): Result<RecordingSource> {
+  const keys = parseLinkParams(hash)
   const notes = [...keys.keys()]
     .filter((key) => !LINK_KEYS.includes(key) && !key.startsWith('set.'))
     .map((key) => `"${key.slice(0, 40)}" in the link is unknown and was ignored`)
   const version = keys.get('v') ?? '1'
-  if (version !== '1') return refuse(`this link is of version ${version}; this etcdscope reads version 1`)
+  if (version !== '1') return err(`this link is of version ${version}; this etcdscope reads version 1`)
   const t = keys.get('t')
   const at = t === undefined ? ok(null) : parsePos(t)
   if (!at.ok) return at
@@ -137,59 +137,64 @@ function fromHash(hash: string): Result<Source> {
   return recording.ok ? ok({ recording: recording.value, at: at.value, notes }) : recording
 }
 
-function fromLink(r: string, at: Pos | null): Result<Source> {
+function fromLink(r: string, at: Pos | null): Result<RecordingSource> {
   const recording = decodeRecording(r)
-  return recording.ok ? ok({ recording: recording.value, at }) : refuse(addressProblemText(recording.error))
+  return recording.ok ? ok({ recording: recording.value, at }) : err(formatUrlError(recording.error))
 }
 
-/** As the page reads them: digits alone. */
-function wholeOf(text: string): number {
+/** Parses a string of digits as the app does. Returns NaN for anything else. */
+function parseDigits(text: string): number {
   return /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN
 }
 
-/** The stop of a story, or the start of a task, that an address names; null when it names none. */
-function fromGuide(keys: ReadonlyMap<string, string>): Result<Source> | null {
-  const how = { seed: wholeOf(keys.get('seed') ?? '1') }
-  if (!Number.isSafeInteger(how.seed)) return refuse('seed is a whole number from 0')
+/** Resolves the story step or assignment start that the URL parameters name. Returns null if they name no story. */
+function fromGuide(keys: ReadonlyMap<string, string>): Result<RecordingSource> | null {
+  const options = { seed: parseDigits(keys.get('seed') ?? '1') }
+  if (!Number.isSafeInteger(options.seed)) return err('seed is a whole number from 0')
   const kind = STORY_KINDS.find((key) => keys.has(key))
   const list = keys.get('playlist')
   if (kind === undefined && list === undefined) return null
   const id = kind === undefined ? '' : (keys.get(kind) ?? '')
   const page = findPage(readGuide('en'), { kind: kind ?? 'scene', id, ...(list !== undefined && { list }) })
   if (!page.ok) return page
-  const played = playStory(page.value.text, how)
-  return played.ok ? atStep(played.value, wholeOf(keys.get('step') ?? '1')) : refuse(faultText(played.error))
+  const played = playStory(page.value.text, options)
+  return played.ok
+    ? atStep(played.value, parseDigits(keys.get('step') ?? '1'))
+    : err(formatStoryError(played.error))
 }
 
-/** Steps count as in the page's addresses, from 1. */
-function atStep({ runs, stops, task }: PlayedStory, number: number): Result<Source> {
-  const stop = stops[number - 1]
-  const run = stop === undefined ? undefined : runs[stop.run]
-  if (stop === undefined || run === undefined) return refuse(`step is a number from 1 to ${stops.length}`)
-  return ok({ recording: run.recording, at: task?.begins ?? stop.pos })
+/** Returns the recording and position of a story step, numbered from 1 as in URLs. */
+function atStep({ runs, steps, task }: PlayedStory, number: number): Result<RecordingSource> {
+  const step = steps[number - 1]
+  const run = step === undefined ? undefined : runs[step.run]
+  if (step === undefined || run === undefined) return err(`step is a number from 1 to ${steps.length}`)
+  return ok({ recording: run.recording, at: task?.begins ?? step.pos })
 }
 
-/** `release`, `seed`, `members` and `set.*` of an address; a page has five members. */
+/**
+ * Builds a recording from the `release`, `seed`, `members` and `set.*` URL parameters. Defaults to five members, like
+ * the app.
+ */
 function fromSettings(keys: ReadonlyMap<string, string>): Result<Recording> {
   const settings = [...keys].filter(([key]) => key.startsWith('set.'))
   const named = keys.get('release')
-  const release = parseRelease(named ?? NEWEST)
-  if (!release.ok) return refuse(`release: ${release.error}`)
+  const release = parseRelease(named ?? DEFAULT_RELEASE)
+  if (!release.ok) return err(`release: ${release.error}`)
   if (named === undefined && !keys.has('seed') && !keys.has('members') && settings.length === 0)
-    return refuse('this link names no run')
-  const members = wholeOf(keys.get('members') ?? '5')
-  const seed = wholeOf(keys.get('seed') ?? '1')
+    return err('this link names no run')
+  const members = parseDigits(keys.get('members') ?? '5')
+  const seed = parseDigits(keys.get('seed') ?? '1')
   if (!Number.isInteger(members) || members < 1 || members > 9)
-    return refuse('members is a whole number from 1 to 9')
-  if (!Number.isSafeInteger(seed) || seed < 0) return refuse('seed is a whole number from 0')
-  let config: ClusterConfig = pageConfig(members, release.value)
+    return err('members is a whole number from 1 to 9')
+  if (!Number.isSafeInteger(seed) || seed < 0) return err('seed is a whole number from 0')
+  let config: ClusterConfig = defaultPageConfig(members, release.value)
   for (const [key, value] of settings) {
     const changed = applySetting(config, key.slice(4), value)
     if (!changed.ok) return changed
     config = changed.value
   }
-  const refusal = refusesConfig(config)
-  return refusal === null ? ok({ version: RECORDING_VERSION, seed, config, inputs: [] }) : refuse(refusal)
+  const error = validateConfig(config)
+  return error === null ? ok({ version: RECORDING_VERSION, seed, config, inputs: [] }) : err(error)
 }
 
 function decoded(text: string): string {

@@ -1,14 +1,14 @@
 import type { Role } from '../../model/pb/raft-state.ts'
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { LineResult } from '../../sim/script/lab-runner.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { missingRules } from '../../model/recording/missing-rules.ts'
+import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
 import type { Pos } from '../../model/position.ts'
-import { printMicros, printPos } from '../../model/position-text.ts'
+import { formatSimTime, formatPos } from '../../model/position-text.ts'
 import type { Violation } from '../../sim/cluster/checkers/checker.ts'
 
-/** What `run --json` prints. */
+/** The output of `etcdscope run --json`. */
 export interface RunReport {
   readonly seed: number
   readonly at: string
@@ -18,15 +18,18 @@ export interface RunReport {
   readonly term: number
   readonly revision: number
   readonly members: readonly MemberReport[]
-  /** `rule`: the switch that is off in this run, null when none is. */
+  /**
+   * The invariant violations. `rule` lists the safety rules disabled in this run, separated by commas, or is null if
+   * none is.
+   */
   readonly violations: readonly {
     readonly claim: string
     readonly at: string
     readonly rule: string | null
   }[]
-  /** What the run goes without, by name. */
+  /** Names of the safety rules that are disabled in this run. */
   readonly rulesOff: readonly string[]
-  /** Processes that ended by themselves, and the last line of each one's log. */
+  /** Members that exited with a fatal error, each with its last log line. */
   readonly died: readonly { readonly member: string; readonly at: string; readonly line: string }[]
   readonly client: readonly LineResult[]
 }
@@ -43,7 +46,7 @@ export interface MemberReport {
   readonly revision: number
 }
 
-export function reportOf(
+export function buildRunReport(
   sim: Simulation,
   at: Pos,
   violations: readonly Violation[],
@@ -55,29 +58,35 @@ export function reportOf(
   const rule = rulesOff.length === 0 ? null : rulesOff.join(',')
   return {
     seed: sim.seed,
-    at: printPos(at),
+    at: formatPos(at),
     events: sim.trace.length,
     traceHash: sim.hash(),
     leader: sim.leader()?.name ?? null,
     term: Math.max(0, ...running.map(({ term }) => term)),
     revision: Math.max(0, ...members.map(({ revision }) => revision)),
     members,
-    violations: violations.map(({ claim, at: brokenAt }) => ({ claim, at: printMicros(brokenAt), rule })),
-    rulesOff: missingRules(sim.config),
-    died: sim.trace.since(sim.trace.firstHeld).flatMap((event) => {
+    violations: violations.map(({ claim, at: violatedAt }) => ({
+      claim,
+      at: formatSimTime(violatedAt),
+      rule,
+    })),
+    rulesOff: getDisabledRules(sim.config),
+    died: sim.trace.since(sim.trace.firstRetainedId).flatMap((event) => {
       if (event.kind !== 'stopped' || event.why !== 'fatal') return []
-      return [{ member: event.member, at: printMicros(event.at), line: event.text }]
+      return [{ member: event.member, at: formatSimTime(event.at), line: event.text }]
     }),
     client,
   }
 }
 
-/** For people: a line a member, then who died, the script's lines, and what broke. */
-export function humanReport(report: RunReport): string {
+/**
+ * Formats a run report as text: one line per member, then fatal exits, the script's output and invariant violations.
+ */
+export function formatRunReport(report: RunReport): string {
   const { seed, at, events, traceHash, leader, term, revision } = report
   const head = `seed ${seed}, at ${at}: ${events} events, trace hash ${traceHash}\n`
   const off = report.rulesOff.length === 0 ? '' : `rules off: ${report.rulesOff.join(', ')}\n`
-  const led = `${leader === null ? 'no leader' : `leader ${leader}`}, term ${term}, revision ${revision}\n`
+  const leaderLine = `${leader === null ? 'no leader' : `leader ${leader}`}, term ${term}, revision ${revision}\n`
   const members = report.members.map(
     (m) =>
       `  ${m.name.padEnd(8)} ${m.role.padEnd(13)} term ${m.term}, commit ${m.commit}, applied ${m.applied}, log to ${m.lastIndex}, revision ${m.revision}\n`,
@@ -89,11 +98,11 @@ export function humanReport(report: RunReport): string {
   const died = report.died.map(
     ({ member, at: when, line }) => `${member} ended by itself at ${when}: ${line}\n`,
   )
-  const broken = report.violations.map(
+  const violationLines = report.violations.map(
     ({ claim, at: when, rule }) =>
       `VIOLATION at ${when}: ${claim}${rule === null ? '' : ` (without ${rule})`}\n`,
   )
-  return [head, off, led, ...members, ...died, ...lines, ...broken].join('')
+  return [head, off, leaderLine, ...members, ...died, ...lines, ...violationLines].join('')
 }
 
 function indent(text: string): string {
@@ -101,11 +110,11 @@ function indent(text: string): string {
 }
 
 function memberReport(member: SimMember): MemberReport {
-  const { name, status, server, kept } = member
-  const id = hexOf(member.id)
+  const { name, status, server, diskState } = member
+  const id = idToHex(member.id)
   if (server === null) {
-    const lastIndex = kept?.entries.at(-1)?.index ?? 0
-    const { term, commit } = kept?.hardState ?? { term: 0, commit: 0 }
+    const lastIndex = diskState?.entries.at(-1)?.index ?? 0
+    const { term, commit } = diskState?.hardState ?? { term: 0, commit: 0 }
     return { name, id, role: 'down', alive: false, term, commit, applied: 0, lastIndex, revision: 0 }
   }
   const { role, term, committed, lastIndex } = server.node.status()

@@ -1,77 +1,86 @@
 import { existsSync, readFileSync } from 'node:fs'
 
 import type { Lang } from '../../base/lang.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { checkStory, type StoryCheck } from '../../sim/story/check-story.ts'
-import { plain } from '../../web/i18n/part.ts'
-import { proseParts } from '../../web/i18n/prose-parts.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { checkStory, type StoryCheckResult } from '../../sim/story/check-story.ts'
+import { partsToPlainText } from '../../web/i18n/text-part.ts'
+import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import { findPage } from '../../model/story/guide.ts'
-import { faultText } from '../../model/story/page.ts'
-import { sourceOf } from '../../model/story/source.ts'
-import type { PlayedSaid } from '../../model/story/story.ts'
-import { flagOf, type Args, releaseFlag, wholeFlag } from './args.ts'
-import { badUsage, type Io } from './io.ts'
-import { readGuide } from './our-pages.ts'
+import { formatStoryError } from '../../model/story/page.ts'
+import { pageNameToSource } from '../../model/story/source.ts'
+import type { StoryCaption } from '../../model/story/story.ts'
+import { getFlag, type ParsedArgs, parseReleaseFlag, parseIntegerFlag } from './args.ts'
+import { usageError, type CommandIo } from './io.ts'
+import { readGuide } from './read-guide.ts'
 
-/** `etcdscope story`: plays Markdown pages, and holds everything that they say against their runs. Without a file or a name, all of ours. */
-export function storyCommand(args: Args, io: Io): number {
-  const shift = wholeFlag(args, 'seed-shift', 0, Number.MAX_SAFE_INTEGER - 1000)
-  if (!shift.ok) return badUsage(io, shift.error)
-  const release = releaseFlag(args)
-  if (!release.ok) return badUsage(io, release.error)
+/**
+ * Runs `etcdscope story`: plays Markdown stories and verifies their claims against the simulation. With no arguments,
+ * checks all built-in stories.
+ */
+export function storyCommand(args: ParsedArgs, io: CommandIo): number {
+  const shift = parseIntegerFlag(args, 'seed-shift', 0, Number.MAX_SAFE_INTEGER - 1000)
+  if (!shift.ok) return usageError(io, shift.error)
+  const release = parseReleaseFlag(args)
+  if (!release.ok) return usageError(io, release.error)
   const { positional, flags } = args
-  const lang = flagOf(args, 'lang') ?? 'en'
-  if (lang !== 'en' && lang !== 'zh') return badUsage(io, '--lang is en or zh')
+  const lang = getFlag(args, 'lang') ?? 'en'
+  if (lang !== 'en' && lang !== 'zh') return usageError(io, '--lang is en or zh')
   const files = positional.length > 0 ? positional : [...readGuide(lang).cards.keys()]
-  const texts = files.map((file) => readText(file, lang))
+  const texts = files.map((file) => readStory(file, lang))
   const unread = texts.find((text) => !text.ok)
-  if (unread?.ok === false) return badUsage(io, unread.error)
-  const how = {
+  if (unread?.ok === false) return usageError(io, unread.error)
+  const options = {
     seed: 1 + (shift.value ?? 0),
-    proves: !flags.has('quick'),
+    verify: !flags.has('quick'),
     ...(release.value !== null && { release: release.value }),
   }
   const rows = files.map((file, i) => {
     const text = texts[i]
-    const check = checkStory(text?.ok === true ? text.value : '', how)
-    if (!flags.has('json')) io.out(human(file, check, how.proves))
+    const check = checkStory(text?.ok === true ? text.value : '', options)
+    if (!flags.has('json')) io.out(formatCheck(file, check, options.verify))
     return { file, check }
   })
   if (flags.has('json'))
-    io.out(`${JSON.stringify({ stories: rows.map(({ file, check }) => json(file, check, how.proves)) })}\n`)
+    io.out(
+      `${JSON.stringify({ stories: rows.map(({ file, check }) => checkToJson(file, check, options.verify)) })}\n`,
+    )
   return rows.every(({ check }) => check.fault === null) ? 0 : 1
 }
 
-/** A file, or one of our pages by its name. */
-function readText(file: string, lang: Lang): Result<string> {
+/** Reads a story from a file, or from the built-in guide by name. */
+function readStory(file: string, lang: Lang): Result<string> {
   if (/^[\w-]+$/.test(file) && !existsSync(file)) {
     const guide = readGuide(lang)
     const card =
       guide.cards.get(file) ?? guide.cards.get(`lesson-${file}`) ?? guide.cards.get(`exercise-${file}`)
-    const found = card === undefined ? findPage(guide, sourceOf(file)) : ok(card)
+    const found = card === undefined ? findPage(guide, pageNameToSource(file)) : ok(card)
     return found.ok ? ok(found.value.text) : found
   }
   try {
     return ok(readFileSync(file, 'utf8'))
   } catch {
-    return refuse(`${file} cannot be read`)
+    return err(`${file} cannot be read`)
   }
 }
 
-function human(file: string, { title, lang, fault, told, has }: StoryCheck, proves: boolean): string {
-  const lines = told.map((one) => {
-    const { say, note } = words(one, lang)
+function formatCheck(
+  file: string,
+  { title, lang, fault, captions, has }: StoryCheckResult,
+  proves: boolean,
+): string {
+  const lines = captions.map((one) => {
+    const { say, note } = captionTexts(one, lang)
     const checks = one.checks.map((check) => `\n              ✓ ${check}`).join('')
     return `  line ${String(one.line).padStart(3)}  ${seconds(one).toFixed(2).padStart(7)} s  ${'answers' in one || fault !== null ? '' : '↳ '}${say}${note === '' ? '' : `\n              ${note}`}${checks}\n`
   })
   const state = fault === null ? 'ok' : 'BROKEN'
-  const wrong = fault === null ? '' : `  ${faultText(fault)}\n`
-  return `${state.padEnd(6)} ${file}  ${title}\n${lines.join('')}${wrong}${proves && fault === null && has.decidingLine ? '  ✓ it breaks without each line that decides\n' : ''}`
+  const errorLine = fault === null ? '' : `  ${formatStoryError(fault)}\n`
+  return `${state.padEnd(6)} ${file}  ${title}\n${lines.join('')}${errorLine}${proves && fault === null && has.decidingLine ? '  ✓ it breaks without each line that decides\n' : ''}`
 }
 
-function json(
+function checkToJson(
   file: string,
-  { title, lang, fault, told, seedsSkipped, has }: StoryCheck,
+  { title, lang, fault, captions, seedsSkipped, has }: StoryCheckResult,
   proves: boolean,
 ): object {
   const isProved = proves && fault === null
@@ -84,22 +93,25 @@ function json(
     ...(isProved && has.decidingLine && { needsItsLine: true }),
     ...(isProved && has.nearMiss && { nearMissStaysFalse: true }),
     ...(isProved && has.remedy && { endsWithItsRemedy: true }),
-    stops: told.map((one) => ({
+    stops: captions.map((one) => ({
       line: one.line,
       at: seconds(one),
-      ...words(one, lang),
+      ...captionTexts(one, lang),
       checks: one.checks.map((text) => ({ text, ok: true })),
     })),
   }
 }
 
-function words(
-  { say, note, facts }: PlayedSaid,
-  lang: StoryCheck['lang'],
+function captionTexts(
+  { say, note, values }: StoryCaption,
+  lang: StoryCheckResult['lang'],
 ): { readonly say: string; readonly note: string } {
-  return { say: plain(proseParts(say, facts, lang)), note: plain(proseParts(note ?? [], facts, lang)) }
+  return {
+    say: partsToPlainText(proseToTextParts(say, values, lang)),
+    note: partsToPlainText(proseToTextParts(note ?? [], values, lang)),
+  }
 }
 
-function seconds({ pos }: PlayedSaid): number {
+function seconds({ pos }: StoryCaption): number {
   return pos.at / 1_000_000
 }

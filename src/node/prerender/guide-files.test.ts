@@ -1,40 +1,46 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from 'vitest'
 
-import { ourStory } from '../../../tests/played.ts'
-import { readGuide } from '../cli/our-pages.ts'
+import { playBuiltInStory } from '../../../tests/play-story.ts'
+import { readGuide } from '../cli/read-guide.ts'
 import { loadGlossary } from '../../web/i18n/story-texts.ts'
-import { loadTexts } from '../../web/i18n/texts.ts'
-import { filesOf, listFiles, pagedIn, type GuideFile, type HowWritten } from './guide-files.ts'
-import { palettesOf } from './palette.ts'
-import { fileName } from './story-pages.ts'
+import { loadTranslations } from '../../web/i18n/translator.ts'
+import {
+  renderStoryFiles,
+  renderIndexFiles,
+  listPrerenderedStories,
+  type GuideFile,
+  type PrerenderOptions,
+} from './guide-files.ts'
+import { buildHexPalettes } from './palette.ts'
+import { staticFileName } from './story-pages.ts'
 
 const css = readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8')
-let how: HowWritten
+let options: PrerenderOptions
 let files: readonly GuideFile[]
 let lists: readonly GuideFile[]
 
 beforeAll(async () => {
-  await loadTexts('zh')
+  await loadTranslations('zh')
   const languages = [
     { guide: readGuide('en'), glossary: await loadGlossary('en') },
     { guide: readGuide('zh'), glossary: await loadGlossary('zh') },
   ]
-  how = { languages, palettes: palettesOf(css), site: 'https://example.org/' }
-  files = filesOf('two-copies', how)
-  lists = listFiles(how)
+  options = { languages, palettes: buildHexPalettes(css), site: 'https://example.org/' }
+  files = renderStoryFiles('two-copies', options)
+  lists = renderIndexFiles(options)
 })
 
 const fileAt = (path: string): string => [...files, ...lists].find((file) => file.path === path)?.text ?? ''
 
-test('a scene has a page and a picture of each step in both languages, filled by its run', () => {
+test('a scene gets a page and a poster per step in both languages, with no unfilled placeholders', () => {
   expect(files.map(({ path }) => path)).toEqual(
     ['en', 'zh'].flatMap((lang) =>
       [
         '.html',
         '.js',
-        ...ourStory('two-copies').stops.map((_, i) => `-at-${i + 1}.js`),
-        ...ourStory('two-copies').stops.flatMap((_, i) => [`-${i + 1}.svg`, `-${i + 1}-all.svg`]),
+        ...playBuiltInStory('two-copies').steps.map((_, i) => `-at-${i + 1}.js`),
+        ...playBuiltInStory('two-copies').steps.flatMap((_, i) => [`-${i + 1}.svg`, `-${i + 1}-all.svg`]),
       ].map((end) => `guide/${lang}/two-copies${end}`),
     ),
   )
@@ -47,7 +53,7 @@ test('a scene has a page and a picture of each step in both languages, filled by
   ).toEqual([])
 })
 
-test('a picture wears only colours that it has for the night, too', () => {
+test('every color in a poster has a dark theme override', () => {
   const svg = fileAt('guide/en/two-copies-1-all.svg')
   const [, rules = ''] = /<style>(.*)<\/style>/.exec(svg) ?? []
   const used = new Set(
@@ -57,8 +63,8 @@ test('a picture wears only colours that it has for the night, too', () => {
   expect([...used].filter((hex) => !rules.includes(`[fill="${hex}"]`))).toEqual([])
 })
 
-test('no two stories share a page, and every link between pages leads to one', () => {
-  const names = [...pagedIn(readGuide('en')).map(fileName), 'index']
+test('page names are unique, and every link between pages resolves', () => {
+  const names = [...listPrerenderedStories(readGuide('en')).map(staticFileName), 'index']
   expect(new Set(names).size).toBe(names.length)
   const pages = [...files, ...lists].filter(({ path }) => path.endsWith('.html'))
   const links = pages.flatMap(({ text }) =>
@@ -70,8 +76,8 @@ test('no two stories share a page, and every link between pages leads to one', (
   expect(fileAt('sitemap.xml').match(/<loc>/g)).toHaveLength(2 * names.length + 1)
 })
 
-test('a bug has a card: both releases in one picture, and the words of the shelf', () => {
-  const card = filesOf('bug-lone-write', { ...how, languages: how.languages.slice(0, 1) })
+test('a bug gets a card with both releases in one image and its catalog text', () => {
+  const card = renderStoryFiles('bug-lone-write', { ...options, languages: options.languages.slice(0, 1) })
   const [picture, words] = ['svg', 'js'].map(
     (end) => card.find(({ path }) => path === `guide/en/bug-lone-write-card.${end}`)?.text,
   )

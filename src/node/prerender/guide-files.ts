@@ -1,136 +1,153 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { CARD, posterPath, wordsPath } from '../../embed/element/frame-address.ts'
-import { openStory, playOutline } from '../../sim/story/play-story.ts'
-import { posterScript } from '../../web/boot/story-poster.ts'
-import { plain } from '../../web/i18n/part.ts'
-import { proseParts } from '../../web/i18n/prose-parts.ts'
+import { BUG_CARD_STEP, posterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
+import { parseStory, playOutline } from '../../sim/story/play-story.ts'
+import { posterScriptPath } from '../../web/boot/story-poster.ts'
+import { partsToPlainText } from '../../web/i18n/text-part.ts'
+import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import type { Glossary } from '../../web/i18n/story-texts.ts'
-import type { PageCard, Guide } from '../../model/story/guide.ts'
-import { faultText, proseText, type Page } from '../../model/story/page.ts'
-import type { PlayedStop, PlayedStory } from '../../model/story/story.ts'
-import { posterOf, type Palettes } from '../../web/ui/embed-dialog/poster.ts'
-import { shelfPage } from '../../web/ui/bug-catalog/shelf-page.ts'
-import { SHELF_TEXTS } from '../../web/ui/bug-catalog/shelf-texts.ts'
-import { stillsOf } from '../../worker/guide/stills.ts'
-import type { Html } from './html.ts'
-import { indexPage } from './index-page.ts'
-import { fileOf } from './page-frame.ts'
-import { posedStop } from './posed.ts'
-import { fileName, isRead, storyPage, storyText } from './story-pages.ts'
-import { posterScriptOf } from './story-poster.ts'
-import { twoRunsPoster } from './two-runs-poster.ts'
+import type { GuidePageInfo, Guide } from '../../model/story/guide.ts'
+import { formatStoryError, proseToText, type StoryPage } from '../../model/story/page.ts'
+import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
+import { renderPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
+import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
+import { BUG_CATALOG_TEXTS } from '../../web/ui/bug-catalog/bug-catalog-texts.ts'
+import { buildStills } from '../../worker/guide/stills.ts'
+import type { SafeHtml } from './html.ts'
+import { buildIndexPage } from './index-page.ts'
+import { renderGuidePage } from './page-template.ts'
+import { stepPosterScene } from './poster-scene.ts'
+import { staticFileName, hasStaticPage, buildStoryPage, renderStoryChapter } from './story-pages.ts'
+import { buildPosterScript } from './story-poster.ts'
+import { renderTwoRunsPoster } from './two-runs-poster.ts'
 
-/** A file of the site. */
+/** A generated static file, with its path relative to the site root. */
 export interface GuideFile {
   readonly path: string
   readonly text: string
 }
 
-export interface HowWritten {
-  /** In every language that pages are wanted in. */
+export interface PrerenderOptions {
+  /** The guide and glossary of each language to generate pages for. */
   readonly languages: readonly { readonly guide: Guide; readonly glossary: Glossary }[]
-  readonly palettes: Palettes
-  /** Address that the site will have, with a slash at its end; null while nobody knows it. */
+  readonly palettes: ThemePalettes
+  /** Base URL at which the site will be deployed, with a trailing slash. Null if it is unknown. */
   readonly site: string | null
 }
 
-/** Names of the stories that have a page to be read. */
-export function pagedIn({ cards }: Guide): readonly string[] {
-  return [...cards.keys()].filter(isRead)
+/** Returns the names of the stories that get a static page. */
+export function listPrerenderedStories({ cards }: Guide): readonly string[] {
+  return [...cards.keys()].filter(hasStaticPage)
 }
 
-/** Plays one story and writes its page and its pictures, in each language that has it. Throws when no seed tells it. */
-export function filesOf(name: string, { languages, palettes, site }: HowWritten): readonly GuideFile[] {
-  const id = fileName(name)
+/**
+ * Plays one story and returns its static page, posters and scripts in every language that has it. Throws if the story
+ * fails to parse or play.
+ */
+export function renderStoryFiles(
+  name: string,
+  { languages, palettes, site }: PrerenderOptions,
+): readonly GuideFile[] {
+  const id = staticFileName(name)
   return languages.flatMap(({ guide, glossary }) => {
     const { lang } = guide
     const card = guide.cards.get(name)
     if (card === undefined) return []
-    const { page, story } = playedOf(card, lang)
-    const textOf = (other: string): Html => {
+    const { page, story } = playGuideStory(card, lang)
+    const renderChapter = (other: string): SafeHtml => {
       const chapter = defined(guide.cards.get(other), 'a lecture names our own stories')
-      const played = playedOf(chapter, lang)
-      return storyText(chapter, played.page, played.story)
+      const played = playGuideStory(chapter, lang)
+      return renderStoryChapter(chapter, played.page, played.story)
     }
-    const said = story.stops.map(({ say, facts }) => plain(proseParts(say, facts, lang)))
-    const stills = stillsOf(story)
-    const posters = stills.flatMap((still, place) =>
+    const captions = story.steps.map(({ say, values }) =>
+      partsToPlainText(proseToTextParts(say, values, lang)),
+    )
+    const stills = buildStills(story)
+    const posters = stills.flatMap((still, index) =>
       ([null, 'all'] as const).map((signs) => {
-        const stop = story.stops[place] as PlayedStop
-        const posed = posedStop(stop, still, signs === 'all', glossary)
-        const alone = { lang, palettes, ratio: 3 / 2, selected: null }
+        const stop = story.steps[index] as StoryStep
+        const scene = stepPosterScene(stop, still, signs === 'all', glossary)
+        const posterOptions = { lang, palettes, ratio: 3 / 2, selected: null }
         return {
-          path: posterPath(lang, id, place + 1, signs),
-          text: twoRunsPoster(story, stop, posed, palettes) ?? posterOf(posed, alone).svg,
+          path: posterPath(lang, id, index + 1, signs),
+          text: renderTwoRunsPoster(story, stop, scene, palettes) ?? renderPoster(scene, posterOptions).svg,
         }
       }),
     )
     return [
-      { path: `guide/${lang}/${id}.html`, text: fileOf(storyPage(card, page, story, guide, textOf), site) },
-      wordsFile(lang, id, said),
+      {
+        path: `guide/${lang}/${id}.html`,
+        text: renderGuidePage(buildStoryPage(card, page, story, guide, renderChapter), site),
+      },
+      captionsFile(lang, id, captions),
       ...stills.map((still, step) => ({
-        path: posterScript(lang, id, step + 1),
-        text: posterScriptOf(name, story, step, still),
+        path: posterScriptPath(lang, id, step + 1),
+        text: buildPosterScript(name, story, step, still),
       })),
       ...posters,
-      ...cardFiles(name, story, guide, posters),
+      ...bugCardFiles(name, story, guide, posters),
     ]
   })
 }
 
-function playedOf(
-  { name, text }: PageCard,
+function playGuideStory(
+  { name, text }: GuidePageInfo,
   lang: Lang,
-): { readonly page: Page; readonly story: PlayedStory } {
-  const opened = openStory(text)
-  if (!opened.ok) throw new Error(`guide/${lang}/${name}.md, ${faultText(opened.error)}`)
+): { readonly page: StoryPage; readonly story: PlayedStory } {
+  const opened = parseStory(text)
+  if (!opened.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(opened.error)}`)
   const { page, outline } = opened.value
   const played = playOutline(page, outline, { seed: 1 })
-  if (!played.ok) throw new Error(`guide/${lang}/${name}.md, ${faultText(played.error.fault)}`)
+  if (!played.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(played.error.fault)}`)
   return { page, story: played.value }
 }
 
-/** It tells `<etcd-scope>` what to say. */
-function wordsFile(lang: Lang, id: string, words: readonly string[]): GuideFile {
-  const text = `(self.etcdscopeSaid??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify(words)}\n`
-  return { path: wordsPath(lang, id), text }
+/** Builds the script that supplies a story's captions to `<etcd-scope>`. */
+function captionsFile(lang: Lang, id: string, texts: readonly string[]): GuideFile {
+  const text = `(self.etcdscopeSaid??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify(texts)}\n`
+  return { path: captionsScriptPath(lang, id), text }
 }
 
-/** For `<etcd-scope bug="…">`: the first picture of both runs, and what the shelf says of the bug. None for another story. */
-function cardFiles(
+/**
+ * Builds the files for `<etcd-scope bug="…">`: the first side-by-side poster and the bug's catalog text. Returns none
+ * for other stories.
+ */
+function bugCardFiles(
   name: string,
-  { stops }: PlayedStory,
+  { steps }: PlayedStory,
   guide: Guide,
   posters: readonly GuideFile[],
 ): readonly GuideFile[] {
   const { lang } = guide
-  const row = shelfPage(guide).rows.find((one) => one.name === name)
+  const row = parseBugCatalogPage(guide).rows.find((one) => one.name === name)
   if (row === undefined) return []
-  const path = posterPath(lang, name, stops.findIndex(({ beside }) => beside !== null) + 1)
+  const path = posterPath(lang, name, steps.findIndex(({ beside }) => beside !== null) + 1)
   const { text } = defined(
     posters.find((one) => one.path === path),
     'the story of a bug has two runs',
   )
-  const { title, sentence, releases, shelved } = row
-  const words = [
+  const { title, description, releases, entry } = row
+  const texts = [
     title,
-    proseText(sentence),
-    SHELF_TEXTS[lang][shelved.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({ releases }),
-    String(shelved.bug.issue),
+    proseToText(description),
+    BUG_CATALOG_TEXTS[lang][entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({ releases }),
+    String(entry.bug.issue),
   ]
-  return [{ path: posterPath(lang, name, CARD), text }, wordsFile(lang, `${name}-${CARD}`, words)]
+  return [
+    { path: posterPath(lang, name, BUG_CARD_STEP), text },
+    captionsFile(lang, `${name}-${BUG_CARD_STEP}`, texts),
+  ]
 }
 
-/** The lists of all pages. */
-export function listFiles({ languages, site }: HowWritten): readonly GuideFile[] {
+/** Builds the guide's index page for each language, and `sitemap.xml` if the site URL is known. */
+export function renderIndexFiles({ languages, site }: PrerenderOptions): readonly GuideFile[] {
   const lists = languages.map(({ guide }) => ({
     path: `guide/${guide.lang}/index.html`,
-    text: fileOf(indexPage(guide), site),
+    text: renderGuidePage(buildIndexPage(guide), site),
   }))
   if (site === null) return lists
   const pages = languages.flatMap(({ guide }) =>
-    ['index', ...pagedIn(guide).map(fileName)].map((name) => `${guide.lang}/${name}`),
+    ['index', ...listPrerenderedStories(guide).map(staticFileName)].map((name) => `${guide.lang}/${name}`),
   )
   const urls = [site, ...pages.map((page) => `${site}guide/${page}.html`)].map(
     (url) => `<url><loc>${url}</loc></url>`,

@@ -1,34 +1,39 @@
-import type { Part } from '../../web/i18n/part.ts'
+import type { TextPart } from '../../web/i18n/text-part.ts'
 
-/** Text that is HTML already. */
-export interface Html {
+/** A string of markup that is inserted into templates without escaping. */
+export interface SafeHtml {
   readonly html: string
 }
 
-type Piece = string | number | Html | readonly Html[]
+type Interpolation = string | number | SafeHtml | readonly SafeHtml[]
 
-/** `html\`<p>${words}</p>\``: words are escaped, HTML is not, and a list is joined. */
-export function html(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Html {
+/**
+ * Template tag that builds HTML. Escapes interpolated strings, inserts `Html` values as they are, and concatenates
+ * arrays.
+ */
+export function html(strings: TemplateStringsArray, ...pieces: readonly Interpolation[]): SafeHtml {
   return {
-    html: strings.map((text, i) => text + (i < pieces.length ? written(pieces[i] ?? '') : '')).join(''),
+    html: strings
+      .map((text, i) => text + (i < pieces.length ? renderInterpolation(pieces[i] ?? '') : ''))
+      .join(''),
   }
 }
 
-function written(piece: Piece): string {
-  if (typeof piece === 'string' || typeof piece === 'number') return escaped(String(piece))
+function renderInterpolation(piece: Interpolation): string {
+  if (typeof piece === 'string' || typeof piece === 'number') return escapeHtml(String(piece))
   return 'html' in piece ? piece.html : piece.map((one) => one.html).join('')
 }
 
-function escaped(words: string): string {
-  return words
+function escapeHtml(text: string): string {
+  return text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;')
 }
 
-/** A sentence: its head strong, what people type as code. */
-export function sentence(parts: readonly Part[]): Html {
+/** Renders a caption as HTML, with strong parts in `<b>` and keys and writes in `<code>`. */
+export function captionToHtml(parts: readonly TextPart[]): SafeHtml {
   return html`${parts.map((part) => {
     const text =
       part.kind === 'key' || part.kind === 'write' ? html`<code>${part.text}</code>` : html`${part.text}`

@@ -1,10 +1,13 @@
-import type { ColourToken } from '../../web/scene/mark.ts'
+import type { ColorToken } from '../../web/scene/mark.ts'
 
 export type Theme = 'night' | 'paper'
-export type Vec = readonly [number, number, number]
+export type Vec3 = readonly [number, number, number]
 
-/** Declarations of every block whose selector names the theme, or neither; later ones win. `css`: `app/tokens.css`. */
-export function tokensOf(css: string, theme: Theme): ReadonlyMap<string, string> {
+/**
+ * Returns a theme's custom properties from `app/tokens.css`, taken from `:root` and theme blocks. Later declarations
+ * win.
+ */
+export function parseThemeTokens(css: string, theme: Theme): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   for (const [, selector = '', body = ''] of css.matchAll(/([^{}]+)\{([^{}]*)\}/g)) {
     const named = [...selector.matchAll(/data-theme='(\w+)'/g)].map(([, name]) => name)
@@ -16,32 +19,32 @@ export function tokensOf(css: string, theme: Theme): ReadonlyMap<string, string>
   return found
 }
 
-export function oklchOf(tokens: ReadonlyMap<string, string>, name: string): Vec {
+export function resolveOklch(tokens: ReadonlyMap<string, string>, name: string): Vec3 {
   const text = (tokens.get(name) ?? '').replaceAll(
     /var\(--([\w-]+)\)/g,
     (_, key: string) => tokens.get(key) ?? '',
   )
   const numbers = /^oklch\(([\d.]+) ([\d.]+) ([\d.]+)\)$/.exec(text)
-  if (numbers === null) throw new Error(`--${name} is no opaque oklch colour: ${text}`)
+  if (numbers === null) throw new Error(`--${name} is not an opaque oklch color: ${text}`)
   return [Number(numbers[1]), Number(numbers[2]), Number(numbers[3])]
 }
 
-export const times = (m: readonly Vec[], [x, y, z]: Vec): Vec =>
-  m.map(([a, b, c]) => a * x + b * y + c * z) as unknown as Vec
+export const multiplyMatrix = (m: readonly Vec3[], [x, y, z]: Vec3): Vec3 =>
+  m.map(([a, b, c]) => a * x + b * y + c * z) as unknown as Vec3
 
-/** Light of the three channels, by Björn Ottosson's matrices. */
-export function linearOf([l, c, h]: Vec): Vec {
+/** Converts an OKLCH color to linear sRGB, using Björn Ottosson's matrices. */
+export function oklchToLinearRgb([l, c, h]: Vec3): Vec3 {
   const angle = (h * Math.PI) / 180
-  const lab: Vec = [l, c * Math.cos(angle), c * Math.sin(angle)]
-  const lms = times(
+  const lab: Vec3 = [l, c * Math.cos(angle), c * Math.sin(angle)]
+  const lms = multiplyMatrix(
     [
       [1, 0.3963377774, 0.2158037573],
       [1, -0.1055613458, -0.0638541728],
       [1, -0.0894841775, -1.291485548],
     ],
     lab,
-  ).map((v) => v ** 3) as unknown as Vec
-  return times(
+  ).map((v) => v ** 3) as unknown as Vec3
+  return multiplyMatrix(
     [
       [4.0767416621, -3.3077115913, 0.2309699292],
       [-1.2684380046, 2.6097574011, -0.3413193965],
@@ -51,22 +54,25 @@ export function linearOf([l, c, h]: Vec): Vec {
   )
 }
 
-/** Of one channel, from light to what a screen is sent. */
-export const encoded = (v: number): number => (v <= 0.0031308 ? 12.92 * v : 1.055 * v ** (1 / 2.4) - 0.055)
-export const clip = (v: number): number => Math.min(1, Math.max(0, v))
+/** Applies the sRGB transfer function to one linear channel. */
+export const linearToSrgb = (v: number): number =>
+  v <= 0.0031308 ? 12.92 * v : 1.055 * v ** (1 / 2.4) - 0.055
+export const clampToUnit = (v: number): number => Math.min(1, Math.max(0, v))
 
-/** The tokens of a theme as `#rrggbb`, which every reader of SVG files knows. */
-function hexPalette(css: string, theme: Theme): (token: ColourToken) => string {
-  const tokens = tokensOf(css, theme)
-  const known = new Map<ColourToken, string>()
+/** Returns a function that resolves a theme's color token to `#rrggbb`, which every SVG viewer supports. */
+function hexPalette(css: string, theme: Theme): (token: ColorToken) => string {
+  const tokens = parseThemeTokens(css, theme)
+  const cache = new Map<ColorToken, string>()
   return (token) => {
-    const channels = linearOf(oklchOf(tokens, token)).map((v) => Math.round(255 * clip(encoded(v))))
-    const hex = known.get(token) ?? `#${channels.map((v) => v.toString(16).padStart(2, '0')).join('')}`
-    known.set(token, hex)
+    const channels = oklchToLinearRgb(resolveOklch(tokens, token)).map((v) =>
+      Math.round(255 * clampToUnit(linearToSrgb(v))),
+    )
+    const hex = cache.get(token) ?? `#${channels.map((v) => v.toString(16).padStart(2, '0')).join('')}`
+    cache.set(token, hex)
     return hex
   }
 }
 
-export function palettesOf(css: string): Readonly<Record<Theme, (token: ColourToken) => string>> {
+export function buildHexPalettes(css: string): Readonly<Record<Theme, (token: ColorToken) => string>> {
   return { paper: hexPalette(css, 'paper'), night: hexPalette(css, 'night') }
 }

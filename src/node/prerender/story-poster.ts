@@ -1,54 +1,57 @@
 import type { StoryPoster } from '../../web/boot/story-poster.ts'
-import { plain } from '../../web/i18n/part.ts'
-import { proseParts } from '../../web/i18n/prose-parts.ts'
-import { texts } from '../../web/i18n/texts.ts'
-import type { Still } from '../../model/protocol/view/guide.ts'
-import { EVERYTHING } from '../../model/protocol/view/signs.ts'
-import { missingRules } from '../../model/recording/missing-rules.ts'
-import type { StageSize } from '../../web/scene/free-space.ts'
-import { stillScene } from '../../web/scene/still-scene.ts'
-import { escaped, toSvgString } from '../../web/scene/to-svg-string.ts'
+import { partsToPlainText } from '../../web/i18n/text-part.ts'
+import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
+import { getTranslator } from '../../web/i18n/translator.ts'
+import type { StillFrame } from '../../model/protocol/view/guide.ts'
+import { FULL_DETAIL } from '../../model/protocol/view/layers.ts'
+import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import type { StageSize } from '../../web/scene/layout-constraints.ts'
+import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
+import { escapeXml, marksToSvg } from '../../web/scene/to-svg-string.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
-import { lightOf } from '../../web/ui/kit/light-of.ts'
-import { calmAt } from '../../web/ui/kit/sign-table.ts'
-import { sceneTexts } from '../../web/ui/stage/scene-words.ts'
+import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
+import { getLessonDetail } from '../../web/ui/kit/lesson-layers.ts'
+import { sceneTexts } from '../../web/ui/stage/scene-texts.ts'
 
-/** The stage on a usual screen; on any other the poster is scaled. */
-const STAGES = {
+/** Typical stage sizes in px for each layout. On other screens the poster is scaled. */
+const STAGE_SIZES = {
   alone: { width: 1440, height: 620 },
   desk: { width: 820, height: 600 },
   phone: { width: 390, height: 400 },
 }
 
-/** The script that `first/story-poster.ts` asks for: title, picture and sentence of a stop, counted from 0. `still`: that stop's moment. */
-export function posterScriptOf(name: string, story: PlayedStory, step: number, still: Still): string {
-  const { title, lang, stops, runs } = story
-  const stop = stops[step]
+/**
+ * Builds the script that shows a story step's title, image and caption while the app loads. `step` counts from 0, and
+ * `still` is that step's frame.
+ */
+export function buildPosterScript(name: string, story: PlayedStory, step: number, still: StillFrame): string {
+  const { title, lang, steps, runs } = story
+  const stop = steps[step]
   const config = runs[stop?.run ?? 0]?.recording.config
-  if (stop === undefined || config === undefined) throw new Error(`${name} has no stop ${step + 1}`)
-  const calm = calmAt(name, step)
-  const shown = calm ?? EVERYTHING
-  const say = proseParts(stop.say, stop.facts, lang)
-  const words = sceneTexts(texts(lang), missingRules(config), shown)
-  const drawn = (size: StageSize): string => {
-    // A question may keep its picture to itself, and two runs are two pictures.
-    if (stop.shown.what === 'only clients' || stop.beside !== null) return ''
-    const marks = stillScene(still, lightOf(stop.lit, say), size, words, shown)
-    // A strict policy refuses styles that stand in the text.
-    return toSvgString(marks, size, (token) => `var(--${token})`, { bare: true }).replaceAll(
+  if (stop === undefined || config === undefined) throw new Error(`${name} has no step ${step + 1}`)
+  const reducedDetail = getLessonDetail(name, step)
+  const shown = reducedDetail ?? FULL_DETAIL
+  const say = proseToTextParts(stop.say, stop.values, lang)
+  const labels = sceneTexts(getTranslator(lang), getDisabledRules(config), shown)
+  const renderSvg = (size: StageSize): string => {
+    // No image if a question hides the members, or if the step shows two runs side by side.
+    if (stop.sideView.view === 'only clients' || stop.beside !== null) return ''
+    const marks = buildStillFrameScene(still, buildHighlights(stop.highlights, say), size, labels, shown)
+    // Remove inline styles, which a strict CSP would block.
+    return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true }).replaceAll(
       / style="[^"]*"/g,
       '',
     )
   }
-  const hasFigure = stop.shown.unasked !== true && stop.shown.what !== 'nothing'
-  const isAlone = !hasFigure && (calm !== null || stop.shown.what === 'nothing')
+  const hasFigure = stop.sideView.isDefault !== true && stop.sideView.view !== 'nothing'
+  const isAlone = !hasFigure && (reducedDetail !== null || stop.sideView.view === 'nothing')
   const poster: StoryPoster = {
-    title: escaped(title),
-    sentence: escaped(plain(say)),
+    title: escapeXml(title),
+    sentence: escapeXml(partsToPlainText(say)),
     isAlone,
-    desk: drawn(isAlone ? STAGES.alone : STAGES.desk),
-    // There the figure takes the place of the picture.
-    phone: hasFigure ? '' : drawn(STAGES.phone),
+    desk: renderSvg(isAlone ? STAGE_SIZES.alone : STAGE_SIZES.desk),
+    // On a phone, the step's figure replaces the stage.
+    phone: hasFigure ? '' : renderSvg(STAGE_SIZES.phone),
   }
   return `self.etcdscopePoster=${JSON.stringify(poster)}\n`
 }

@@ -1,97 +1,106 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { halfWords, type HalfWords } from '../../web/i18n/beside-words.ts'
-import { texts } from '../../web/i18n/texts.ts'
-import type { Still } from '../../model/protocol/view/guide.ts'
-import { isWhole, type Shown } from '../../model/protocol/view/signs.ts'
-import { OVER, placed, shape, text, type Mark } from '../../web/scene/mark.ts'
-import { stillScene } from '../../web/scene/still-scene.ts'
-import { textWidth } from '../../web/scene/text-width.ts'
-import type { Both } from '../../model/story/beside.ts'
-import type { PlayedStop, PlayedStory } from '../../model/story/story.ts'
-import { inBothThemes, POSTER, type Palettes, type Posed } from '../../web/ui/embed-dialog/poster.ts'
-import { sceneTexts } from '../../web/ui/stage/scene-words.ts'
-import { stillsOf } from '../../worker/guide/stills.ts'
+import { summarizeSideBySideRuns, type RunPaneSummary } from '../../web/i18n/side-by-side-summary.ts'
+import { getTranslator } from '../../web/i18n/translator.ts'
+import type { StillFrame } from '../../model/protocol/view/guide.ts'
+import { isFullDetail, type DetailLevel } from '../../model/protocol/view/layers.ts'
+import { OVERLAY_Z, transformMarks, shapeMark, textMark, type Mark } from '../../web/scene/mark.ts'
+import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
+import { estimateTextWidth } from '../../web/scene/text-width.ts'
+import type { RunPair } from '../../model/story/side-by-side.ts'
+import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
+import {
+  marksToThemedSvg,
+  DEFAULT_POSTER_SIZE,
+  type ThemePalettes,
+  type PosterContent,
+} from '../../web/ui/embed-dialog/poster.ts'
+import { sceneTexts } from '../../web/ui/stage/scene-texts.ts'
+import { buildStills } from '../../worker/guide/stills.ts'
 
-/** Heights in px: of the names over the pictures, and of what came of it under them. */
-const [HEAD, FOOT] = [44, 66]
+/** Heights in px of the header with the run names and of the footer with their outcomes. */
+const [HEADER_HEIGHT, FOOTER_HEIGHT] = [44, 66]
 const PAD = 16
-/** Half a picture has room for who holds what, and who leads. */
-const LISTED: Shown = { signs: ['list', 'value', 'name', 'crown'], named: null }
-/** Over whatever a picture has drawn beyond its own edge. */
-const z = OVER * 2
+/** The detail that fits in half a poster: member names, stored keys and values, and the leader icon. */
+const COMPACT_DETAIL: DetailLevel = { layers: ['list', 'value', 'name', 'crown'], named: null }
+/** A z-index above anything that either half draws outside its own bounds. */
+const z = OVERLAY_Z * 2
 
 /**
- * A stop with two runs as a file, as the page shows it; only the most telling difference has room. `posed`: of the story's own run.
- * null for a stop with one run.
+ * Renders a step that compares two runs as one SVG, showing only their most significant difference. The scene argument
+ * is for the story's own run. Returns null for a step with a single run.
  */
-export function twoRunsPoster(
+export function renderTwoRunsPoster(
   { runs, lang }: PlayedStory,
-  stop: PlayedStop,
-  { still, shown, sentence }: Posed,
-  palettes: Palettes,
+  stop: StoryStep,
+  { still, detail, caption }: PosterContent,
+  palettes: ThemePalettes,
 ): string | null {
   const { beside } = stop
-  const own = runs[stop.run]?.recording.config
-  if (beside === null || own === undefined) return null
-  const [second] = stillsOf({
+  const config = runs[stop.run]?.recording.config
+  if (beside === null || config === undefined) return null
+  const [second] = buildStills({
     runs: [{ recording: beside.recording }],
-    stops: [{ ...stop, run: 0 }],
+    steps: [{ ...stop, run: 0 }],
   })
-  const words = halfWords(own, beside, lang)
+  const labels = summarizeSideBySideRuns(config, beside, lang)
   const marks = twoRunsMarks(
-    [still, defined(second, 'a stop has a still')],
-    words,
-    isWhole(shown) ? shown : LISTED,
+    [still, defined(second, 'every step has a still frame')],
+    labels,
+    isFullDetail(detail) ? detail : COMPACT_DETAIL,
     lang,
   )
-  const title = words.map(({ name, rows }) => [name, rows[0]?.about, rows[0]?.is].join(' ')).join(' | ')
-  return inBothThemes(marks, POSTER, palettes, { title, desc: sentence ?? '' })
+  const title = labels.map(({ name, rows }) => [name, rows[0]?.about, rows[0]?.is].join(' ')).join(' | ')
+  return marksToThemedSvg(marks, DEFAULT_POSTER_SIZE, palettes, { title, desc: caption ?? '' })
 }
 
 function twoRunsMarks(
-  stills: Both<Still>,
-  words: Both<HalfWords>,
-  shown: Shown,
+  stills: RunPair<StillFrame>,
+  labels: RunPair<RunPaneSummary>,
+  shown: DetailLevel,
   lang: Lang,
 ): readonly Mark[] {
-  const { width, height } = POSTER
-  const half = { width: width / 2, height: height - HEAD - FOOT }
-  const halves = ([0, 1] as const).flatMap((side) => {
+  const { width, height } = DEFAULT_POSTER_SIZE
+  const half = { width: width / 2, height: height - HEADER_HEIGHT - FOOTER_HEIGHT }
+  const sides = ([0, 1] as const).flatMap((side) => {
     const { world } = stills[side]
-    // What a client heard stands under the picture, in full.
-    const still = isWhole(shown)
+    // Omit the clients, because their output is shown in full below the image.
+    const still = isFullDetail(shown)
       ? stills[side]
       : { ...stills[side], world: { ...world, clients: [] }, flights: [] }
-    const scene = stillScene(still, null, half, sceneTexts(texts(lang), [], shown), shown)
+    const scene = buildStillFrameScene(still, null, half, sceneTexts(getTranslator(lang), [], shown), shown)
     return [
-      ...placed(scene, side * half.width, HEAD, 1),
-      ...placed(wordMarks(words[side], half.width, height), side * half.width, 0, 1),
+      ...transformMarks(scene, side * half.width, HEADER_HEIGHT, 1),
+      ...transformMarks(labelMarks(labels[side], half.width, height), side * half.width, 0, 1),
     ]
   })
   return [
-    shape('rules', `M0 ${HEAD}H${width}M0 ${height - FOOT}H${width}M${half.width} 0V${height}`, {
-      stroke: 'l2',
-      z,
-    }),
-    ...halves,
+    shapeMark(
+      'rules',
+      `M0 ${HEADER_HEIGHT}H${width}M0 ${height - FOOTER_HEIGHT}H${width}M${half.width} 0V${height}`,
+      {
+        stroke: 'l2',
+        z,
+      },
+    ),
+    ...sides,
   ]
 }
 
-function wordMarks(
-  { name, note, isBroken, rows: [row] }: HalfWords,
+function labelMarks(
+  { name, note, hasViolation, rows: [row] }: RunPaneSummary,
   width: number,
   height: number,
 ): readonly Mark[] {
   const start = { anchor: 'start', z } as const
-  const noteAt = PAD + textWidth(name, 20, 660) + 10
-  const marks: Mark[] = [text('name', name, { ...start, x: PAD, y: 29, size: 20, weight: 660 })]
-  if (noteAt + textWidth(note, 17) < width - PAD)
-    marks.push(text('note', note, { ...start, x: noteAt, y: 29, size: 17, fill: 'i2' }))
-  const top = height - FOOT
-  if (isBroken)
+  const noteAt = PAD + estimateTextWidth(name, 20, 660) + 10
+  const marks: Mark[] = [textMark('name', name, { ...start, x: PAD, y: 29, size: 20, weight: 660 })]
+  if (noteAt + estimateTextWidth(note, 17) < width - PAD)
+    marks.push(textMark('note', note, { ...start, x: noteAt, y: 29, size: 17, fill: 'i2' }))
+  const top = height - FOOTER_HEIGHT
+  if (hasViolation)
     marks.push(
-      shape('broken', 'M0 0H22V22H0ZM6 6L16 16M16 6L6 16', {
+      shapeMark('broken', 'M0 0H22V22H0ZM6 6L16 16M16 6L6 16', {
         stroke: 'bad',
         width: 3,
         x: PAD,
@@ -100,12 +109,12 @@ function wordMarks(
       }),
     )
   if (row === undefined) return marks
-  const x = isBroken ? PAD + 36 : PAD
-  const fitted = (words: string, size: number, weight: number, mono: boolean): number =>
-    Math.min(size, (size * (width - x - PAD)) / textWidth(words, size, weight, mono))
+  const x = hasViolation ? PAD + 36 : PAD
+  const fitted = (labels: string, size: number, weight: number, mono: boolean): number =>
+    Math.min(size, (size * (width - x - PAD)) / estimateTextWidth(labels, size, weight, mono))
   return [
     ...marks,
-    text('about', row.about, {
+    textMark('about', row.about, {
       ...start,
       x,
       y: top + 26,
@@ -113,6 +122,6 @@ function wordMarks(
       mono: true,
       fill: 'i2',
     }),
-    text('is', row.is, { ...start, x, y: top + 51, size: fitted(row.is, 20, 660, false), weight: 660 }),
+    textMark('is', row.is, { ...start, x, y: top + 51, size: fitted(row.is, 20, 660, false), weight: 660 }),
   ]
 }

@@ -5,75 +5,81 @@ import type { SimMicros } from '../../model/position.ts'
 import type { ReplyStatus } from '../../model/events/trace.ts'
 import type { Task } from './task.ts'
 
-/** One request as its client sees it. Never changed in place. */
+/** A request and its outcome, as seen by the client. Immutable. */
 export interface SimRequest {
-  /** Numbers the client requests of the whole run, from 1. */
+  /** Request number, counted from 1 across all clients of the run. */
   readonly request: number
   readonly what: ClientRequest
-  /** Who asks; null: he does not say. DIFF(etcd): a stream that is opened again keeps it, where etcd's library gets a new one. */
+  /**
+   * Auth token, or null if unauthenticated. DIFF(etcd): a reopened stream keeps its token, whereas etcd's client
+   * fetches a new one.
+   */
   readonly token: string | null
-  /** Who has it now. */
+  /** The member that the request is currently sent to. */
   readonly to: Name
-  /** Whom the client knows; it turns to another when its connection breaks. */
+  /** Members that the client can fail over to when its connection breaks. */
   readonly endpoints: readonly Name[]
-  readonly byReader: boolean
+  readonly byUser: boolean
   readonly sentAt: SimMicros
-  /** When its time runs out, the server's or the client's own, whichever is first. Of a stream: never. */
+  /** Time at which the server's or the client's timeout expires, whichever is earlier. Streams never expire. */
   readonly deadline: SimMicros
-  /** When the client gives up, however often its library asks. */
-  readonly patientUntil: SimMicros
+  /** Time at which the client gives up, regardless of retries by its library. */
+  readonly clientDeadline: SimMicros
   readonly state: 'waiting' | ReplyStatus
   readonly doneAt: SimMicros | null
-  /** What etcdctl prints, without the last newline. */
+  /** etcdctl's output, without the trailing newline. */
   readonly text: string
   readonly revision: number
   readonly value: string | null
-  /** The answer; null before it and without one. */
+  /** The response, or null if the request is pending or ended without one. */
   readonly response: ApiResponse | null
-  /** What went wrong, in the server's or the client's words. */
+  /** Error message from the server or the client, or null. */
   readonly error: string | null
-  /** Answers of a stream so far: how many, and the last few. */
-  readonly heard: StreamHeard
-  /** Of a watch: the revision from which it goes on when it is opened again; 0: from the next one. */
+  /** Responses received so far on a stream: their count and the most recent ones. */
+  readonly received: StreamResponses
+  /** Revision at which a reopened watch resumes; 0 means the next revision. */
   readonly resumesAt: number
-  /** Trace id of `client-sent`. */
+  /** Trace ID of the request's `client-sent` event. */
   readonly id: number
-  /** False when no process was there to take it. */
+  /** False if no process was running to accept the request. */
   readonly accepted: boolean
 }
 
-export interface StreamHeard {
+export interface StreamResponses {
   readonly count: number
   readonly last: readonly ApiResponse[]
 }
 
-export const NOTHING_HEARD: StreamHeard = { count: 0, last: [] }
-const HEARD_KEPT = 32
+export const NO_STREAM_RESPONSES: StreamResponses = { count: 0, last: [] }
+const MAX_STREAM_RESPONSES = 32
 
-export function hearing({ count, last }: StreamHeard, response: ApiResponse): StreamHeard {
-  return { count: count + 1, last: [...last.slice(1 - HEARD_KEPT), response] }
+export function appendStreamResponse(
+  { count, last }: StreamResponses,
+  response: ApiResponse,
+): StreamResponses {
+  return { count: count + 1, last: [...last.slice(1 - MAX_STREAM_RESPONSES), response] }
 }
 
-/** `requests`: open ones and the last few that ended, oldest first. */
+/** A simulated client. `requests` holds its pending requests and the last few finished ones, oldest first. */
 export interface SimClient {
   readonly name: Name
   readonly requests: readonly SimRequest[]
-  /** Files that it saved, by path. */
+  /** Files that the client has saved, by path. */
   readonly files: ReadonlyMap<string, Uint8Array>
-  /** What fell due while its process stood still, in order; null: it goes on. */
-  readonly parked: readonly Task[] | null
+  /** Tasks that came due while the client was stalled, in order, or null if it is not stalled. */
+  readonly deferredTasks: readonly Task[] | null
 }
 
 export function newClient(name: Name): SimClient {
-  return { name, requests: [], files: new Map(), parked: null }
+  return { name, requests: [], files: new Map(), deferredTasks: null }
 }
 
-const KEPT = 6
-/** Ended ones of the reader that stay, whatever a workload asked meanwhile. */
-const READERS_KEPT = 2
+const MAX_REQUESTS = 6
+/** Number of finished user requests that are kept no matter how many workload requests follow. */
+const USER_REQUESTS_KEPT = 2
 
-/** Where a request stands among a client's, which ascend; -1 when it is none of them. */
-export function placeOf(requests: readonly SimRequest[], request: number): number {
+/** Returns the index of a request number in a list sorted by number, or -1 if it is absent. */
+export function findRequestIndex(requests: readonly SimRequest[], request: number): number {
   let low = 0
   let high = requests.length
   while (low < high) {
@@ -84,21 +90,21 @@ export function placeOf(requests: readonly SimRequest[], request: number): numbe
   return requests[low]?.request === request ? low : -1
 }
 
-/** The client with one request more, or with one changed; old ended ones go. */
+/** Returns a copy of the client with the request added or replaced, evicting old finished requests. */
 export function withRequest(client: SimClient, request: SimRequest): SimClient {
-  const place = placeOf(client.requests, request.request)
+  const index = findRequestIndex(client.requests, request.request)
   const requests = client.requests.slice()
-  if (place < 0) requests.push(request)
-  else requests[place] = request
-  const surplus = requests.length - KEPT
+  if (index < 0) requests.push(request)
+  else requests[index] = request
+  const surplus = requests.length - MAX_REQUESTS
   if (surplus <= 0) return { ...client, requests }
-  const readers = requests
-    .filter(({ byReader, state }) => byReader && state !== 'waiting')
-    .slice(-READERS_KEPT)
+  const userRequests = requests
+    .filter(({ byUser, state }) => byUser && state !== 'waiting')
+    .slice(-USER_REQUESTS_KEPT)
   return {
     ...client,
     requests: requests.filter(
-      (one, place) => place >= surplus || one.state === 'waiting' || readers.includes(one),
+      (one, index) => index >= surplus || one.state === 'waiting' || userRequests.includes(one),
     ),
   }
 }

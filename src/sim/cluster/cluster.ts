@@ -2,31 +2,31 @@ import { assert, defined } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { type DataDirs, dataDirsOf } from '../../model/data-dirs/data-dirs.ts'
+import { type DataDirs, getDataDirs } from '../../model/data-dirs/data-dirs.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { TraceEvent, TraceFacts } from '../../model/events/trace.ts'
+import type { TraceEvent, TraceEventData } from '../../model/events/trace.ts'
 import type { Disk } from '../../etcd/disk/disk.ts'
-import { clusterIdOf, initialId } from '../../etcd/server/initial-members.ts'
-import { readKept } from '../../etcd/server/start/recover.ts'
+import { clusterIdOf, initialMemberId } from '../../etcd/server/initial-members.ts'
+import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import type { ServerHost } from '../../etcd/server/server-host.ts'
 import type { SimClient } from './client.ts'
-import { diskOf, startsAtOnce } from './first-disk.ts'
+import { diskFromFiles, startsWithRun } from './initial-disk.ts'
 import type { SimFlight } from './flight.ts'
 import { SimLinks } from './links.ts'
 import { SimMember, type MemberIdentity } from './member.ts'
-import { RANKS, taskQueue, type Task, type TaskFacts } from './task.ts'
+import { TASK_RANKS, createTaskQueue, type Task, type TaskPayload } from './task.ts'
 import { TraceHash } from './trace-hash.ts'
 import { TraceLog } from './trace-log.ts'
 
-/** One generator a subsystem: one more draw in the network cannot shift the elections. */
-export interface Chances {
+/** One random number generator per subsystem, so that an extra draw in the network cannot change election timing. */
+export interface RandomStreams {
   readonly root: Rng
   readonly network: Rng
   readonly clients: Rng
 }
 
-/** The workload's place: which member it asks, and how many requests it has sent. */
+/** Progress of the background workload: the member it targets and the number of requests sent. */
 export interface WorkloadState {
   readonly started: boolean
   readonly sent: number
@@ -34,107 +34,116 @@ export interface WorkloadState {
 }
 
 /**
- * The whole state of a simulation, and the two things everything does to it: schedule a task and tell an event.
- * Holds no rules; `Simulation` is its face to the outside.
+ * The complete mutable state of a simulation, with its two primitives: scheduling a task and emitting a trace event.
+ * Contains no simulation logic; `Simulation` is its public interface.
  */
 export class Cluster {
   at: SimMicros = 0
   seq = 0
-  /** Steps done since the start. */
+  /** Number of steps executed so far. */
   steps = 0
-  queue = taskQueue()
+  queue = createTaskQueue()
   members: readonly SimMember[] = []
   clients: ReadonlyMap<Name, SimClient> = new Map()
   flights = new Map<number, SimFlight>()
   trace = new TraceLog()
   hash = new TraceHash()
-  /** Names of machines that a member may run on, by the id that was proposed for it. */
-  introduced: ReadonlyMap<Id64, Name> = new Map()
-  /** The last entry whose change of the members was told, in each cluster that there was: a restored backup begins another. */
+  /** Machine names by member ID, for members that are only proposed so far and for IDs that a machine used to have. */
+  machineNames: ReadonlyMap<Id64, Name> = new Map()
+  /**
+   * Per cluster ID, the index of the last membership change reported in the trace. Restoring a backup starts a new
+   * cluster.
+   */
   configuredTo: ReadonlyMap<Id64, number>
-  /** Applied entries whose effect on the whole cluster was told. */
-  effectsTold: ReadonlySet<string> = new Set()
-  /** The last configuration that was told is a joint one. */
+  /** Keys of applied entries whose cluster-wide effect has already been reported in the trace. */
+  reportedEffects: ReadonlySet<string> = new Set()
+  /** True if the last reported configuration is a joint configuration. */
   joint = false
-  /** Fewest voters that the cluster ever had. */
-  leastVoters: number
-  /** A process ran on a disk from which somebody had taken what it had been trusted with: no promise holds from then on. */
+  /** Smallest number of voters that the cluster has ever had. */
+  minVoters: number
+  /**
+   * True once a process has run on a disk that lost or corrupted durable data. Raft's invariants no longer apply then.
+   */
   tampered = false
-  /** Copies of data dirs, by the name they were given. Never changed. */
+  /** Immutable copies of data dirs, by the name the user gave them. */
   copies: ReadonlyMap<string, { readonly member: Name; readonly disk: Disk }> = new Map()
   workload: WorkloadState = { started: false, sent: 0, to: 0 }
-  /** Client requests made so far. */
+  /** Number of client requests so far. */
   requests = 0
-  /** The lease that a client was granted last; null before the first. */
+  /** ID of the most recently granted lease, or null if there is none yet. */
   lastLease: Id64 | null = null
-  /** Messages sent so far, clients' among them. */
+  /** Number of messages sent so far, including client messages. */
   messages = 0
-  /** Messages that met nobody in this step: the sender's transport will say so. */
+  /** Sends that failed in this step. The sender's transport reports each peer to Raft as unreachable. */
   unreachable: { readonly from: SimMember; readonly peer: Id64 }[] = []
-  /** Processes that end with the call that is under way, and the line that each dies with. */
-  dying: { readonly member: SimMember; readonly text: string }[] = []
-  /** What surrounds each member's server: made when first needed, never cloned, no state. */
+  /** Processes that exit when the current call returns, each with its fatal error message. */
+  pendingExits: { readonly member: SimMember; readonly text: string }[] = []
+  /** Each member's `ServerHost`. Stateless, created lazily and never cloned. */
   readonly hosts = new Map<SimMember, ServerHost>()
   private byName = new Map<Name, SimMember>()
   private byId = new Map<Id64, SimMember>()
   private order = 0
-  /** Trace id that caused this step's first event. */
+  /** Trace ID of the cause of this step's first event. */
   private stepCause = -1
-  /** Trace id of this step's first event; -1 before it. */
+  /** Trace ID of this step's first event, or -1 if it has emitted none yet. */
   private stepFirst = -1
 
   private constructor(
     readonly seed: number,
     readonly config: ClusterConfig,
-    readonly chances: Chances,
+    readonly rngs: RandomStreams,
     readonly links: SimLinks,
   ) {
-    this.leastVoters = config.initialCluster.length
+    this.minVoters = config.initialCluster.length
     this.configuredTo = new Map([[clusterIdOf(config), config.initialCluster.length]])
   }
 
   static create(seed: number, config: ClusterConfig): Cluster {
     const root = Rng.fromSeed(seed)
-    const chances = { root, network: root.fork('network'), clients: root.fork('clients') }
+    const rngs = { root, network: root.fork('network'), clients: root.fork('clients') }
     const links = new SimLinks(config.latencyMs * 1000, config.jitterMs * 1000, config.lossPermille)
-    const cluster = new Cluster(seed, config, chances, links)
+    const cluster = new Cluster(seed, config, rngs, links)
     const ticks = root.fork('ticks')
     const tickMicros = config.heartbeatMs * 1000
     cluster.members = config.initialCluster.map(({ name, clientURLs }, index) => {
       const phase = 1 + ticks.below(tickMicros)
-      const ids = { id: initialId(config, index), clusterId: clusterIdOf(config) }
+      const ids = { id: initialMemberId(config, index), clusterId: clusterIdOf(config) }
       const identity = { name, etcdName: name, ...ids, clientURLs, joins: false, flags: null }
       return new SimMember(identity, index, phase, tickMicros, config.fsyncMs * 1000)
     })
-    const dirs = dataDirsOf(config)
-    if (dirs !== null) cluster.layDown(dirs)
+    const dirs = getDataDirs(config)
+    if (dirs !== null) cluster.loadDataDirs(dirs)
     cluster.indexMembers()
     for (const { name } of cluster.members) {
-      if (config.autoStart && startsAtOnce(dirs, name))
+      if (config.autoStart && startsWithRun(dirs, name))
         cluster.schedule(0, -1, { kind: 'start', member: name })
     }
     return cluster
   }
 
-  /** Disks that are full from the start. What was promised before the run nobody knows, so nothing is judged. */
-  private layDown(dirs: DataDirs): void {
-    const { members, configuredTo } = dirs
-    for (const [i, { id, unstarted, standing, files }] of members.entries()) {
-      const member = defined(this.members[i], 'data dirs are those of the members')
+  /**
+   * Populates the disks from existing data dirs. Their history is unknown, so the run is marked as tampered for the
+   * checkers.
+   */
+  private loadDataDirs(dirs: DataDirs): void {
+    const { members, confChangeIndex } = dirs
+    for (const [i, { id, unstarted, membership, files }] of members.entries()) {
+      const member = defined(this.members[i], 'every data dir belongs to a member')
       member.identity = { ...member.identity, id, joins: unstarted }
-      member.standing = standing
-      member.disk = diskOf(files)
-      if (files.length > 0 && !startsAtOnce(dirs, member.name)) member.kept = readKept(member.disk)
+      member.membershipStatus = membership
+      member.disk = diskFromFiles(files)
+      if (files.length > 0 && !startsWithRun(dirs, member.name))
+        member.diskState = readPersistedRaftState(member.disk)
     }
-    this.configuredTo = new Map([[clusterIdOf(this.config), configuredTo]])
-    this.leastVoters = members.filter(({ standing }) => standing === 'voter').length
+    this.configuredTo = new Map([[clusterIdOf(this.config), confChangeIndex]])
+    this.minVoters = members.filter(({ membership }) => membership === 'voter').length
     this.tampered = true
   }
 
   clone(): Cluster {
-    const { root, network, clients } = this.chances
-    const chances = { root: root.clone(), network: network.clone(), clients: clients.clone() }
-    const copy = new Cluster(this.seed, this.config, chances, this.links.clone())
+    const { root, network, clients } = this.rngs
+    const rngs = { root: root.clone(), network: network.clone(), clients: clients.clone() }
+    const copy = new Cluster(this.seed, this.config, rngs, this.links.clone())
     copy.at = this.at
     copy.seq = this.seq
     copy.steps = this.steps
@@ -145,11 +154,11 @@ export class Cluster {
     copy.trace = this.trace.clone()
     copy.hash = this.hash.clone()
     copy.workload = this.workload
-    copy.introduced = this.introduced
+    copy.machineNames = this.machineNames
     copy.configuredTo = this.configuredTo
-    copy.effectsTold = this.effectsTold
+    copy.reportedEffects = this.reportedEffects
     copy.joint = this.joint
-    copy.leastVoters = this.leastVoters
+    copy.minVoters = this.minVoters
     copy.tampered = this.tampered
     copy.copies = this.copies
     copy.requests = this.requests
@@ -170,44 +179,44 @@ export class Cluster {
     return defined(this.byName.get(name), 'a named member exists')
   }
 
-  memberOf(id: Id64): SimMember | undefined {
+  memberById(id: Id64): SimMember | undefined {
     return this.byId.get(id)
   }
 
-  /** Who bears an id now, or may bear it. */
-  named(id: Id64): { readonly name: Name } | undefined {
-    const name = this.introduced.get(id)
+  /** Resolves a member ID to a machine name, including proposed and former IDs. */
+  resolveId(id: Id64): { readonly name: Name } | undefined {
+    const name = this.machineNames.get(id)
     return this.byId.get(id) ?? (name === undefined ? undefined : { name })
   }
 
-  /** A machine for a member that was just added; its process is still to be started. */
+  /** Creates or reuses the machine for a newly added member. Does not start its process. */
   addMember(identity: MemberIdentity): SimMember {
     const machine = this.byName.get(identity.name)
     if (machine !== undefined) {
       machine.identity = identity
-      machine.ranBefore = machine.incarnation
-      machine.listens = []
+      machine.priorIncarnations = machine.incarnation
+      machine.listenPeerUrls = []
       this.indexMembers()
       return machine
     }
     const { heartbeatMs, fsyncMs } = this.config
     const tickMicros = heartbeatMs * 1000
-    const phase = 1 + this.chances.root.fork(`ticks/${identity.name}`).below(tickMicros)
+    const phase = 1 + this.rngs.root.fork(`ticks/${identity.name}`).below(tickMicros)
     const member = new SimMember(identity, this.members.length, phase, tickMicros, fsyncMs * 1000)
     this.members = [...this.members, member]
     this.indexMembers()
     return member
   }
 
-  /** A machine's process belongs to another cluster from now on, or has another id there. */
-  identify(member: SimMember, identity: Partial<MemberIdentity>): void {
-    // What was written of it before still names it.
-    this.introduced = new Map(this.introduced).set(member.id, member.name)
+  /** Updates a machine's identity, such as its cluster ID or member ID. */
+  updateIdentity(member: SimMember, identity: Partial<MemberIdentity>): void {
+    // Keep the old ID resolvable, because earlier records still refer to it.
+    this.machineNames = new Map(this.machineNames).set(member.id, member.name)
     member.identity = { ...member.identity, ...identity }
     this.indexMembers()
   }
 
-  /** Opens a step: at the same instant the next one, else the first of its instant. */
+  /** Begins a step at time `at`. `seq` counts the steps within one instant, from 1. */
   beginStep(at: SimMicros, cause: number): void {
     this.steps++
     this.seq = at === this.at ? this.seq + 1 : 1
@@ -216,44 +225,60 @@ export class Cluster {
     this.stepFirst = -1
   }
 
-  /** Tells what happened; returns the event's id. The first of a step is caused by what scheduled it. */
-  emit(facts: TraceFacts): number {
-    return this.tell({ id: this.nextId, at: this.at, seq: this.seq, cause: this.cause, ...facts })
+  /**
+   * Appends an event to the trace and returns its ID. A step's first event is caused by the event that scheduled the
+   * step.
+   */
+  emit(facts: TraceEventData): number {
+    return this.emitStamped({ id: this.nextId, at: this.at, seq: this.seq, cause: this.cause, ...facts })
   }
 
-  /** The id of the event that is told next. */
+  /** ID that the next emitted event will get. */
   get nextId(): number {
     return this.trace.length
   }
 
-  /** Tells an event that was stamped by hand, with `nextId` and `cause`: the commonest kinds are not copied. */
-  tell(event: TraceEvent): number {
+  /**
+   * Appends an event that the caller has already stamped with `nextId` and `cause`. Saves a copy for the most frequent
+   * kinds.
+   */
+  emitStamped(event: TraceEvent): number {
     if (this.stepFirst < 0) this.stepFirst = event.id
     this.hash.add(event)
     this.trace.append(event)
     return event.id
   }
 
-  /** Of the next event, and of what this step schedules: its first event, or what scheduled the step. */
+  /**
+   * Cause for the next event and for tasks scheduled now: this step's first event, or else the event that scheduled the
+   * step.
+   */
   get cause(): number {
     return this.stepFirst < 0 ? this.stepCause : this.stepFirst
   }
 
-  schedule(at: SimMicros, cause: number, facts: TaskFacts): void {
-    assert(at >= this.at, 'nothing is due in the past')
-    this.queue.push({ at, rank: RANKS[facts.kind], order: this.order++, cause, ...facts })
+  schedule(at: SimMicros, cause: number, facts: TaskPayload): void {
+    assert(at >= this.at, 'a task cannot be scheduled in the past')
+    this.queue.push({ at, rank: TASK_RANKS[facts.kind], order: this.order++, cause, ...facts })
   }
 
   scheduleTick(member: SimMember): void {
     const { nextTickAt, index, name } = member
-    this.queue.push({ at: nextTickAt, rank: RANKS.tick, order: index, cause: -1, kind: 'tick', member: name })
+    this.queue.push({
+      at: nextTickAt,
+      rank: TASK_RANKS.tick,
+      order: index,
+      cause: -1,
+      kind: 'tick',
+      member: name,
+    })
   }
 
   scheduleFlight(at: SimMicros, kind: 'arrive' | 'die', flight: number, to: Name, cause: number): void {
-    this.queue.push({ at, rank: RANKS.arrive, order: this.order++, cause, kind, flight, to })
+    this.queue.push({ at, rank: TASK_RANKS.arrive, order: this.order++, cause, kind, flight, to })
   }
 
-  /** Puts a task back that could not be done when it was due. */
+  /** Requeues a task that could not run when it was due. */
   reschedule(task: Task, at: SimMicros): void {
     this.queue.push({ ...task, at, order: this.order++ })
   }

@@ -3,12 +3,15 @@ import type { SimMember } from './member.ts'
 import type { Simulation } from './simulation.ts'
 
 export interface DiskFileCopy {
-  /** Below the data dir: `member/wal/…`. */
+  /** Path relative to the data dir, such as `member/wal/…`. */
   readonly path: string
   readonly bytes: Uint8Array
 }
 
-/** A member's data dir as a real etcd boots from it. What lies ready for the next segment is empty, and stays behind. */
+/**
+ * Returns the files of a member's data dir, which a real etcd can boot from. Omits the empty preallocated `.tmp`
+ * segment.
+ */
 export function dataDirFiles({ disk }: SimMember): readonly DiskFileCopy[] {
   return disk
     .paths()
@@ -17,19 +20,19 @@ export function dataDirFiles({ disk }: SimMember): readonly DiskFileCopy[] {
 }
 
 /**
- * The line that boots etcd from the data dir `name` in the working directory. `alone`: the other members' dirs are not there, so this
- * one becomes a cluster of its own, with what its log holds.
+ * Returns the shell command that starts a real etcd on the member's exported data dir. Set `alone` if the other
+ * members' dirs are absent: it adds --force-new-cluster.
  */
 export function bootCommand(sim: Simulation, member: SimMember, alone: boolean): string {
   const { name } = member
-  const { peerURLs, clientURLs } = addressesOf(sim, member)
+  const { peerURLs, clientURLs } = memberUrls(sim, member)
   const client = clientURLs.join(',')
   const line = `etcd --name ${name} --data-dir ${name} --listen-peer-urls ${peerURLs.join(',')} --listen-client-urls ${client} --advertise-client-urls ${client}`
   return alone ? `${line} --force-new-cluster` : line
 }
 
-/** Where a member listens: as the cluster's configuration, or a running member's list, has it. */
-function addressesOf({ config, members }: Simulation, { name, id, identity }: SimMember): ConfiguredMember {
+/** Returns a member's URLs from the initial cluster config, or else from a running member's member list. */
+function memberUrls({ config, members }: Simulation, { name, id, identity }: SimMember): ConfiguredMember {
   const initial = config.initialCluster.find((one) => one.name === name)
   if (initial !== undefined) return initial
   const known = members.flatMap(({ server }) => server?.membership.member(id) ?? [])[0]

@@ -1,31 +1,35 @@
 import type { Name } from '../../model/input/input.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
-import { readKept } from '../../etcd/server/start/recover.ts'
-import { walIds } from '../../etcd/wal/wal-ids.ts'
-import { saveFile } from './clients.ts'
+import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
+import { readWalIds } from '../../etcd/wal/wal-ids.ts'
+import { saveClientFile } from './client-requests.ts'
 import type { Cluster } from './cluster.ts'
 import type { SimMember } from './member.ts'
 
 /**
- * Files as the tools of a client see them. Clients and members share one working directory, as on a laptop: `n1.etcd` is the data dir that
- * n1's process runs on, all else is the client's own.
+ * The file system that client tools see. Clients and members share one working directory, as on a laptop: `n1.etcd` is
+ * n1's data dir, and all other paths belong to the client.
  */
 
-interface HasFiles {
+interface FileOwners {
   readonly members: readonly SimMember[]
   readonly clients: ReadonlyMap<Name, { readonly files: ReadonlyMap<string, Uint8Array> }>
 }
 
-/** null when there is none. */
-export function readFile(cluster: HasFiles, client: Name, path: string): Uint8Array | null {
+/** Reads a client's file or a file in a member's data dir. Returns null if it does not exist. */
+export function readClientFile(cluster: FileOwners, client: Name, path: string): Uint8Array | null {
   const own = cluster.clients.get(client)?.files.get(path)
   if (own !== undefined) return own
-  const place = placeOn(cluster, path)
-  return place?.member.disk.has(place.path) === true ? place.member.disk.read(place.path) : null
+  const location = resolveMemberPath(cluster, path)
+  return location?.member.disk.has(location.path) === true ? location.member.disk.read(location.path) : null
 }
 
-/** All files below a directory, by their paths there. */
-export function filesBelow(cluster: HasFiles, client: Name, dir: string): ReadonlyMap<string, Uint8Array> {
+/** Returns all files under a directory, keyed by relative path. */
+export function listFilesUnder(
+  cluster: FileOwners,
+  client: Name,
+  dir: string,
+): ReadonlyMap<string, Uint8Array> {
   const found = new Map<string, Uint8Array>()
   const prefix = `${dir}/`
   for (const [path, bytes] of cluster.clients.get(client)?.files ?? [])
@@ -36,8 +40,11 @@ export function filesBelow(cluster: HasFiles, client: Name, dir: string): Readon
   return found
 }
 
-/** Data dirs that tools of clients made, `yesterday` of `yesterday/member/snap/db`, by who made them. */
-export function madeDirs({ clients }: Pick<HasFiles, 'clients'>): ReadonlyMap<string, Name> {
+/**
+ * Maps each data dir created by a client tool (`yesterday` for `yesterday/member/snap/db`) to the client that created
+ * it.
+ */
+export function clientDataDirs({ clients }: Pick<FileOwners, 'clients'>): ReadonlyMap<string, Name> {
   const made = new Map<string, Name>()
   for (const [client, { files }] of clients)
     for (const path of files.keys()) {
@@ -47,8 +54,8 @@ export function madeDirs({ clients }: Pick<HasFiles, 'clients'>): ReadonlyMap<st
   return made
 }
 
-/** What a tool writes into a data dir is whole and durable. Nobody may run there. */
-export function writeFiles(
+/** Writes files into a directory, completely and durably. No process may be running on that directory. */
+export function writeDirFiles(
   cluster: Cluster,
   client: Name,
   dir: string,
@@ -56,7 +63,7 @@ export function writeFiles(
 ): void {
   const owner = cluster.members.find(({ dataDir }) => dataDir === dir)
   if (owner === undefined) {
-    for (const { path, bytes } of files) saveFile(cluster, client, `${dir}/${path}`, bytes)
+    for (const { path, bytes } of files) saveClientFile(cluster, client, `${dir}/${path}`, bytes)
     return
   }
   for (const { path, bytes } of files) {
@@ -66,21 +73,21 @@ export function writeFiles(
     owner.disk.fsync(path)
   }
   owner.disk.fsyncDir()
-  filesChanged(cluster, owner)
+  onDataDirChanged(cluster, owner)
 }
 
-/** The next process runs on the data dir `dir`: on one of before, on what a client's tool made there, or on an empty one. */
-export function useDataDir(cluster: Cluster, member: SimMember, dir: string, client: Name | null): void {
+/** Sets the data dir for a member's next start: one it used before, one created by a client tool, or an empty one. */
+export function switchDataDir(cluster: Cluster, member: SimMember, dir: string, client: Name | null): void {
   if (dir === member.dataDir) return
-  const made = client === null ? new Map<string, Uint8Array>() : filesBelow(cluster, client, dir)
+  const made = client === null ? new Map<string, Uint8Array>() : listFilesUnder(cluster, client, dir)
   const before = member.otherDirs.get(dir)
   const others = new Map(member.otherDirs).set(member.dataDir, member.disk)
   others.delete(dir)
   member.otherDirs = others
   member.dataDir = dir
   member.disk = before?.clone() ?? new Disk()
-  if (before !== undefined || made.size === 0) return filesChanged(cluster, member)
-  writeFiles(
+  if (before !== undefined || made.size === 0) return onDataDirChanged(cluster, member)
+  writeDirFiles(
     cluster,
     client ?? '',
     dir,
@@ -88,28 +95,28 @@ export function useDataDir(cluster: Cluster, member: SimMember, dir: string, cli
   )
 }
 
-/** Other files lie in the data dir of a member that is down. */
-export function filesChanged(cluster: Cluster, member: SimMember): void {
-  member.kept = readKept(member.disk)
-  member.had = null
-  member.untrue = true
-  const begun = walIds(member.disk)?.clusterId
+/** Refreshes a stopped member's cached disk state after the files in its data dir were replaced. */
+export function onDataDirChanged(cluster: Cluster, member: SimMember): void {
+  member.diskState = readPersistedRaftState(member.disk)
+  member.lastKvStore = null
+  member.diskTampered = true
+  const walClusterId = readWalIds(member.disk)?.clusterId
   const runs = cluster.members.some(
-    ({ status, identity }) => status !== 'down' && identity.clusterId === begun,
+    ({ status, identity }) => status !== 'down' && identity.clusterId === walClusterId,
   )
-  if (begun === undefined || runs) return
-  // A backup may begin a cluster under the id of the one that it is of.
-  cluster.configuredTo = new Map([...cluster.configuredTo].filter(([id]) => id !== begun))
+  if (walClusterId === undefined || runs) return
+  // A restored backup can start a new cluster with the same ID as the original.
+  cluster.configuredTo = new Map([...cluster.configuredTo].filter(([id]) => id !== walClusterId))
 }
 
-/** Who runs on the data dir that a path lies in; null when nobody does. */
-export function userOf(cluster: HasFiles, path: string): Name | null {
+/** Returns the member whose process is using the data dir that contains `path`, or null. */
+export function findMemberUsingPath(cluster: FileOwners, path: string): Name | null {
   const member = cluster.members.find(({ dataDir }) => `${path}/`.startsWith(`${dataDir}/`))
   return member === undefined || member.status === 'down' ? null : member.name
 }
 
-function placeOn(
-  { members }: HasFiles,
+function resolveMemberPath(
+  { members }: FileOwners,
   path: string,
 ): { readonly member: SimMember; readonly path: string } | null {
   const member = members.find(({ dataDir }) => path.startsWith(`${dataDir}/`))

@@ -2,35 +2,35 @@ import type { FileContent } from '../../etcd/disk/disk.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { DropReason, FlightType } from '../../model/events/sent-facts.ts'
-import type { TraceOf } from '../../model/events/trace.ts'
-import type { ServerAnswer } from '../../etcd/server/server-host.ts'
+import type { DropReason, FlightType } from '../../model/events/sent-event.ts'
+import type { TraceEventOf } from '../../model/events/trace.ts'
+import type { ServerResponse } from '../../etcd/server/server-host.ts'
 
-/** A message under way. Never changed in place. */
+/** A message in flight on the simulated network. Immutable. */
 export interface SimFlight {
-  /** Its number in the run, from 1. */
+  /** Message number, counted from 1 within the run. */
   readonly id: number
-  /** What was told when it was sent: a long run forgets its first events. */
-  readonly sent: TraceOf<'sent'>
-  /** Trace id of that event. */
+  /** A copy of the message's `sent` event, because a long run evicts old events from the trace. */
+  readonly sent: TraceEventOf<'sent'>
+  /** Trace ID of the message's `sent` event. */
   readonly sentId: number
   readonly type: FlightType
   readonly from: Name
   readonly to: Name
   readonly sentAt: SimMicros
   readonly arrivesAt: SimMicros
-  /** -1 while nothing kills it. */
+  /** Time at which the message is dropped, or -1 if it is due to arrive. */
   readonly diesAt: SimMicros
   readonly why: DropReason | null
   readonly delayed: boolean
-  /** Of a member's message; null for a client's. */
+  /** The Raft message, or null for client traffic. */
   readonly message: Message | null
-  /** Of a MsgSnap: the leader's backend, which travels beside it. */
+  /** For a MsgSnap, the leader's backend db, which is sent along with it. Otherwise null. */
   readonly db: FileContent | null
-  /** The client's request that it carries or answers; 0 for none. */
+  /** Number of the client request that this message carries or replies to, or 0. */
   readonly request: number
-  /** Of a client's reply. */
-  readonly answer: ServerAnswer | null
-  /** The receiver's process that it was sent to. */
+  /** The server's response if this is a reply to a client, or else null. */
+  readonly reply: ServerResponse | null
+  /** Incarnation of the receiver's process at the time of sending. */
   readonly incarnation: number
 }

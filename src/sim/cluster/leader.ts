@@ -1,12 +1,12 @@
 import type { SimMember } from './member.ts'
 
-/** The running leader, of two the one of the higher term; null when nobody leads. */
-export function leaderAmong(members: readonly SimMember[]): SimMember | null {
+/** Returns the running leader with the highest term, or null if there is none. */
+export function findLeader(members: readonly SimMember[]): SimMember | null {
   let leader: SimMember | null = null
   let highest = -1
   for (const member of members) {
     if (member.status !== 'running' || member.server?.isLeader !== true) continue
-    // Its server may not have heard yet that it follows.
+    // The server may not have noticed yet that its Raft node has stepped down.
     if (!member.server.node.isLeader) continue
     const { currentTerm: term } = member.server.node
     if (term > highest) [leader, highest] = [member, term]
@@ -14,7 +14,7 @@ export function leaderAmong(members: readonly SimMember[]): SimMember | null {
   return leader
 }
 
-/** Whether `member` votes, by the list of members that `judge` knows itself. */
-export function countsAsVoter(judge: SimMember, member: SimMember): boolean {
-  return judge.server?.membership.member(member.id)?.isLearner === false
+/** Returns true if `member` is a voter according to `observer`'s member list. */
+export function countsAsVoter(observer: SimMember, member: SimMember): boolean {
+  return observer.server?.membership.member(member.id)?.isLearner === false
 }

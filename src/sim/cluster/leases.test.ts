@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { stateOf } from '../../../tests/state-of.ts'
+import { snapshotState } from '../../../tests/state-snapshot.ts'
 import { id64 } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Simulation } from './simulation.ts'
 import {
-  ask,
-  cluster,
+  sendRequest,
+  createCluster,
   eventsOf,
-  followers,
-  leader,
+  followerNames,
+  leaderOf,
   put,
   runFor,
   runUntil,
@@ -18,97 +18,97 @@ import {
 const LEASE = 'beef'
 
 function withLease(ttl: number, seed = 1, changes: Partial<ClusterConfig> = {}): Simulation {
-  const sim = cluster(3, seed, changes)
+  const sim = createCluster(3, seed, changes)
   const { name } = runUntilLeader(sim)
-  ask(sim, name, { verb: 'lease-grant', ttl, id: LEASE })
-  for (const key of ['k2', 'k1']) ask(sim, name, { verb: 'put', key, value: 'v', lease: LEASE })
+  sendRequest(sim, name, { verb: 'lease-grant', ttl, id: LEASE })
+  for (const key of ['k2', 'k1']) sendRequest(sim, name, { verb: 'put', key, value: 'v', lease: LEASE })
   return sim
 }
 
-const livesEverywhere = (sim: Simulation): readonly number[] =>
+const leaseKeyCounts = (sim: Simulation): readonly number[] =>
   sim.members.map(({ server }) => server?.api.lessor.lookup(id64(0xbeef))?.keys.size ?? -1)
 const revocations = (sim: Simulation): number =>
-  [...(leader(sim).server?.pending.values() ?? [])].filter(({ kind }) => kind === 'expiry').length
+  [...(leaderOf(sim).server?.pending.values() ?? [])].filter(({ kind }) => kind === 'expiry').length
 const revisions = (sim: Simulation): readonly number[] => sim.members.map(({ server }) => server?.kv.rev ?? 0)
 
 describe('a lease', () => {
-  test('runs out on the leader, and its keys go everywhere in one revision', () => {
+  test('expires on the leader, and its keys are deleted on all members in one revision', () => {
     const sim = withLease(3)
     runFor(sim, 1)
-    expect(livesEverywhere(sim)).toEqual([2, 2, 2])
+    expect(leaseKeyCounts(sim)).toEqual([2, 2, 2])
     const [before] = revisions(sim)
     runFor(sim, 4)
-    expect(livesEverywhere(sim)).toEqual([-1, -1, -1])
+    expect(leaseKeyCounts(sim)).toEqual([-1, -1, -1])
     expect(revisions(sim)).toEqual([0, 0, 0].map(() => (before ?? 0) + 1))
-    const rows = [...(leader(sim).server?.kv.changes((before ?? 0) + 1) ?? [])]
+    const rows = [...(leaderOf(sim).server?.kv.changes((before ?? 0) + 1) ?? [])]
     expect(rows.map(([, row]) => row.kind)).toEqual(['delete', 'delete'])
     expect(eventsOf(sim, 'lease-expired')).toMatchObject([
-      { member: leader(sim).name, lease: LEASE, ttl: 3, keys: 2 },
+      { member: leaderOf(sim).name, lease: LEASE, ttl: 3, keys: 2 },
     ])
   })
 
-  test('that cannot be revoked for want of a quorum is asked for again and again, and told of once', () => {
+  test('that cannot be revoked without a quorum is retried repeatedly but reported once', () => {
     const sim = withLease(3, 1, { checkQuorum: false })
-    const { name } = leader(sim)
-    for (const other of followers(sim)) sim.apply({ kind: 'crash', member: other })
+    const { name } = leaderOf(sim)
+    for (const other of followerNames(sim)) sim.apply({ kind: 'crash', member: other })
     runFor(sim, 12)
     expect(eventsOf(sim, 'lease-expired')).toMatchObject([{ member: name, lease: LEASE, keys: 2 }])
     expect(revocations(sim)).toBeGreaterThan(1)
   })
 
-  test('that is kept alive lives on, and dies when nobody keeps it', () => {
+  test('survives while it is kept alive, and expires once the keep-alives stop', () => {
     const sim = withLease(3)
-    const [follower = ''] = followers(sim)
+    const [follower = ''] = followerNames(sim)
     const request = { verb: 'lease-keep-alive', id: LEASE, once: false } as const
     sim.apply({ kind: 'client', client: 'c1', request, to: [follower] })
     runFor(sim, 12)
-    expect(livesEverywhere(sim)).toEqual([2, 2, 2])
-    const heard = eventsOf(sim, 'client-heard')
-    expect(heard.length).toBeGreaterThan(9)
-    const open = heard[0]?.request ?? 0
+    expect(leaseKeyCounts(sim)).toEqual([2, 2, 2])
+    const received = eventsOf(sim, 'client-heard')
+    expect(received.length).toBeGreaterThan(9)
+    const open = received[0]?.request ?? 0
     sim.apply({ kind: 'interrupt', client: 'c1', request: open })
     runFor(sim, 5)
-    expect(livesEverywhere(sim)).toEqual([-1, -1, -1])
+    expect(leaseKeyCounts(sim)).toEqual([-1, -1, -1])
   })
 
-  test('gets its whole time again from a new leader', () => {
+  test('is reset to its full TTL by a new leader', () => {
     const sim = withLease(5)
     runFor(sim, 3)
-    sim.apply({ kind: 'crash', member: leader(sim).name })
+    sim.apply({ kind: 'crash', member: leaderOf(sim).name })
     runUntilLeader(sim)
     runFor(sim, 4.5)
-    const alive = (): boolean => livesEverywhere(sim).filter((keys) => keys === 2).length === 2
+    const alive = (): boolean => leaseKeyCounts(sim).filter((keys) => keys === 2).length === 2
     expect(alive()).toBe(true)
-    expect(eventsOf(sim, 'leases-restarted')).toMatchObject([{ member: leader(sim).name, leases: 1 }])
+    expect(eventsOf(sim, 'leases-restarted')).toMatchObject([{ member: leaderOf(sim).name, leases: 1 }])
     runUntil(sim, () => !alive(), 5)
   })
 
-  test('is found again by a member that starts anew, with its keys', () => {
+  test('is recovered with its keys by a member that restarts', () => {
     const sim = withLease(100)
-    const [follower = ''] = followers(sim)
+    const [follower = ''] = followerNames(sim)
     runFor(sim, 1)
     sim.apply({ kind: 'crash', member: follower })
     runFor(sim, 1)
     sim.apply({ kind: 'restart', member: follower })
     runFor(sim, 2)
-    expect(livesEverywhere(sim)).toEqual([2, 2, 2])
-    ask(sim, follower, { verb: 'lease-revoke', id: LEASE })
+    expect(leaseKeyCounts(sim)).toEqual([2, 2, 2])
+    sendRequest(sim, follower, { verb: 'lease-revoke', id: LEASE })
     runFor(sim, 1)
-    expect(livesEverywhere(sim)).toEqual([-1, -1, -1])
+    expect(leaseKeyCounts(sim)).toEqual([-1, -1, -1])
   })
 
-  test('does not run out without a leader', () => {
+  test('does not expire without a leader', () => {
     const sim = withLease(2)
-    for (const name of followers(sim)) sim.apply({ kind: 'crash', member: name })
+    for (const name of followerNames(sim)) sim.apply({ kind: 'crash', member: name })
     runFor(sim, 10)
-    expect(livesEverywhere(sim).filter((keys) => keys === 2)).toHaveLength(1)
+    expect(leaseKeyCounts(sim).filter((keys) => keys === 2)).toHaveLength(1)
   })
 })
 
-test('any member tells how long a lease has left, in its own name, as only the leader knows', () => {
+test('any member returns the leader’s remaining TTL under its own member ID', () => {
   const sim = withLease(100)
-  for (const name of [leader(sim).name, ...followers(sim)]) {
-    ask(sim, name, { verb: 'lease-timetolive', id: LEASE, keys: true })
+  for (const name of [leaderOf(sim).name, ...followerNames(sim)]) {
+    sendRequest(sim, name, { verb: 'lease-timetolive', id: LEASE, keys: true })
     const response = sim.clients[0]?.requests.at(-1)?.response
     expect(response).toMatchObject({
       kind: 'lease-timetolive',
@@ -119,7 +119,7 @@ test('any member tells how long a lease has left, in its own name, as only the l
   }
 })
 
-test('a run with leases and watches goes on the same from a clone taken anywhere', () => {
+test('a run with leases and watches continues identically from a clone taken at any point', () => {
   const sim = withLease(4, 2)
   const request = {
     verb: 'watch',
@@ -130,7 +130,7 @@ test('a run with leases and watches goes on the same from a clone taken anywhere
     filters: [],
     progressNotify: false,
   } as const
-  sim.apply({ kind: 'client', client: 'c1', request, to: [followers(sim)[0] ?? ''] })
+  sim.apply({ kind: 'client', client: 'c1', request, to: [followerNames(sim)[0] ?? ''] })
   for (let turn = 0; turn < 30; turn++) {
     const copy = sim.clone()
     for (const run of [sim, copy]) {
@@ -143,7 +143,7 @@ test('a run with leases and watches goes on the same from a clone taken anywhere
         })
       runFor(run, 0.31)
     }
-    expect(stateOf(copy)).toEqual(stateOf(sim))
+    expect(snapshotState(copy)).toEqual(snapshotState(sim))
     expect(copy.hash()).toBe(sim.hash())
   }
   expect(eventsOf(sim, 'client-heard').map(({ text }) => text.split('\n')[0])).toEqual([
@@ -154,10 +154,10 @@ test('a run with leases and watches goes on the same from a clone taken anywhere
   ])
 })
 
-test('a watch on a cut-off member hears nothing until it is healed, and then everything', () => {
-  const sim = cluster(3, 4)
+test('a watch on an isolated member receives nothing until the partition heals, then catches up', () => {
+  const sim = createCluster(3, 4)
   const { name } = runUntilLeader(sim)
-  const [follower = ''] = followers(sim)
+  const [follower = ''] = followerNames(sim)
   put(sim, name, 'a', '1')
   runFor(sim, 1)
   const request = {
@@ -174,35 +174,35 @@ test('a watch on a cut-off member hears nothing until it is healed, and then eve
   sim.apply({ kind: 'partition', groups: [[follower], others] })
   put(sim, name, 'a', '2')
   put(sim, name, 'a', '3')
-  const heard = (): readonly string[] => eventsOf(sim, 'client-heard').map(({ text }) => text)
-  expect(heard()).toEqual([''])
+  const received = (): readonly string[] => eventsOf(sim, 'client-heard').map(({ text }) => text)
+  expect(received()).toEqual([''])
   sim.apply({ kind: 'heal' })
   runFor(sim, 5)
-  expect(heard()).toEqual(['', 'PUT\na\n2', 'PUT\na\n3'])
+  expect(received()).toEqual(['', 'PUT\na\n2', 'PUT\na\n3'])
 })
 
-test('a full backend raises an alarm everywhere, refuses what writes, and takes it again when there is room', () => {
+test('a full backend raises an alarm on all members and rejects writes until there is space again', () => {
   // With the db size of 3.4 and this quota, a put passes the check at the API and fails the one at apply time.
-  const sim = cluster(3, 1, { release: '3.4.23', quotaBytes: 60_000 })
+  const sim = createCluster(3, 1, { release: '3.4.23', quotaBytes: 60_000 })
   const { name } = runUntilLeader(sim)
   const big = 'x'.repeat(10_000)
   const statuses = ['a', 'b', 'c', 'd', 'e'].map((key) => put(sim, name, key, big).status)
   expect(statuses.at(-1)).toBe('error')
   runFor(sim, 1)
-  // Refused when it was applied: every member speaks for its own backend.
+  // The put failed at apply time, so each member raises an alarm for its own backend.
   expect(sim.members.map(({ server }) => server?.api.alarms.length)).toEqual([3, 3, 3])
-  const told = (): readonly unknown[] =>
+  const alarmEvents = (): readonly unknown[] =>
     eventsOf(sim, 'alarm').map(({ subject, raised, left }) => [subject, raised, left])
-  expect(new Set(told())).toHaveLength(3)
-  const [follower = ''] = followers(sim)
+  expect(new Set(alarmEvents())).toHaveLength(3)
+  const [follower = ''] = followerNames(sim)
   expect(put(sim, follower, 's', 'small').text).toBe('Error: etcdserver: mvcc: database space exceeded')
-  ask(sim, name, { verb: 'del', key: 'a', span: { kind: 'from-key' } })
-  ask(sim, name, { verb: 'compaction', revision: leader(sim).server?.kv.rev ?? 0, physical: false })
-  for (const member of sim.members) ask(sim, member.name, { verb: 'defragment' })
-  for (const alarm of leader(sim).server?.api.alarms ?? []) {
-    ask(sim, name, { verb: 'alarm-disarm', id: alarm.memberId.replace(/^0+/, ''), alarm: 'NOSPACE' })
+  sendRequest(sim, name, { verb: 'del', key: 'a', span: { kind: 'from-key' } })
+  sendRequest(sim, name, { verb: 'compaction', revision: leaderOf(sim).server?.kv.rev ?? 0, physical: false })
+  for (const member of sim.members) sendRequest(sim, member.name, { verb: 'defragment' })
+  for (const alarm of leaderOf(sim).server?.api.alarms ?? []) {
+    sendRequest(sim, name, { verb: 'alarm-disarm', id: alarm.memberId.replace(/^0+/, ''), alarm: 'NOSPACE' })
   }
   expect(put(sim, name, 's', 'small').status).toBe('ok')
-  expect(told()).toHaveLength(6)
+  expect(alarmEvents()).toHaveLength(6)
   expect(eventsOf(sim, 'alarm').at(-1)).toMatchObject({ raised: false, left: 0 })
 })

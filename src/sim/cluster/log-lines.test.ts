@@ -1,23 +1,34 @@
 import { expect, it } from 'vitest'
 
-import { printFields } from '../../model/events/log-fields.ts'
-import { MINORS, releaseNamed, type ReleaseName } from '../../model/releases/releases.ts'
-import { cluster, eventsOf, followers, put, runFor, runUntilLeader } from '../../../tests/support/runs.ts'
+import { formatLogFields } from '../../model/events/log-fields.ts'
+import { MINOR_VERSIONS, resolveRelease, type ReleaseName } from '../../model/releases/releases.ts'
+import {
+  createCluster,
+  eventsOf,
+  followerNames,
+  put,
+  runFor,
+  runUntilLeader,
+} from '../../../tests/support/runs.ts'
 
-/** The lines of one member that takes a snapshot, without raft's own. */
+/** Returns the log lines of a single member that takes a snapshot, excluding those of the Raft library. */
 function linesOf(release: ReleaseName): readonly string[] {
-  const sim = cluster(1, 1, { release: releaseNamed(release), snapshotCount: 10, snapshotCatchUpEntries: 2 })
+  const sim = createCluster(1, 1, {
+    release: resolveRelease(release),
+    snapshotCount: 10,
+    snapshotCatchUpEntries: 2,
+  })
   runUntilLeader(sim)
   for (let i = 0; i < 12; i++) put(sim, 'n1', `k${i}`, 'v')
   runFor(sim, 1)
   return eventsOf(sim, 'log-line')
     .filter(({ text, fields }) => fields !== undefined || /^(etcdserver|snap|mvcc)/.test(text))
-    .map(({ text, fields = [] }) => `${text} ${printFields(fields)}`.trim())
+    .map(({ text, fields = [] }) => `${text} ${formatLogFields(fields)}`.trim())
 }
 
 const ID = '[0-9a-f]{16}'
 
-it('writes a text with its package in front up to 3.4, and a message with fields since', () => {
+it('logs package-prefixed text up to 3.4, and structured messages in later releases', () => {
   expect(linesOf('3.4')).toContainEqual(
     expect.stringMatching(new RegExp(`^etcdserver: starting member ${ID} in cluster ${ID}$`)),
   )
@@ -26,11 +37,13 @@ it('writes a text with its package in front up to 3.4, and a message with fields
   )
 })
 
-it('tells of a snapshot in the words of each release', () => {
-  const told = MINORS.map((release) => linesOf(release).filter((line) => /napshot|compacted/.test(line)))
+it('logs a snapshot with each release’s wording', () => {
+  const lines = MINOR_VERSIONS.map((release) =>
+    linesOf(release).filter((line) => /napshot|compacted/.test(line)),
+  )
   const begun =
     /^triggering snapshot local-member-id=\w+ local-member-applied-index=\d+ local-member-snapshot-index=0 local-member-snapshot-count=10$/
-  expect(told).toEqual([
+  expect(lines).toEqual([
     [
       expect.stringMatching(/^etcdserver: start to snapshot \(applied: \d+, lastsnap: 0\)$/),
       expect.stringMatching(/^etcdserver: saved snapshot at index \d+$/),
@@ -46,11 +59,11 @@ it('tells of a snapshot in the words of each release', () => {
   ])
 })
 
-it('gives a line the level that its form has: the JSON one warns of a peer that became inactive', () => {
-  const levels = MINORS.map((release) => {
-    const sim = cluster(3, 1, { release: releaseNamed(release) })
+it('uses the level of the log format: JSON logs warn when a peer becomes inactive', () => {
+  const levels = MINOR_VERSIONS.map((release) => {
+    const sim = createCluster(3, 1, { release: resolveRelease(release) })
     runUntilLeader(sim)
-    sim.apply({ kind: 'crash', member: followers(sim)[0] ?? '' })
+    sim.apply({ kind: 'crash', member: followerNames(sim)[0] ?? '' })
     runFor(sim, 10)
     const lines = eventsOf(sim, 'log-line').filter(({ text }) => text.includes('became inactive'))
     return new Set(lines.map(({ level }) => level))
@@ -58,10 +71,10 @@ it('gives a line the level that its form has: the JSON one warns of a peer that 
   expect(levels).toEqual([new Set(['INFO']), new Set(['WARN']), new Set(['WARN']), new Set(['WARN'])])
 })
 
-it('warns as each release does when a slow disk keeps the leader from its heartbeats, and not before', () => {
+it('logs each release’s warning when a slow disk delays the leader’s heartbeats, and not before', () => {
   const late = /heartbeat on time|likely overloaded/
   const [older, newer] = (['3.4', '3.7'] as const).map((release) => {
-    const sim = cluster(3, 1, { release: releaseNamed(release) })
+    const sim = createCluster(3, 1, { release: resolveRelease(release) })
     runUntilLeader(sim)
     runFor(sim, 5)
     expect(eventsOf(sim, 'log-line').filter(({ text }) => late.test(text))).toEqual([])
@@ -71,7 +84,7 @@ it('warns as each release does when a slow disk keeps the leader from its heartb
     runFor(sim, 1)
     const [first, second] = eventsOf(sim, 'log-line').filter(({ text }) => late.test(text))
     expect(first?.member).toBe(leader)
-    return [first, second].map((line) => `${line?.text ?? ''} ${printFields(line?.fields ?? [])}`.trim())
+    return [first, second].map((line) => `${line?.text ?? ''} ${formatLogFields(line?.fields ?? [])}`.trim())
   })
   expect(older).toEqual([
     expect.stringMatching(
@@ -84,9 +97,9 @@ it('warns as each release does when a slow disk keeps the leader from its heartb
   )
 })
 
-it('tells of an alarm where the release does', () => {
-  const raised = MINORS.map((release) => {
-    const sim = cluster(1, 1, { release: releaseNamed(release), quotaBytes: 30_000 })
+it('logs an alarm only in the releases that do so', () => {
+  const raised = MINOR_VERSIONS.map((release) => {
+    const sim = createCluster(1, 1, { release: resolveRelease(release), quotaBytes: 30_000 })
     runUntilLeader(sim)
     for (let i = 0; i < 8; i++) {
       put(sim, 'n1', `k${i}`, 'v'.repeat(4000))

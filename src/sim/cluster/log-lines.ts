@@ -1,20 +1,23 @@
-import { hexOf } from '../../base/id64.ts'
-import { factsOf, ofRelease } from '../../model/releases/releases.ts'
-import { OWN_ID, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
+import { idToHex } from '../../base/id64.ts'
+import { getReleaseBehavior, valueForRelease } from '../../model/releases/releases.ts'
+import { LOCAL_MEMBER_ID, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { Cluster } from './cluster.ts'
 import type { SimMember } from './member.ts'
 
-/** A member's server writes a line into its log, in the form of its release. */
-export function tellLine(cluster: Cluster, member: SimMember, line: ServerLogLine): void {
+/** Emits a server log line as a trace event, in the log format of the member's release. */
+export function emitLogLine(cluster: Cluster, member: SimMember, line: ServerLogLine): void {
   const { name, id } = member
   const release = member.release ?? cluster.config.release
-  if (factsOf(release).logs === 'plain') {
+  if (getReleaseBehavior(release).logs === 'plain') {
     cluster.emit({ kind: 'log-line', member: name, level: line.level, text: line.plain })
     return
   }
-  const text = line.msg === null || typeof line.msg === 'string' ? line.msg : ofRelease(line.msg, release)
+  const text =
+    line.msg === null || typeof line.msg === 'string' ? line.msg : valueForRelease(line.msg, release)
   if (text === null) return
-  const fields = line.fields.map(([field, value]) => [field, value === OWN_ID ? hexOf(id) : value] as const)
+  const fields = line.fields.map(
+    ([field, value]) => [field, value === LOCAL_MEMBER_ID ? idToHex(id) : value] as const,
+  )
   const level = line.jsonLevel ?? line.level
   cluster.emit({ kind: 'log-line', member: name, level, text, fields })
 }

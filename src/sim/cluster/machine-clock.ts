@@ -1,44 +1,44 @@
 import type { SimMicros } from '../../model/position.ts'
 
 /**
- * A machine's own clock, which is all that its process knows of time: ticks, leases, time-outs. It may be faster or slower than the
- * run's, which nobody in the run can read. Times of both are microseconds; a true clock shows the run's own.
+ * A machine's local clock, which drives its process's ticks, leases and timeouts. It may run faster or slower than
+ * simulation time, which processes cannot read. Both are in microseconds; an accurate clock equals simulation time.
  */
 export class MachineClock {
-  static readonly TRUE = new MachineClock(100, 0, 0, null)
+  static readonly ACCURATE = new MachineClock(100, 0, 0, null)
 
   private constructor(
     readonly percent: number,
     private readonly setAt: SimMicros,
-    private readonly showed: SimMicros,
-    /** How it went before it was set. */
+    private readonly localAtSet: SimMicros,
+    /** The clock as it was before its speed last changed. */
     private readonly earlier: MachineClock | null,
   ) {}
 
-  /** It goes that fast from now on, and does not jump. */
-  set(percent: number, at: SimMicros): MachineClock {
-    return new MachineClock(percent, at, this.shows(at), this)
+  /** Returns a clock that runs at `percent` of normal speed from time `at` on, without jumping. */
+  withSpeed(percent: number, at: SimMicros): MachineClock {
+    return new MachineClock(percent, at, this.toLocalTime(at), this)
   }
 
-  /** What it shows, or showed, at a moment of the run. */
-  shows(at: SimMicros): SimMicros {
-    if (at < this.setAt && this.earlier !== null) return this.earlier.shows(at)
-    return this.showed + this.measures(at - this.setAt)
+  /** Converts a simulation time, present or past, to local time. */
+  toLocalTime(at: SimMicros): SimMicros {
+    if (at < this.setAt && this.earlier !== null) return this.earlier.toLocalTime(at)
+    return this.localAtSet + this.toLocalDuration(at - this.setAt)
   }
 
-  /** The first moment of the run at which it shows that. */
-  whenShows(own: SimMicros): SimMicros {
-    if (own < this.showed && this.earlier !== null) return this.earlier.whenShows(own)
-    return this.setAt + this.lasts(own - this.showed)
+  /** Returns the earliest simulation time at which the clock reads the given local time. */
+  toSimTime(local: SimMicros): SimMicros {
+    if (local < this.localAtSet && this.earlier !== null) return this.earlier.toSimTime(local)
+    return this.setAt + this.toSimDuration(local - this.localAtSet)
   }
 
-  /** As how long it measures what takes so long. */
-  measures(micros: SimMicros): SimMicros {
+  /** Converts a duration in simulation time to local time. */
+  toLocalDuration(micros: SimMicros): SimMicros {
     return Math.floor((micros * this.percent) / 100)
   }
 
-  /** How long a while of its own takes. */
-  lasts(own: SimMicros): SimMicros {
-    return Math.ceil((own * 100) / this.percent)
+  /** Converts a duration in local time to simulation time. */
+  toSimDuration(local: SimMicros): SimMicros {
+    return Math.ceil((local * 100) / this.percent)
   }
 }

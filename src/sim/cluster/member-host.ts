@@ -1,4 +1,4 @@
-import { machineName } from '../../model/input/machine-name.ts'
+import { uniqueMachineName } from '../../model/input/machine-name.ts'
 import { ID_NONE, parseId64, type Id64 } from '../../base/id64.ts'
 import type { ConfState, Message } from '../../model/pb/raftpb.ts'
 import type { ResponseHeader } from '../../model/pb/rpcpb.ts'
@@ -8,39 +8,45 @@ import { compareReleases, type Release } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { FileContent } from '../../etcd/disk/disk.ts'
 import type { MemberChange } from '../../etcd/server/membership/membership.ts'
-import { alarmOf } from '../../etcd/server/payload.ts'
+import { alarmMemberName } from '../../etcd/server/payload.ts'
 import { reportUnreachable } from '../../etcd/server/server.ts'
 import type {
   PeerHash,
   PeerReleases,
   AppliedEvent,
-  ServerAnswer,
+  ServerResponse,
   ServerEvent,
   ServerHost,
   ServerTimer,
 } from '../../etcd/server/server-host.ts'
-import { headerOf } from '../../etcd/server/rpc/header.ts'
-import { hashKv } from '../../etcd/server/rpc/maintenance.ts'
+import { headerFactory } from '../../etcd/server/rpc/header.ts'
+import { buildHashKvResponse } from '../../etcd/server/rpc/maintenance.ts'
 import type { ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
 import type { Cluster } from './cluster.ts'
-import { tellLine } from './log-lines.ts'
+import { emitLogLine } from './log-lines.ts'
 import type { SimMember } from './member.ts'
-import { isTaken, connectedSince, listensWhereTold, membersChanged, reaches } from './members.ts'
-import { sendMessage, sendOutside } from './network.ts'
-import { diedProcess } from './process-end.ts'
-import { nameOfId, raftFacts } from './raft-trace.ts'
-import { ownerOf } from './requests.ts'
-import { tearIfWanted } from './torn-write.ts'
-import { tellEntry, toldEntries } from './whose-entry.ts'
-import { startWorkload } from './workload-clock.ts'
+import {
+  isNameTaken,
+  connectedSince,
+  listensOnAdvertisedUrl,
+  onConfChangeApplied,
+  canReach,
+} from './members.ts'
+import { sendMessage, sendClientMessage } from './network.ts'
+import { exitWithFatalError } from './process-exit.ts'
+import { createNameResolver, raftEventToTrace } from './raft-trace.ts'
+import { findWaitingClient } from './requests.ts'
+import { scheduleTearIfArmed } from './torn-write.ts'
+import { describeEntry, findTracedEntries } from './describe-entry.ts'
+import { startWorkload } from './workload-schedule.ts'
 
 /**
- * Lets `act` drive a member's server, then tells the server of the peers that its messages did not reach.
- * `act` is a call, not state.
+ * Calls `act` synchronously on a member's server, if it has one. Then reports unreachable peers to the server and
+ * handles fatal exits.
  */
-export function drive(
+export function driveServer(
   cluster: Cluster,
   member: SimMember,
   act: (server: ServerState, host: ServerHost) => void,
@@ -58,15 +64,15 @@ export function drive(
     cluster.unreachable = []
     for (const peer of missed) reportUnreachable(server, peer, host)
   }
-  const { dying } = cluster
-  cluster.dying = []
-  for (const { member: dead, text } of dying) diedProcess(cluster, dead, text)
+  const { pendingExits } = cluster
+  cluster.pendingExits = []
+  for (const { member: dead, text } of pendingExits) exitWithFatalError(cluster, dead, text)
 }
 
-/** So long a member waits before it hands a request on once more. */
-const TRIES_AGAIN_MICROS = 50_000
+/** Delay before a member retries forwarding a request. */
+const RETRY_DELAY_MICROS = 50_000
 
-/** What surrounds one member's server: the simulation's answer to each of its wishes. */
+/** Implements `ServerHost` for one member, connecting its server to the simulated clock, network, disk and trace. */
 class MemberHost implements ServerHost {
   private readonly nameOf: (id: Id64) => Name
 
@@ -74,28 +80,31 @@ class MemberHost implements ServerHost {
     private readonly cluster: Cluster,
     private readonly member: SimMember,
   ) {
-    this.nameOf = nameOfId((id) => cluster.named(id))
+    this.nameOf = createNameResolver((id) => cluster.resolveId(id))
   }
 
-  /** The server's times are those of its machine's own clock. */
+  /** The current time on the machine's local clock. */
   get now(): SimMicros {
-    return this.member.clock.shows(this.cluster.at)
+    return this.member.clock.toLocalTime(this.cluster.at)
   }
 
   raft(events: readonly RaftEvent[]): void {
     for (const event of events) {
-      const facts = raftFacts(this.member.name, event, this.nameOf, this.tell)
+      const facts = raftEventToTrace(this.member.name, event, this.nameOf, this.describeEntries)
       if (facts === null) continue
       this.cluster.emit(facts)
       if (event.kind === 'role' && event.to === 'leader') startWorkload(this.cluster)
     }
   }
 
-  /** Entries are told once, by the leader that appends them, and again when they are struck. */
-  private readonly tell: Parameters<typeof raftFacts>[3] = (event) => {
-    if (event.kind === 'truncated') return toldEntries(this.cluster.trace, event.entries)
+  /**
+   * Describes the entries of a Raft event. Entries are described once by the leader that appends them, and again when
+   * truncated.
+   */
+  private readonly describeEntries: Parameters<typeof raftEventToTrace>[3] = (event) => {
+    if (event.kind === 'truncated') return findTracedEntries(this.cluster.trace, event.entries)
     return event.kind === 'proposal-dropped' || event.own
-      ? event.entries.map((entry) => tellEntry(this.cluster, entry))
+      ? event.entries.map((entry) => describeEntry(this.cluster, entry))
       : []
   }
 
@@ -114,9 +123,9 @@ class MemberHost implements ServerHost {
       this.cluster.emit({ member, ...event, from: this.nameOf(event.from) })
       return
     }
-    if (event.kind === 'compacted' || event.kind === 'alarm') return this.applied(event)
+    if (event.kind === 'compacted' || event.kind === 'alarm') return this.emitAppliedOnce(event)
     if (event.kind === 'member-refused') {
-      const subject = subjectOf(event.what, this.nameOf)
+      const subject = targetMemberName(event.what, this.nameOf)
       const connected = event.connected.map(this.nameOf)
       const missing = event.missing.map(this.nameOf)
       this.cluster.emit({ member, ...event, subject, connected, missing })
@@ -127,22 +136,22 @@ class MemberHost implements ServerHost {
       return
     }
     const lead = this.member.server?.nodeLead
-    const leader = lead === undefined ? undefined : this.cluster.memberOf(lead)
+    const leader = lead === undefined ? undefined : this.cluster.memberById(lead)
     this.cluster.emit({ member, ...event, lead: leader?.name ?? null })
   }
 
-  /** Every member applies it: the first tells. */
-  private applied(event: AppliedEvent): void {
+  /** Emits the effect of an entry once, for the first member that applies it. */
+  private emitAppliedOnce(event: AppliedEvent): void {
     const { cluster, member } = this
     const entry = `${event.term}·${event.index}`
-    if (cluster.effectsTold.has(entry)) return
-    cluster.effectsTold = new Set(cluster.effectsTold).add(entry)
+    if (cluster.reportedEffects.has(entry)) return
+    cluster.reportedEffects = new Set(cluster.reportedEffects).add(entry)
     if (event.kind === 'alarm') {
       const { kind, subject, alarm, raised, left } = event
       cluster.emit({
         kind,
         member: member.name,
-        subject: alarmOf({ memberId: subject }, this.nameOf),
+        subject: alarmMemberName({ memberId: subject }, this.nameOf),
         alarm,
         raised,
         left,
@@ -150,12 +159,12 @@ class MemberHost implements ServerHost {
       return
     }
     const { kind, revision } = event
-    const asked = cluster.members.find(({ server }) => server?.compactor.asked?.revision === revision)
+    const asked = cluster.members.find(({ server }) => server?.compactor.inFlight?.revision === revision)
     cluster.emit({ kind, member: (asked ?? member).name, revision, auto: asked !== undefined })
   }
 
   log(line: ServerLogLine): void {
-    tellLine(this.cluster, this.member, line)
+    emitLogLine(this.cluster, this.member, line)
   }
 
   send(messages: readonly Message[]): void {
@@ -166,115 +175,116 @@ class MemberHost implements ServerHost {
     sendMessage(this.cluster, this.member, message, db)
   }
 
-  die(text: string): void {
-    this.cluster.dying.push({ member: this.member, text })
+  exitFatally(text: string): void {
+    this.cluster.pendingExits.push({ member: this.member, text })
   }
 
   get fsyncMicros(): SimMicros {
-    return this.member.clock.measures(this.member.syncTakes)
+    return this.member.clock.toLocalDuration(this.member.effectiveFsyncMicros)
   }
 
   beginSync(): void {
     const { cluster, member } = this
-    const doneAt = cluster.at + member.syncTakes
+    const doneAt = cluster.at + member.effectiveFsyncMicros
     member.sync = { startedAt: cluster.at, doneAt }
-    // The event just told is the write that must become durable.
+    // The last emitted event is the write being synced.
     cluster.schedule(doneAt, cluster.trace.length - 1, { kind: 'disk-done', member: member.name })
-    tearIfWanted(cluster, member)
+    scheduleTearIfArmed(cluster, member)
   }
 
-  answer(request: number, answer: ServerAnswer): void {
-    const client = ownerOf(this.cluster, request)
-    if (client !== null) sendOutside(this.cluster, this.member.name, client, request, answer)
+  respond(request: number, answer: ServerResponse): void {
+    const client = findWaitingClient(this.cluster, request)
+    if (client !== null) sendClientMessage(this.cluster, this.member.name, client, request, answer)
   }
 
-  wake(at: SimMicros, timer: ServerTimer): void {
+  setTimer(at: SimMicros, timer: ServerTimer): void {
     const { cluster, member } = this
-    // A slow clock has shown the same for some microseconds already.
-    const due = Math.max(cluster.at, member.clock.whenShows(at))
+    // A slow clock holds each reading for several microseconds, so the converted time may be in the past.
+    const due = Math.max(cluster.at, member.clock.toSimTime(at))
     cluster.schedule(due, cluster.cause, { kind: 'server-timer', member: member.name, timer })
   }
 
-  unwake(timer: ServerTimer): void {
+  clearTimer(timer: ServerTimer): void {
     const { name } = this.member
     this.cluster.queue.retain(
       (task) => task.kind !== 'server-timer' || task.member !== name || task.timer !== timer,
     )
   }
 
-  askPeers(): PeerReleases | null {
+  queryPeerVersions(): PeerReleases | null {
     const { links, members, config } = this.cluster
     const { name, server } = this.member
     let longest = 0
-    const heard: Release[] = [server?.options.etcd.release ?? config.release]
+    const releases: Release[] = [server?.options.etcd.release ?? config.release]
     for (const peer of members) {
       if (peer === this.member || server?.membership.member(peer.id) === undefined) continue
-      if (!listensWhereTold(this.member, peer)) return null
+      if (!listensOnAdvertisedUrl(this.member, peer)) return null
       if (peer.status !== 'running' || links.isCut(name, peer.name) || links.isCut(peer.name, name))
         return null
       const round = links.latencyMicros(name, peer.name) + links.latencyMicros(peer.name, name)
       longest = Math.max(longest, round + 2 * links.jitterMicros)
-      if (peer.server !== null) heard.push(peer.server.options.etcd.release)
+      if (peer.server !== null) releases.push(peer.server.options.etcd.release)
     }
-    const inOrder = heard.toSorted(compareReleases)
-    const micros = this.member.clock.measures(longest)
+    const inOrder = releases.toSorted(compareReleases)
+    const micros = this.member.clock.toLocalDuration(longest)
     return { micros, oldest: inOrder[0] ?? config.release, newest: inOrder.at(-1) ?? config.release }
   }
 
   peerHashes(revision: number): readonly PeerHash[] {
     const { cluster, member } = this
     return (member.server?.membership.members ?? []).flatMap(({ id }) => {
-      const peer = cluster.memberOf(id)
-      if (peer === undefined || peer === member || !reaches(cluster, member, peer)) return []
-      const told = peer.server === null ? '' : hashKv(peer.server, revision)
-      if (typeof told === 'string' || told.kind !== 'hash-kv') return []
-      const { hash, compactRevision, header } = told
+      const peer = cluster.memberById(id)
+      if (peer === undefined || peer === member || !canReach(cluster, member, peer)) return []
+      const result = peer.server === null ? '' : buildHashKvResponse(peer.server, revision)
+      if (typeof result === 'string' || result.kind !== 'hash-kv') return []
+      const { hash, compactRevision, header } = result
       return [{ id, revision, hash, compactRevision, newestRevision: header.revision }]
     })
   }
 
   peerHeader(id: Id64): ResponseHeader | null {
-    const server = this.cluster.memberOf(id)?.server ?? null
-    return server === null ? null : headerOf(server)(server.kv.rev)
+    const server = this.cluster.memberById(id)?.server ?? null
+    return server === null ? null : headerFactory(server)(server.kv.rev)
   }
 
   connectedSince(id: Id64): SimMicros | null {
-    const peer = this.cluster.memberOf(id)
+    const peer = this.cluster.memberById(id)
     const since = peer === undefined ? null : connectedSince(this.cluster, this.member, peer)
-    return since === null ? null : this.member.clock.shows(since)
+    return since === null ? null : this.member.clock.toLocalTime(since)
   }
 
-  introduce(id: Id64, name: Name): void {
+  registerMember(id: Id64, name: Name): void {
     const { cluster } = this
-    const machine = machineName(name, (one) => isTaken(cluster, one))
-    cluster.introduced = new Map(cluster.introduced).set(id, machine)
+    const machine = uniqueMachineName(name, (one) => isNameTaken(cluster, one))
+    cluster.machineNames = new Map(cluster.machineNames).set(id, machine)
   }
 
-  // DIFF(etcd): a member hands a promotion on over HTTP and passes the answer back; here the leader answers the client.
-  relay(request: number, to: Id64): boolean {
+  // DIFF(etcd): a member forwards a promotion over HTTP and relays the response; here the leader responds to the client
+  // directly.
+  forward(request: number, to: Id64): boolean {
     const { cluster, member } = this
-    const leader = cluster.memberOf(to)
-    if (leader === undefined || !reaches(cluster, member, leader)) return false
-    if (!listensWhereTold(member, leader)) return false
-    sendOutside(cluster, member.name, leader.name, request, null)
+    const leader = cluster.memberById(to)
+    if (leader === undefined || !canReach(cluster, member, leader)) return false
+    if (!listensOnAdvertisedUrl(member, leader)) return false
+    sendClientMessage(cluster, member.name, leader.name, request, null)
     return true
   }
 
-  handBack(request: number, to: Id64): void {
+  returnToForwarder(request: number, to: Id64): void {
     const { cluster, member } = this
-    const asker = cluster.memberOf(to)
-    if (asker === undefined) return
-    const due = cluster.at + cluster.links.latencyMicros(member.name, asker.name) + TRIES_AGAIN_MICROS
-    cluster.schedule(due, cluster.cause, { kind: 'relay-lost', request, member: asker.name })
+    const origin = cluster.memberById(to)
+    if (origin === undefined) return
+    const due = cluster.at + cluster.links.latencyMicros(member.name, origin.name) + RETRY_DELAY_MICROS
+    cluster.schedule(due, cluster.cause, { kind: 'relay-lost', request, member: origin.name })
   }
 
-  configured(index: number, changes: readonly MemberChange[], state: ConfState): void {
-    membersChanged(this.cluster, this.member, index, changes, state)
+  onConfigApplied(index: number, changes: readonly MemberChange[], state: ConfState): void {
+    onConfChangeApplied(this.cluster, this.member, index, changes, state)
   }
 }
 
-/** Whom a change is about; nobody, for a list. */
-function subjectOf(what: MemberRequest, nameOf: (id: Id64) => Name): Name {
+/** Returns the name of the member that a membership request targets, or '' for `member list`. */
+function targetMemberName(what: MemberRequest, nameOf: (id: Id64) => Name): Name {
   if (what.verb === 'member-add') return what.name
   const id = what.verb === 'member-list' ? undefined : parseId64(what.id)
   return id === undefined ? '' : nameOf(id)

@@ -5,88 +5,89 @@ import type { ServerFlags } from '../../model/recording/server-settings.ts'
 import type { Release } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
-import type { KeptState } from '../../etcd/server/start/recover.ts'
+import type { PersistedRaftState } from '../../etcd/server/start/recover.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import { MachineClock } from './machine-clock.ts'
 import type { Task } from './task.ts'
 
-export type { KeptState } from '../../etcd/server/start/recover.ts'
+export type { PersistedRaftState } from '../../etcd/server/start/recover.ts'
 
 export type MemberStatus = 'running' | 'paused' | 'down'
 
-/** As the last change that took effect anywhere left a member. */
-export type MemberStanding = 'voter' | 'learner' | 'removed'
+/** A member's role after the latest membership change applied by any member. */
+export type MembershipStatus = 'voter' | 'learner' | 'removed'
 
-/** What a member is. */
+/** A member's names, IDs and URLs. */
 export interface MemberIdentity {
-  /** Of its machine: no other has it. */
+  /** Unique name of the member's machine. */
   readonly name: Name
-  /** Its `--name`, as `member list` shows it. Two members may have the same. */
+  /** The member's `--name`, as shown by `member list`. Not necessarily unique. */
   readonly etcdName: string
   readonly id: Id64
-  /** Which cluster it belongs to: a process goes by the log on its disk. */
+  /** ID of the cluster that the member belongs to. A process reads it from its WAL. */
   readonly clusterId: Id64
   readonly clientURLs: readonly string[]
-  /** Added at run time: its first process joins with an empty log. */
+  /** True if the member was added at runtime, so its first process joins with an empty log. */
   readonly joins: boolean
-  /** What it was told by hand when it was started last; null: the configuration tells. */
+  /** Cluster flags that the user gave at the last start, or null to use the cluster config. */
   readonly flags: ClusterFlags | null
 }
 
-/** One machine: a name, a disk, and a process on it while it runs. */
+/** A simulated machine: a name, a disk and, while it is up, an etcd process. */
 export class SimMember {
   status: MemberStatus = 'down'
   disk = new Disk()
   server: ServerState | null = null
-  kept: KeptState | null = null
-  /** What its last process had applied at its end; null where none ran on these files. Nobody writes to it. */
-  had: KvStore | null = null
-  /** Number of the process, from 1; rises at each start. */
+  /** Raft state read from the disk while the member is down. */
+  diskState: PersistedRaftState | null = null
+  /** Read-only key-value store of the last process when it exited, or null if no process has run on these files. */
+  lastKvStore: KvStore | null = null
+  /** Process number, from 1. Incremented on every start. */
   incarnation = 0
   startedAt: SimMicros = 0
-  /** When the process last stood still; `until` null: it still does. null: it never has. */
-  stood: { readonly from: SimMicros; readonly until: SimMicros | null } | null = null
-  /** Of the running process; the grid is `tickPhase` and multiples of the tick after it. */
+  /** The process's most recent pause, or null if it was never paused. `until` is null while it is still paused. */
+  lastPause: { readonly from: SimMicros; readonly until: SimMicros | null } | null = null
+  /** Time of the process's next tick. Ticks fall on `tickPhase` plus multiples of the tick interval. */
   nextTickAt: SimMicros = 0
   sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null = null
-  clock = MachineClock.TRUE
-  /** Its newest process was started with `--unsafe-no-fsync`. */
+  clock = MachineClock.ACCURATE
+  /** True if the latest process was started with `--unsafe-no-fsync`. */
   skipsFsync = false
-  /** What fell due while the process was paused, in order. */
-  parked: readonly Task[] = []
-  standing: MemberStanding = 'voter'
-  /** Where its process takes its peers' connections: the addresses that it was started with. */
-  listens: readonly string[] = []
-  /** The power goes in the middle of the next fsync. */
-  tearsNext = false
-  /** Its own --quota-backend-bytes; null: the cluster's. */
+  /** Tasks that came due while the process was paused, in order. */
+  deferredTasks: readonly Task[] = []
+  membershipStatus: MembershipStatus = 'voter'
+  /** Peer URLs that the process listens on, as given at startup. */
+  listenPeerUrls: readonly string[] = []
+  /** True if the power will fail in the middle of the next fsync. */
+  tearNextSync = false
+  /** The member's own --quota-backend-bytes, or null to use the cluster's. */
   quotaBytes: number | null = null
-  /** Flags that only its own server was given. */
+  /** Server flags that apply to this member only. */
   flags: ServerFlags = {}
-  /** What its next process is; null: what the cluster's members are. */
+  /** etcd release for the member's next start, or null to use the cluster's. */
   release: Release | null = null
-  /** Its process ends so that another takes its place. */
-  isReplaced = false
-  /** Its process was told to end, and takes no new clients any more; it waits for those that still listen. */
-  closes = false
+  /** True if the process is stopping in order to be restarted, as in an upgrade. */
+  restartsAfterStop = false
+  /** True if the process is shutting down: it accepts no new clients and waits for open streams to end. */
+  isDraining = false
 
-  /** Where its process keeps its files: etcd's --data-dir. */
+  /** The member's --data-dir. */
   dataDir: string
-  /** Its disk no longer has, or may lose, what its process was trusted with. It does no harm before another one starts there. */
-  untrue = false
+  /** True if the disk has lost, or may lose, durable data. This has no effect until another process starts on it. */
+  diskTampered = false
 
-  /** Data dirs that it was started with before, and that nobody uses now. */
+  /** Data dirs that the member used earlier, by path. */
   otherDirs: ReadonlyMap<string, Disk> = new Map()
 
-  /** Processes that ran on this machine before the member that it is now was added. */
-  ranBefore = 0
+  /** Number of processes that ran on this machine before its current member was added. */
+  priorIncarnations = 0
 
   constructor(
     public identity: MemberIdentity,
     readonly index: number,
     readonly tickPhase: SimMicros,
-    /** Between two ticks of its process. */
+    /** Interval between two ticks, in simulated microseconds. */
     public tickMicros: SimMicros,
     public fsyncMicros: SimMicros,
   ) {
@@ -101,13 +102,13 @@ export class SimMember {
     return this.identity.id
   }
 
-  /** A member of the cluster that no process ever ran for. */
+  /** True for an added member whose process has never been started. */
   get unstarted(): boolean {
-    return this.incarnation === this.ranBefore && this.identity.joins
+    return this.incarnation === this.priorIncarnations && this.identity.joins
   }
 
-  /** How long its process waits for its disk: not at all with `--unsafe-no-fsync`. */
-  get syncTakes(): SimMicros {
+  /** Time that the process waits for an fsync: 0 with `--unsafe-no-fsync`. */
+  get effectiveFsyncMicros(): SimMicros {
     return this.skipsFsync ? 0 : this.fsyncMicros
   }
 
@@ -119,7 +120,7 @@ export class SimMember {
     return copy
   }
 
-  /** The first place of the tick grid after `now`. */
+  /** Returns the time of the first tick after `now`. */
   tickAfter(now: SimMicros): SimMicros {
     if (now < this.tickPhase) return this.tickPhase
     return this.tickPhase + (Math.floor((now - this.tickPhase) / this.tickMicros) + 1) * this.tickMicros

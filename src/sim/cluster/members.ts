@@ -1,8 +1,8 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ConfState } from '../../model/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
-import { quorumIn } from '../../model/recording/quorum-in.ts'
-import { factsOf } from '../../model/releases/releases.ts'
+import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberChange } from '../../etcd/server/membership/membership.ts'
 import type { Cluster } from './cluster.ts'
@@ -10,76 +10,94 @@ import { UNREACHABLE_AFTER_MICROS } from './links.ts'
 import type { SimMember } from './member.ts'
 
 /**
- * Since when two members have connections both ways, as the first one knows; null when they have none. A fresh cut is not noticed yet,
- * and by most newer releases not for minutes, nor is a process that stands still. DIFF(etcd): here they never notice it.
+ * Returns since when two members have been connected in both directions, as `one` sees it, or null if they are not. A
+ * recent cut or a paused peer is not noticed yet, and most newer releases take minutes to notice. DIFF(etcd): here they
+ * never do.
  */
 export function connectedSince(cluster: Cluster, one: SimMember, other: SimMember): SimMicros | null {
   const { links } = cluster
-  if (!noticesSilence(cluster, one)) {
+  if (!hasPeerReadTimeout(cluster, one)) {
     if (one.status === 'down' || other.status === 'down') return null
-    const started = metAt(one, other)
+    const started = bothRunningSince(one, other)
     if (started === null) return null
-    const there = links.patientSince(one.name, other.name, started)
-    const back = links.patientSince(other.name, one.name, started)
+    const there = links.connectedSinceWithoutTimeout(one.name, other.name, started)
+    const back = links.connectedSinceWithoutTimeout(other.name, one.name, started)
     return there === null || back === null ? null : Math.max(there, back)
   }
-  const started = heardSince(cluster.at, one, other)
+  const started = responsiveSince(cluster.at, one, other)
   if (started === null) return null
   const there = links.connectedSince(one.name, other.name, cluster.at)
   const back = links.connectedSince(other.name, one.name, cluster.at)
   return there === null || back === null ? null : Math.max(started, there, back)
 }
 
-/** Where silence breaks a connection: since when neither process has stood still for so long. null: one does now, or is down. */
-function heardSince(now: SimMicros, one: SimMember, other: SimMember): SimMicros | null {
-  const met = one.status === 'down' || other.status === 'down' ? null : metAt(one, other)
+/**
+ * For releases with a read timeout: returns since when neither process has been paused that long, or null if one is now
+ * or is down.
+ */
+function responsiveSince(now: SimMicros, one: SimMember, other: SimMember): SimMicros | null {
+  const met = one.status === 'down' || other.status === 'down' ? null : bothRunningSince(one, other)
   const silent = [one, other]
-    .flatMap(({ stood }) => stood ?? [])
+    .flatMap(({ lastPause }) => lastPause ?? [])
     .filter(({ from, until }) => (until ?? now) - from >= UNREACHABLE_AFTER_MICROS)
   if (met === null || silent.some(({ until }) => until === null)) return null
   return Math.max(met, ...silent.map(({ until }) => until ?? met))
 }
 
-/** When both processes ran for the first time: one that stands still keeps its connections, but takes no new ones. null: not yet. */
-function metAt(one: SimMember, other: SimMember): SimMicros | null {
+/**
+ * Returns when both processes first ran at the same time, or null if they have not. A paused process keeps its
+ * connections but accepts no new ones.
+ */
+function bothRunningSince(one: SimMember, other: SimMember): SimMicros | null {
   const started = Math.max(one.startedAt, other.startedAt)
-  const stood = [one, other].flatMap((member) => member.stood ?? []).filter(({ from }) => from < started)
-  if (stood.some(({ until }) => until === null)) return null
-  return Math.max(started, ...stood.map(({ until }) => until ?? started))
+  const pauses = [one, other].flatMap((member) => member.lastPause ?? []).filter(({ from }) => from < started)
+  if (pauses.some(({ until }) => until === null)) return null
+  return Math.max(started, ...pauses.map(({ until }) => until ?? started))
 }
 
-export function noticesSilence({ config }: Cluster, { release }: SimMember): boolean {
-  return !factsOf(release ?? config.release).has('ignores-silence')
+/** Returns true if the member's release closes a peer connection that stays silent. */
+export function hasPeerReadTimeout({ config }: Cluster, { release }: SimMember): boolean {
+  return !getReleaseBehavior(release ?? config.release).has('ignores-silence')
 }
 
-/** Whether a question that one member asks another now comes back answered. */
-export function reaches({ links }: Cluster, one: SimMember, other: SimMember): boolean {
-  const isWhole = !links.isCut(one.name, other.name) && !links.isCut(other.name, one.name)
-  return one.status === 'running' && other.status === 'running' && isWhole
+/** Returns true if both members are running and the link between them is up in both directions. */
+export function canReach({ links }: Cluster, one: SimMember, other: SimMember): boolean {
+  const isLinkUp = !links.isCut(one.name, other.name) && !links.isCut(other.name, one.name)
+  return one.status === 'running' && other.status === 'running' && isLinkUp
 }
 
-/** Who runs behind a peer URL, when a question from `from` comes back answered. */
-export function reachesAt({ links, members }: Cluster, from: SimMember, url: string): SimMember | undefined {
+/** Returns the running member that listens on a peer URL, if `from` can reach it in both directions. */
+export function findReachableByUrl(
+  { links, members }: Cluster,
+  from: SimMember,
+  url: string,
+): SimMember | undefined {
   return members.find(
     (one) =>
       one.status === 'running' &&
-      one.listens.includes(url) &&
+      one.listenPeerUrls.includes(url) &&
       !links.isCut(from.name, one.name) &&
       !links.isCut(one.name, from.name),
   )
 }
 
 /**
- * Whether `from` finds `to` at an address that its membership tells. Streams are opened by the one who reads, so only what is
- * posted needs this: a snapshot, the question for a version, a request that is handed on.
+ * Returns true if `to` listens on a peer URL in `from`'s member list. Streams are dialed by the reading side, so this
+ * matters only for one-off HTTP requests: snapshots, version checks and forwarded requests.
  */
-export function listensWhereTold(from: SimMember, to: SimMember): boolean {
-  const told = from.server?.membership.member(to.id)?.peerURLs
-  return told === undefined || to.listens.length === 0 || told.some((url) => to.listens.includes(url))
+export function listensOnAdvertisedUrl(from: SimMember, to: SimMember): boolean {
+  const advertised = from.server?.membership.member(to.id)?.peerURLs
+  return (
+    advertised === undefined ||
+    to.listenPeerUrls.length === 0 ||
+    advertised.some((url) => to.listenPeerUrls.includes(url))
+  )
 }
 
-/** A configuration was applied at `by`: the first time anywhere it takes effect on the machines too. */
-export function membersChanged(
+/**
+ * Handles a configuration change applied by member `by`. Its first application on any member also updates the machines.
+ */
+export function onConfChangeApplied(
   cluster: Cluster,
   by: SimMember,
   index: number,
@@ -89,12 +107,13 @@ export function membersChanged(
   const { clusterId } = by.identity
   if (index <= (cluster.configuredTo.get(clusterId) ?? 0)) return
   cluster.configuredTo = new Map(cluster.configuredTo).set(clusterId, index)
-  cluster.leastVoters = Math.min(cluster.leastVoters, state.voters.length)
-  for (const change of changes) memberChanged(cluster, by, change, state)
+  cluster.minVoters = Math.min(cluster.minVoters, state.voters.length)
+  for (const change of changes) applyMemberChange(cluster, by, change, state)
   const joint = state.votersOutgoing.length > 0
   if (joint === cluster.joint) return
   cluster.joint = joint
-  // Where histories have forked, it was the other one that was joint: a change of one member leaves nothing.
+  // If histories have forked, the other branch was the joint one: a single-member change never leaves a joint
+  // configuration.
   if (by.server?.node.entry(index)?.type === 'EntryConfChange') return
   const names = (ids: readonly Id64[]): readonly Name[] =>
     cluster.members.filter((one) => ids.includes(one.id)).map(({ name }) => name)
@@ -109,10 +128,11 @@ export function membersChanged(
   })
 }
 
-function memberChanged(cluster: Cluster, by: SimMember, change: MemberChange, state: ConfState): void {
+function applyMemberChange(cluster: Cluster, by: SimMember, change: MemberChange, state: ConfState): void {
   const { index, id, kind } = change
-  const subject = cluster.memberOf(id) ?? newcomer(cluster, by, change)
-  subject.standing = kind === 'removed' ? 'removed' : state.learners.includes(id) ? 'learner' : 'voter'
+  const subject = cluster.memberById(id) ?? addMachine(cluster, by, change)
+  subject.membershipStatus =
+    kind === 'removed' ? 'removed' : state.learners.includes(id) ? 'learner' : 'voter'
   cluster.emit({
     kind: 'configured',
     member: by.name,
@@ -120,30 +140,32 @@ function memberChanged(cluster: Cluster, by: SimMember, change: MemberChange, st
     change: kind,
     subject: subject.name,
     voters: state.voters.length,
-    quorum: quorumIn(cluster.config, state.voters.length),
+    quorum: configuredQuorum(cluster.config, state.voters.length),
     learners: state.learners.length,
   })
 }
 
-/** No new member's machine can be called so. */
-export function isTaken(cluster: Cluster, name: Name): boolean {
+/** Returns true if the name belongs to a client or to a machine that cannot be reused. */
+export function isNameTaken(cluster: Cluster, name: Name): boolean {
   const known = cluster.find(name)
-  return cluster.clients.has(name) || (known !== undefined && !isFree(known))
+  return cluster.clients.has(name) || (known !== undefined && !isMachineReusable(known))
 }
 
-/** A machine that a member was removed from: another may be started on it, under the same name. */
-export function isFree({ standing, status }: SimMember): boolean {
-  return standing === 'removed' && status === 'down'
+/** Returns true if a machine's member was removed and its process has exited, so a new member can reuse the name. */
+export function isMachineReusable({ membershipStatus, status }: SimMember): boolean {
+  return membershipStatus === 'removed' && status === 'down'
 }
 
-/** It stands on the side of the wall where the one stands that knows of it first. */
-function newcomer(cluster: Cluster, by: SimMember, { id }: MemberChange): SimMember {
-  const wanted = cluster.introduced.get(id) ?? id
+/**
+ * Creates the machine for a new member, on the same side of any partition as the member that first applied the change.
+ */
+function addMachine(cluster: Cluster, by: SimMember, { id }: MemberChange): SimMember {
+  const wanted = cluster.machineNames.get(id) ?? id
   const known = cluster.find(wanted)
-  const name = known === undefined || isFree(known) ? wanted : id
+  const name = known === undefined || isMachineReusable(known) ? wanted : id
   const peerURLs = by.server?.membership.member(id)?.peerURLs ?? []
   const { clusterId } = by.identity
-  const clientURLs = peerURLs.map(clientUrlOf)
+  const clientURLs = peerURLs.map(peerUrlToClientUrl)
   const member = cluster.addMember({
     name,
     etcdName: name,
@@ -156,14 +178,14 @@ function newcomer(cluster: Cluster, by: SimMember, { id }: MemberChange): SimMem
   const { links, at } = cluster
   if (links.groups === null || links.groups.flat().includes(name)) return member
   links.groups = links.groups.map((group) => (group.includes(by.name) ? [...group, name] : group))
-  links.settleCuts(
+  links.updateCuts(
     cluster.members.map((one) => one.name),
     at,
   )
   return member
 }
 
-/** The port before the peers' one, as in etcd's defaults 2379 and 2380. */
-function clientUrlOf(peerURL: string): string {
+/** Derives a client URL from a peer URL by decrementing the port, as in etcd's defaults 2379 and 2380. */
+function peerUrlToClientUrl(peerURL: string): string {
   return peerURL.replace(/:(\d+)$/, (_, port) => `:${Number(port) - 1}`)
 }

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest'
-import { stateOf } from '../../../tests/state-of.ts'
+import { snapshotState } from '../../../tests/state-snapshot.ts'
 
-import { hexOf, ID_NONE } from '../../base/id64.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { MemberRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { endOf } from '../../model/position.ts'
+import { endOfInstant } from '../../model/position.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
 import {
-  ask,
-  cluster,
+  sendRequest,
+  createCluster,
   eventsOf,
-  followers,
+  followerNames,
   get,
-  leader,
+  leaderOf,
   put,
   runFor,
   runUntil,
   runUntilLeader,
-  watch,
+  runWithCheckers,
 } from '../../../tests/support/runs.ts'
 import type { Simulation } from './simulation.ts'
-import { refusesInWords } from '../script/refuses-in-words.ts'
+import { inputErrorMessage } from '../script/input-error-message.ts'
 
 const ADD_N4 = {
   verb: 'member-add',
@@ -33,75 +33,75 @@ const ADD_LEARNER = { ...ADD_N4, learner: true } as const
 /** For tests that expect the log lines or the stricter health check of 3.4. */
 const ETCD_3_4 = { release: '3.4.23' } as const
 
-/** Long enough that every connection is older than the 5 s that count. */
-function settled(members = 3, changes: Partial<ClusterConfig> = {}): Simulation {
-  const sim = cluster(members, 1, changes)
+/** Returns a cluster that has run long enough for every connection to pass the 5 s health check. */
+function settledCluster(members = 3, changes: Partial<ClusterConfig> = {}): Simulation {
+  const sim = createCluster(members, 1, changes)
   runUntilLeader(sim)
   runFor(sim, 6)
   return sim
 }
 
-function change(sim: Simulation, request: MemberRequest, to: Name = leader(sim).name): string {
-  const { status, text } = ask(sim, to, request)
+function change(sim: Simulation, request: MemberRequest, to: Name = leaderOf(sim).name): string {
+  const { status, text } = sendRequest(sim, to, request)
   return `${status}: ${text.split('\n')[0] ?? ''}`
 }
 
-const idOf = (sim: Simulation, name: Name): string => hexOf(sim.member(name).id)
+const idOf = (sim: Simulation, name: Name): string => idToHex(sim.member(name).id)
 
 function firstFollower(sim: Simulation): Name {
-  return followers(sim)[0] ?? ''
+  return followerNames(sim)[0] ?? ''
 }
 
-describe('a member that is added', () => {
-  it('counts at once, joins with an empty log, and catches up', () => {
-    const sim = settled()
+describe('an added member', () => {
+  it('counts toward the quorum immediately, joins with an empty log and catches up', () => {
+    const sim = settledCluster()
     put(sim, 'n1', 'a', '1')
     expect(change(sim, ADD_N4)).toMatch(/^ok: Member [0-9a-f]{16} added to cluster [ 0-9a-f]{16}$/)
     const n4 = sim.member('n4')
-    expect([n4.unstarted, n4.status, n4.standing]).toEqual([true, 'down', 'voter'])
+    expect([n4.unstarted, n4.status, n4.membershipStatus]).toEqual([true, 'down', 'voter'])
     expect(eventsOf(sim, 'configured')).toMatchObject([
       { change: 'added', subject: 'n4', voters: 4, learners: 0 },
     ])
-    expect(ask(sim, 'n1', { verb: 'member-list' }).text).toContain(
+    expect(sendRequest(sim, 'n1', { verb: 'member-list' }).text).toContain(
       `${idOf(sim, 'n4')}, unstarted, , http://127.0.0.1:42380, , false`,
     )
     sim.apply({ kind: 'start', member: 'n4' })
-    runUntil(sim, () => n4.server?.applied === leader(sim).server?.applied)
+    runUntil(sim, () => n4.server?.applied === leaderOf(sim).server?.applied)
     expect(get(sim, 'n4', 'a', true).value).toBe('1')
     runFor(sim, 1)
-    expect(ask(sim, 'n4', { verb: 'member-list' }).text).toContain(
+    expect(sendRequest(sim, 'n4', { verb: 'member-list' }).text).toContain(
       `${idOf(sim, 'n4')}, started, n4, http://127.0.0.1:42380, http://127.0.0.1:42379, false`,
     )
     expect(n4.server?.node.status().voters.length).toBe(4)
     sim.apply({ kind: 'crash', member: 'n4' })
     sim.apply({ kind: 'restart', member: 'n4' })
     runFor(sim, 1)
-    expect(n4.server?.membership.members).toEqual(leader(sim).server?.membership.members)
+    expect(n4.server?.membership.members).toEqual(leaderOf(sim).server?.membership.members)
   })
 
-  it('under a URL that is taken is refused when the entry is applied, by every member', () => {
-    const sim = settled()
+  it('is rejected by every member at apply time if its peer URL is taken', () => {
+    const sim = settledCluster()
     expect(change(sim, { ...ADD_N4, peerURLs: ['http://127.0.0.1:2380'] })).toBe(
       'error: Error: etcdserver: Peer URLs already exists',
     )
     expect(eventsOf(sim, 'configured')).toEqual([])
-    const [refused, ...more] = eventsOf(sim, 'member-refused')
-    expect(refused).toMatchObject({ reason: 'peer-url-exists', subject: 'n4', missing: [] })
-    expect(refused?.index).toBeGreaterThan(0)
+    const [rejected, ...more] = eventsOf(sim, 'member-refused')
+    expect(rejected).toMatchObject({ reason: 'peer-url-exists', subject: 'n4', missing: [] })
+    expect(rejected?.index).toBeGreaterThan(0)
     expect(more).toEqual([])
     expect(put(sim, 'n1', 'a', '1').status).toBe('ok')
   })
 
-  it('is refused by 3.4 while a second one has not started: its connection is missing', () => {
-    const sim = settled(3, ETCD_3_4)
+  it('is rejected by 3.4 while another added member has not started and so is not connected', () => {
+    const sim = settledCluster(3, ETCD_3_4)
     change(sim, ADD_N4)
     expect(change(sim, { ...ADD_N4, name: 'n5', peerURLs: ['http://127.0.0.1:52380'] })).toBe(
       'error: Error: etcdserver: unhealthy cluster',
     )
   })
 
-  it('as a learner it has no vote, so only the connections are asked, not how many have started', () => {
-    const sim = settled(1)
+  it('as a learner is checked for connectivity only, not for the number of started members', () => {
+    const sim = settledCluster(1)
     const n2 = { ...ADD_N4, name: 'n2', peerURLs: ['http://127.0.0.1:22380'] } as const
     const n3 = { ...ADD_N4, name: 'n3', peerURLs: ['http://127.0.0.1:32380'] } as const
     expect(change(sim, n2)).toContain('added')
@@ -111,16 +111,16 @@ describe('a member that is added', () => {
     expect(change(sim, { ...n3, learner: true })).toBe('error: Error: etcdserver: unhealthy cluster')
   })
 
-  it('is refused in the first five seconds: no connection is old enough', () => {
-    const sim = cluster(3)
+  it('is rejected in the first five seconds, when no connection is old enough', () => {
+    const sim = createCluster(3)
     runUntilLeader(sim)
     expect(change(sim, ADD_N4)).toBe('error: Error: etcdserver: unhealthy cluster')
   })
 })
 
 describe('a learner', () => {
-  it('has no vote, answers serializable reads only, and is promoted once it has caught up', () => {
-    const sim = settled()
+  it('has no vote, serves only serializable reads, and can be promoted once it has caught up', () => {
+    const sim = settledCluster()
     for (let i = 0; i < 12; i++) put(sim, 'n1', 'a', String(i))
     change(sim, ADD_LEARNER)
     const promote = { verb: 'member-promote', id: idOf(sim, 'n4') } as const
@@ -131,7 +131,7 @@ describe('a learner', () => {
       subject: 'n4',
       reason: 'learner-not-ready',
       match: 0,
-      last: leader(sim).server?.node.status().lastIndex,
+      last: leaderOf(sim).server?.node.status().lastIndex,
     })
     expect(change(sim, { ...ADD_LEARNER, name: 'n5', peerURLs: ['http://127.0.0.1:52380'] })).toBe(
       'error: Error: etcdserver: too many learner members in cluster',
@@ -140,28 +140,28 @@ describe('a learner', () => {
     runFor(sim, 2)
     expect(get(sim, 'n4', 'a', true).value).toBe('11')
     expect(get(sim, 'n4', 'a').text).toBe('Error: etcdserver: rpc not supported for learner')
-    expect(leader(sim).server?.node.status().voters.length).toBe(3)
+    expect(leaderOf(sim).server?.node.status().voters.length).toBe(3)
     expect(change(sim, promote, firstFollower(sim))).toContain('promoted in cluster')
-    expect(leader(sim).server?.node.status().voters.length).toBe(4)
+    expect(leaderOf(sim).server?.node.status().voters.length).toBe(4)
     expect(change(sim, promote)).toBe('error: Error: etcdserver: can only promote a learner member')
   })
 })
 
-describe('a member that is removed', () => {
-  it('stops itself a second later and its id never comes back', () => {
-    const sim = settled()
+describe('a removed member', () => {
+  it('stops a second later, and its ID is no longer found', () => {
+    const sim = settledCluster()
     const gone = firstFollower(sim)
     const remove = { verb: 'member-remove', id: idOf(sim, gone) } as const
     expect(change(sim, remove)).toContain('removed from cluster')
     runFor(sim, 2)
     expect(eventsOf(sim, 'stopped')).toMatchObject([{ member: gone, why: 'removed' }])
-    expect(sim.member(gone).standing).toBe('removed')
+    expect(sim.member(gone).membershipStatus).toBe('removed')
     expect(change(sim, remove)).toBe('error: Error: etcdserver: member not found')
-    expect(put(sim, leader(sim).name, 'a', '1').status).toBe('ok')
+    expect(put(sim, leaderOf(sim).name, 'a', '1').status).toBe('ok')
   })
 
-  it('and did not hear of it is turned away by the others, and stops then', () => {
-    const sim = settled()
+  it('that missed its removal is rejected by its peers and then stops', () => {
+    const sim = settledCluster()
     const gone = firstFollower(sim)
     sim.apply({ kind: 'crash', member: gone })
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, gone) })).toContain('removed from cluster')
@@ -170,35 +170,35 @@ describe('a member that is removed', () => {
     expect(eventsOf(sim, 'stopped')).toMatchObject([{ member: gone }])
   })
 
-  it('does not take down the member that passes its last proposal on', () => {
-    const sim = settled(5)
-    const old = leader(sim).name
-    const [gone = '', next = ''] = followers(sim)
+  it('does not stop the member that forwards its last proposal', () => {
+    const sim = settledCluster(5)
+    const old = leaderOf(sim).name
+    const [gone = '', next = ''] = followerNames(sim)
     sim.apply({ kind: 'latency', from: gone, to: old, micros: 600_000 })
     sim.apply({ kind: 'client', client: 'c2', request: { verb: 'put', key: 'a', value: '1' }, to: [gone] })
     runFor(sim, 0.05)
     sim.apply({ kind: 'transfer', member: next })
     runFor(sim, 0.1)
-    // It reaches the old leader before that has heard of the removal.
+    // The proposal reaches the old leader before it learns of the removal.
     sim.apply({ kind: 'latency', from: next, to: old, micros: 800_000 })
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, gone) })).toContain('removed from cluster')
     runFor(sim, 3)
     expect(eventsOf(sim, 'stopped').map(({ member }) => member)).toEqual([gone])
   })
 
-  it('may be the leader: it goes on until the others elect another', () => {
-    const sim = settled()
-    const old = leader(sim).name
+  it('can be the leader, and the others then elect a new one', () => {
+    const sim = settledCluster()
+    const old = leaderOf(sim).name
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, old) })).toContain('removed from cluster')
-    runUntil(sim, () => sim.leader() !== null && leader(sim).name !== old)
-    expect(put(sim, leader(sim).name, 'a', '1').status).toBe('ok')
+    runUntil(sim, () => sim.leader() !== null && leaderOf(sim).name !== old)
+    expect(put(sim, leaderOf(sim).name, 'a', '1').status).toBe('ok')
   })
 })
 
-it('of two voters the one that stays needs the vote of the removed one when it did not hear (swarm seed 821)', () => {
-  const sim = settled(2, { strictReconfigCheck: false })
-  const gone = leader(sim).name
-  const [left = ''] = followers(sim)
+it('with two voters, the remaining one needs the removed one’s vote if it missed the commit (fuzz seed 821)', () => {
+  const sim = settledCluster(2, { strictReconfigCheck: false })
+  const gone = leaderOf(sim).name
+  const [left = ''] = followerNames(sim)
   const request: MemberRequest = { verb: 'member-remove', id: idOf(sim, gone) }
   sim.apply({ kind: 'client', client: 'c1', request, to: [gone] })
   runUntil(sim, () => eventsOf(sim, 'configured').length > 0)
@@ -219,8 +219,8 @@ it('of two voters the one that stays needs the vote of the removed one when it d
   expect(put(sim, left, 'a', '1').status).toBe('ok')
 })
 
-it('the last voter is never removed, whoever asks and however: etcd would panic there', () => {
-  const sim = settled(1, { strictReconfigCheck: false })
+it('the last voter can never be removed, where etcd would panic', () => {
+  const sim = settledCluster(1, { strictReconfigCheck: false })
   const remove = (): string => change(sim, { verb: 'member-remove', id: idOf(sim, 'n1') }, 'n1')
   expect(remove()).toBe('error: Error: etcdserver: removed all voters')
   expect(change(sim, ADD_LEARNER)).toContain('added')
@@ -228,11 +228,11 @@ it('the last voter is never removed, whoever asks and however: etcd would panic 
   expect(put(sim, 'n1', 'a', '1').status).toBe('ok')
 })
 
-describe('three voters, one dead', () => {
-  it('removed first and replaced then, the cluster takes writes at every step', () => {
-    const sim = settled()
+describe('three voters with one down', () => {
+  it('removing it and then adding a replacement keeps the cluster writable throughout', () => {
+    const sim = settledCluster()
     const dead = firstFollower(sim)
-    const writes = (): string => put(sim, leader(sim).name, 'a', '1').status
+    const writes = (): string => put(sim, leaderOf(sim).name, 'a', '1').status
     sim.apply({ kind: 'crash', member: dead })
     expect(writes()).toBe('ok')
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, dead) })).toContain('removed')
@@ -242,19 +242,19 @@ describe('three voters, one dead', () => {
     sim.apply({ kind: 'start', member: 'n4' })
     runFor(sim, 2)
     expect(writes()).toBe('ok')
-    const { voters } = leader(sim).server?.node.status() ?? { voters: [] }
+    const { voters } = leaderOf(sim).server?.node.status() ?? { voters: [] }
     expect(voters.length).toBe(3)
-    expect(sim.member('n4').server?.applied).toBe(leader(sim).server?.applied)
+    expect(sim.member('n4').server?.applied).toBe(leaderOf(sim).server?.applied)
   })
 
-  it('an addition first is refused, and so is removing a healthy one', () => {
-    const sim = settled()
+  it('adding a member first is rejected, and so is removing a healthy one', () => {
+    const sim = settledCluster()
     const dead = firstFollower(sim)
     sim.apply({ kind: 'crash', member: dead })
     expect(change(sim, ADD_N4)).toBe('error: Error: etcdserver: unhealthy cluster')
     expect(eventsOf(sim, 'member-refused')).toMatchObject([
       {
-        member: leader(sim).name,
+        member: leaderOf(sim).name,
         subject: 'n4',
         reason: 'unhealthy',
         index: 0,
@@ -265,23 +265,23 @@ describe('three voters, one dead', () => {
       },
     ])
     expect(change(sim, ADD_LEARNER)).toBe('error: Error: etcdserver: unhealthy cluster')
-    const healthy = followers(sim).find((name) => name !== dead) ?? ''
+    const healthy = followerNames(sim).find((name) => name !== dead) ?? ''
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, healthy) })).toBe(
       'error: Error: etcdserver: unhealthy cluster',
     )
   })
 
-  it('with the check off two additions take the quorum', () => {
-    const sim = settled(3, { strictReconfigCheck: false })
+  it('with the strict check off, adding a member loses the quorum', () => {
+    const sim = settledCluster(3, { strictReconfigCheck: false })
     sim.apply({ kind: 'crash', member: firstFollower(sim) })
-    const { name } = leader(sim)
-    // Three of four are needed and two run: the addition is committed by the old quorum and ends it.
+    const { name } = leaderOf(sim)
+    // The old quorum commits the addition. After that, three of four are needed and only two are running.
     expect(change(sim, ADD_N4)).toContain('added')
     expect(put(sim, name, 'a', '1').status).toBe('timeout')
   })
 })
 
-describe('a member that is added again under its own name', () => {
+describe('a member re-added under the same name', () => {
   const again = {
     verb: 'member-add',
     name: 'n3',
@@ -289,34 +289,34 @@ describe('a member that is added again under its own name', () => {
     learner: false,
   } as const
 
-  /** n3 is gone, its data dir is still there. */
+  /** Returns a cluster from which n3 was removed. Its data dir still exists. */
   function without3(changes: Partial<ClusterConfig> = {}): Simulation {
-    const sim = settled(3, changes)
+    const sim = settledCluster(3, changes)
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, 'n3') }, 'n1')).toContain('removed')
-    expect(refusesInWords(sim, { kind: 'client', client: 'c1', request: again, to: ['n1'] })).toBe(
+    expect(inputErrorMessage(sim, { kind: 'client', client: 'c1', request: again, to: ['n1'] })).toBe(
       'n3 was removed and still runs',
     )
     runFor(sim, 6)
     return sim
   }
 
-  it('has a new id, starts on an empty data dir and catches up', () => {
+  it('gets a new ID, starts on an empty data dir and catches up', () => {
     const sim = without3()
     const old = idOf(sim, 'n3')
     put(sim, 'n1', 'a', '1')
-    expect(change(sim, again, leader(sim).name)).toContain('added')
+    expect(change(sim, again, leaderOf(sim).name)).toContain('added')
     expect(idOf(sim, 'n3')).not.toBe(old)
-    expect([sim.member('n3').standing, sim.member('n3').unstarted]).toEqual(['voter', true])
+    expect([sim.member('n3').membershipStatus, sim.member('n3').unstarted]).toEqual(['voter', true])
     sim.apply({ kind: 'wipe', member: 'n3' })
     sim.apply({ kind: 'start', member: 'n3' })
-    runUntil(sim, () => sim.member('n3').server?.applied === leader(sim).server?.applied)
+    runUntil(sim, () => sim.member('n3').server?.applied === leaderOf(sim).server?.applied)
     expect(get(sim, 'n3', 'a', true).value).toBe('1')
     expect(sim.members.length).toBe(3)
   })
 
-  it('dies on the old data dir: its log is that of the removed id', () => {
+  it('exits on the old data dir, whose WAL belongs to the removed ID', () => {
     const sim = without3()
-    expect(change(sim, again, leader(sim).name)).toContain('added')
+    expect(change(sim, again, leaderOf(sim).name)).toContain('added')
     sim.apply({ kind: 'start', member: 'n3' })
     expect(eventsOf(sim, 'stopped').at(-1)).toMatchObject({
       member: 'n3',
@@ -325,7 +325,7 @@ describe('a member that is added again under its own name', () => {
     })
   })
 
-  it('wiped but not added again it boots under the removed id, is turned away and stops', () => {
+  it('if wiped but not re-added, boots under the removed ID, is rejected and stops', () => {
     const sim = without3(ETCD_3_4)
     sim.apply({ kind: 'wipe', member: 'n3' })
     sim.apply({ kind: 'restart', member: 'n3' })
@@ -340,8 +340,8 @@ describe('a member that is added again under its own name', () => {
     )
   })
 
-  it('any number of times: only those that are there count toward the machines', () => {
-    const sim = cluster(1)
+  it('can be re-added any number of times, because removed members do not count toward the limit', () => {
+    const sim = createCluster(1)
     runUntilLeader(sim)
     for (let i = 0; i < 18; i++) {
       runFor(sim, 1)
@@ -352,25 +352,25 @@ describe('a member that is added again under its own name', () => {
   })
 })
 
-describe('a promotion that a member without a leader is asked for', () => {
-  it('is tried again every election timeout, and made when somebody leads', () => {
-    const sim = settled()
+describe('a promotion sent to a member without a leader', () => {
+  it('is retried every election timeout and succeeds once there is a leader', () => {
+    const sim = settledCluster()
     change(sim, ADD_LEARNER)
     sim.apply({ kind: 'start', member: 'n4' })
     runFor(sim, 2)
-    const old = leader(sim).name
+    const old = leaderOf(sim).name
     const asked = firstFollower(sim)
     sim.apply({ kind: 'crash', member: old })
     runUntil(sim, () => sim.member(asked).server?.lead === ID_NONE)
     const promote = { verb: 'member-promote', id: idOf(sim, 'n4') } as const
-    const { status, text } = ask(sim, asked, promote)
+    const { status, text } = sendRequest(sim, asked, promote)
     expect(`${status}: ${text}`).toContain('promoted in cluster')
   })
 })
 
-describe('the addresses of a member', () => {
-  it('are where a snapshot is posted to: one that moved without a restart gets none', () => {
-    const sim = cluster(3, 1, { ...ETCD_3_4, snapshotCount: 20, snapshotCatchUpEntries: 5 })
+describe('a member’s peer URLs', () => {
+  it('are where snapshots are sent, so a member whose URLs changed gets none until it restarts', () => {
+    const sim = createCluster(3, 1, { ...ETCD_3_4, snapshotCount: 20, snapshotCatchUpEntries: 5 })
     runUntilLeader(sim)
     runFor(sim, 6)
     const far = firstFollower(sim)
@@ -381,7 +381,7 @@ describe('the addresses of a member', () => {
     })
     runFor(sim, 3)
     expect(change(sim, moved)).toContain('updated')
-    for (let i = 0; i < 60; i++) put(sim, leader(sim).name, 'a', String(i))
+    for (let i = 0; i < 60; i++) put(sim, leaderOf(sim).name, 'a', String(i))
     sim.apply({ kind: 'heal' })
     runFor(sim, 6)
     expect(eventsOf(sim, 'snapshot-sent').length).toBeGreaterThan(0)
@@ -391,19 +391,19 @@ describe('the addresses of a member', () => {
         /^rafthttp: database snapshot \[index: \d+, to: [0-9a-f]+\] failed to be sent out/,
       ),
     )
-    // Started again it listens where the others look for it.
+    // After a restart it listens on the updated URL.
     sim.apply({ kind: 'stop', member: far })
     sim.apply({ kind: 'restart', member: far })
-    runUntil(sim, () => sim.member(far).server?.applied === leader(sim).server?.applied)
+    runUntil(sim, () => sim.member(far).server?.applied === leaderOf(sim).server?.applied)
     expect(eventsOf(sim, 'snapshot-received').length).toBe(1)
   })
 })
 
-describe('a handover', () => {
-  it('that the successor does not take is given up after an election timeout, and then writes pass again', () => {
-    const sim = settled()
-    const [to = '', other = ''] = followers(sim)
-    const { name } = leader(sim)
+describe('a leadership transfer', () => {
+  it('to an unresponsive member is aborted after an election timeout, and writes resume', () => {
+    const sim = settledCluster()
+    const [to = '', other = ''] = followerNames(sim)
+    const { name } = leaderOf(sim)
     sim.apply({ kind: 'pause', member: to })
     put(sim, name, 'a', '1')
     sim.apply({ kind: 'transfer', member: to })
@@ -414,14 +414,14 @@ describe('a handover', () => {
       { member: name, to, stage: 'begun' },
       { member: name, to, stage: 'aborted' },
     ])
-    expect([leader(sim).name, put(sim, other, 'a', '3').status]).toEqual([name, 'ok'])
+    expect([leaderOf(sim).name, put(sim, other, 'a', '3').status]).toEqual([name, 'ok'])
   })
 })
 
-it('each server logs its life in etcd’s own words', () => {
-  const sim = settled(3, ETCD_3_4)
+it('each server logs its lifecycle with etcd’s messages', () => {
+  const sim = settledCluster(3, ETCD_3_4)
   const gone = firstFollower(sim)
-  const { name } = leader(sim)
+  const { name } = leaderOf(sim)
   sim.apply({ kind: 'crash', member: gone })
   runFor(sim, 1)
   change(sim, ADD_N4)
@@ -455,43 +455,49 @@ it('each server logs its life in etcd’s own words', () => {
   expect(linesOf(name).find((line) => line.startsWith('WARN etcdserver'))).toMatch(
     /^WARN etcdserver: not healthy for reconfigure, rejecting member add \{ID:[0-9a-f]+ RaftAttributes:\{PeerURLs:\[http:\/\/127\.0\.0\.1:42380\] IsLearner:false\} Attributes:\{Name: ClientURLs:\[\]\}\}$/,
   )
-  const told = linesOf(gone)
-  expect(told.some((line) => line.includes(`restarting member ${idOf(sim, gone)} in cluster`))).toBe(true)
-  const end = told.indexOf('ERROR etcdserver: the member has been permanently removed from the cluster')
-  expect(told[end + 1]).toBe('INFO etcdserver: the data-dir used by this member must be removed.')
+  const removedLines = linesOf(gone)
+  expect(removedLines.some((line) => line.includes(`restarting member ${idOf(sim, gone)} in cluster`))).toBe(
+    true,
+  )
+  const end = removedLines.indexOf(
+    'ERROR etcdserver: the member has been permanently removed from the cluster',
+  )
+  expect(removedLines[end + 1]).toBe('INFO etcdserver: the data-dir used by this member must be removed.')
 })
 
-it('a leader hands its office to the member that is named', () => {
-  const sim = settled()
+it('a leader transfers leadership to the named member', () => {
+  const sim = settledCluster()
   const next = firstFollower(sim)
   sim.apply({ kind: 'transfer', member: next })
   runUntil(sim, () => sim.leader()?.name === next, 2)
   expect(put(sim, next, 'a', '1').status).toBe('ok')
 })
 
-it('no promise breaks and a copy goes the same way while members come and go', () => {
-  const sim = cluster(3)
+it('adding and removing members violates no invariant, and a clone runs identically', () => {
+  const sim = createCluster(3)
   const client = (at: number, request: MemberRequest): RecordedInput => ({
-    pos: endOf(at * 1_000_000),
+    pos: endOfInstant(at * 1_000_000),
     input: { kind: 'client', client: 'c1', request, to: ['n1', 'n2', 'n3'] },
   })
   const changes: readonly RecordedInput[] = [
     client(8, ADD_N4),
-    { pos: endOf(9_000_000), input: { kind: 'start', member: 'n4' } },
+    { pos: endOfInstant(9_000_000), input: { kind: 'start', member: 'n4' } },
     client(15, { verb: 'member-remove', id: idOf(sim, 'n1') }),
     client(24, { verb: 'member-remove', id: idOf(sim, 'n2') }),
   ]
   const copy = sim.clone()
-  expect(watch(sim, 30_000_000, changes)).toEqual([])
-  watch(copy, 30_000_000, changes)
+  expect(runWithCheckers(sim, 30_000_000, changes)).toEqual([])
+  runWithCheckers(copy, 30_000_000, changes)
   expect(eventsOf(sim, 'configured').map(({ voters }) => voters)).toEqual([4, 3, 2])
-  expect(leader(sim).server?.node.status().voters).toEqual([sim.member('n3').id, sim.member('n4').id].sort())
+  expect(leaderOf(sim).server?.node.status().voters).toEqual(
+    [sim.member('n3').id, sim.member('n4').id].sort(),
+  )
   expect(copy.hash()).toBe(sim.hash())
-  expect(stateOf(copy)).toEqual(stateOf(sim))
+  expect(snapshotState(copy)).toEqual(snapshotState(sim))
 })
 
-it('connects nobody anew to a process that stands still, and leaves the connections that it has', () => {
-  const sim = settled(3, { release: '3.5.36' })
+it('a paused process keeps its connections but accepts no new ones', () => {
+  const sim = settledCluster(3, { release: '3.5.36' })
   const act = (kind: 'crash' | 'restart' | 'pause' | 'resume', member: Name): void => {
     sim.apply({ kind, member })
     runFor(sim, 6)
@@ -507,9 +513,9 @@ it('connects nobody anew to a process that stands still, and leaves the connecti
 })
 
 it.each(['3.4.23', '3.5.37'] as const)(
-  'on %s gives up a process that stands still after five seconds',
+  'on %s, peers disconnect from a paused process after five seconds',
   (release) => {
-    const sim = settled(3, { release })
+    const sim = settledCluster(3, { release })
     sim.apply({ kind: 'pause', member: 'n3' })
     runFor(sim, 4)
     expect(sim.connectedSince('n2', 'n3')).not.toBe(null)

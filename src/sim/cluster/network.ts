@@ -2,47 +2,47 @@ import { defined } from '../../base/assert.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { DropReason } from '../../model/events/sent-facts.ts'
-import type { TraceOf } from '../../model/events/trace.ts'
+import type { DropReason } from '../../model/events/sent-event.ts'
+import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { FileContent } from '../../etcd/disk/disk.ts'
-import type { ServerAnswer } from '../../etcd/server/server-host.ts'
-import { requestIdOf } from '../../etcd/server/payload.ts'
+import type { ServerResponse } from '../../etcd/server/server-host.ts'
+import { extractRequestId } from '../../etcd/server/payload.ts'
 import type { Cluster } from './cluster.ts'
 import type { SimFlight } from './flight.ts'
 import type { SimMember } from './member.ts'
 import { UNREACHABLE_AFTER_MICROS } from './links.ts'
-import { listensWhereTold, noticesSilence } from './members.ts'
-import { strangerAt } from './whose-cluster.ts'
+import { listensOnAdvertisedUrl, hasPeerReadTimeout } from './members.ts'
+import { findForeignMachine } from './cluster-identity.ts'
 
-/** A raft message leaves `from`. Its whole fate, as far as it is settled now, is drawn here. */
+/** Sends a Raft message. Its arrival time, and whether it is lost, are decided at send time. */
 export function sendMessage(
   cluster: Cluster,
   from: SimMember,
   m: Message,
   db: FileContent | null = null,
 ): void {
-  const to = cluster.memberOf(m.to) ?? strangerAt(cluster, from, m.to)
+  const to = cluster.memberById(m.to) ?? findForeignMachine(cluster, from, m.to)
   if (to === undefined || to === from) return
   const { links, at } = cluster
-  const jitter = drawJitter(cluster.chances.network, links.jitterMicros)
-  const arrivesAt = links.arrival(from.name, to.name, at, jitter)
-  const lost = links.lossPermille > 0 && cluster.chances.network.chance(links.lossPermille, 1000)
+  const jitter = drawJitter(cluster.rngs.network, links.jitterMicros)
+  const arrivesAt = links.reserveArrival(from.name, to.name, at, jitter)
+  const lost = links.lossPermille > 0 && cluster.rngs.network.chance(links.lossPermille, 1000)
   const cutAt = links.cutAt(from.name, to.name)
-  const why: DropReason | null = links.takeNext('dropNext', m.type, from.name, to.name)
+  const why: DropReason | null = links.consumeFilter('dropNext', m.type, from.name, to.name)
     ? 'reader'
     : cutAt !== null
       ? 'cut'
       : lost
         ? 'loss'
-        : to.status === 'down' || (db !== null && !listensWhereTold(from, to))
+        : to.status === 'down' || (db !== null && !listensOnAdvertisedUrl(from, to))
           ? 'down'
           : null
   const isSilent = cutAt !== null && at - cutAt >= UNREACHABLE_AFTER_MICROS
-  const unheard = why === 'down' || (isSilent && noticesSilence(cluster, from))
-  if (unheard) cluster.unreachable.push({ from, peer: m.to })
-  const diesAt = why === null ? -1 : why === 'down' ? arrivesAt : half(at, arrivesAt)
+  const isUnreachable = why === 'down' || (isSilent && hasPeerReadTimeout(cluster, from))
+  if (isUnreachable) cluster.unreachable.push({ from, peer: m.to })
+  const diesAt = why === null ? -1 : why === 'down' ? arrivesAt : midpoint(at, arrivesAt)
   const { entries } = m
-  const sent: TraceOf<'sent'> = {
+  const sent: TraceEventOf<'sent'> = {
     id: cluster.nextId,
     at,
     seq: cluster.seq,
@@ -63,21 +63,21 @@ export function sendMessage(
     arrivesAt,
     diesAt,
     why,
-    request: requestOf(from, m),
+    request: clientRequestNumber(from, m),
   }
-  launch(cluster, sent, to.incarnation, { message: m, db, answer: null })
-  if (why === null && links.takeNext('duplicateNext', m.type, from.name, to.name))
+  startFlight(cluster, sent, to.incarnation, { message: m, db, reply: null })
+  if (why === null && links.consumeFilter('duplicateNext', m.type, from.name, to.name))
     duplicateFlight(cluster, sent.msg)
 }
 
-/** A copy of a message so much behind it. */
-const DUPLICATE_AFTER: SimMicros = 10_000
+/** Delay between a message and its duplicate. */
+const DUPLICATE_DELAY: SimMicros = 10_000
 
-/** The network delivers a message a second time: raft must make nothing of it. */
+/** Delivers an in-flight message a second time. Raft must tolerate the duplicate. */
 export function duplicateFlight(cluster: Cluster, id: number): void {
-  const flight = defined(cluster.flights.get(id), 'a message that is copied is under way')
+  const flight = defined(cluster.flights.get(id), 'a duplicated message is in flight')
   const { at, seq, cause, nextId } = cluster
-  const arrivesAt = flight.arrivesAt + DUPLICATE_AFTER
+  const arrivesAt = flight.arrivesAt + DUPLICATE_DELAY
   const copy = {
     ...flight.sent,
     id: nextId,
@@ -89,30 +89,30 @@ export function duplicateFlight(cluster: Cluster, id: number): void {
     diesAt: -1,
     why: null,
   }
-  launch(cluster, copy, flight.incarnation, flight)
+  startFlight(cluster, copy, flight.incarnation, flight)
 }
 
-/** A client's request to a member, or a member's answer. Outside all walls, and never lost. */
-export function sendOutside(
+/** Sends a client request or a member's reply. Client traffic is not affected by partitions or message loss. */
+export function sendClientMessage(
   cluster: Cluster,
   from: Name,
   to: Name,
   request: number,
-  answer: ServerAnswer | null,
+  reply: ServerResponse | null,
 ): void {
   const { links, at } = cluster
   const receiver = cluster.find(to)
-  const jitter = drawJitter(cluster.chances.clients, links.jitterMicros)
-  const arrivesAt = links.arrival(from, to, at, jitter)
+  const jitter = drawJitter(cluster.rngs.clients, links.jitterMicros)
+  const arrivesAt = links.reserveArrival(from, to, at, jitter)
   const down = receiver?.status === 'down'
-  const sent: TraceOf<'sent'> = {
+  const sent: TraceEventOf<'sent'> = {
     id: cluster.nextId,
     at,
     seq: cluster.seq,
     cause: cluster.cause,
     kind: 'sent',
     msg: ++cluster.messages,
-    type: answer === null ? 'ClientRequest' : 'ClientReply',
+    type: reply === null ? 'ClientRequest' : 'ClientReply',
     from,
     to,
     term: 0,
@@ -121,36 +121,36 @@ export function sendOutside(
     commit: 0,
     entries: 0,
     entriesTerm: 0,
-    reject: answer?.status === 'error',
+    reject: reply?.status === 'error',
     reads: false,
     arrivesAt,
     diesAt: down ? arrivesAt : -1,
     why: down ? 'down' : null,
     request,
   }
-  launch(cluster, sent, receiver?.incarnation ?? 0, { message: null, db: null, answer })
+  startFlight(cluster, sent, receiver?.incarnation ?? 0, { message: null, db: null, reply })
 }
 
-/** A message dies now: tells it, and forgets it. */
+/** Drops an in-flight message now and emits a `dropped` event. */
 export function dropFlight(cluster: Cluster, id: number, why: DropReason): void {
-  const flight = defined(cluster.flights.get(id), 'a message that dies was in flight')
+  const flight = defined(cluster.flights.get(id), 'a dropped message was in flight')
   const { sentId, type, from, to, sentAt, request } = flight
   cluster.flights.delete(id)
   cluster.emit({ kind: 'dropped', msg: id, sent: sentId, type, from, to, why })
-  if (type === 'ClientRequest') return relayLost(cluster, cluster.find(from), request)
+  if (type === 'ClientRequest') return notifyRelayLost(cluster, cluster.find(from), request)
   if (type !== 'MsgSnap') return
-  // A connection that is refused is noticed at once, one that goes silent when it times out.
+  // A refused connection is noticed immediately, a silent one only when it times out.
   reportSnapshot(cluster, flight, why === 'down' ? cluster.at : sentAt + UNREACHABLE_AFTER_MICROS, false)
 }
 
-/** A member notices at once that nobody has a request any more which it handed on; a client has its own way (`reconnect.ts`). */
-export function relayLost(cluster: Cluster, member: SimMember | undefined, request: number): void {
+/** Notifies a member immediately that a request it forwarded was lost. Clients are handled in `reconnect.ts`. */
+export function notifyRelayLost(cluster: Cluster, member: SimMember | undefined, request: number): void {
   if (member === undefined || member.status === 'down') return
   cluster.schedule(cluster.at, cluster.cause, { kind: 'relay-lost', request, member: member.name })
 }
 
-/** A snapshot has arrived: its sender hears so, when the answer reaches it. */
-export function answerSnapshot(cluster: Cluster, flight: SimFlight, kept: boolean): void {
+/** Reports a delivered snapshot's status to its sender, at the time the response would arrive. */
+export function acknowledgeSnapshot(cluster: Cluster, flight: SimFlight, kept: boolean): void {
   const { links, at } = cluster
   const { from, to } = flight
   const isCut = links.isCut(to, from)
@@ -169,35 +169,37 @@ function reportSnapshot(cluster: Cluster, { from, to }: SimFlight, at: SimMicros
   })
 }
 
-/** A direction was just cut: what has not passed half way dies there. `cause` is the cut's event. */
-export function killInFlight(cluster: Cluster, from: Name, to: Name, cause: number): void {
+/** Drops the messages on a newly cut link that have not passed its midpoint. `cause` is the trace ID of the cut. */
+export function dropFlightsOnLink(cluster: Cluster, from: Name, to: Name, cause: number): void {
   for (const flight of [...cluster.flights.values()]) {
     if (flight.from !== from || flight.to !== to || flight.diesAt >= 0) continue
-    const middle = half(flight.sentAt, flight.arrivesAt)
+    const middle = midpoint(flight.sentAt, flight.arrivesAt)
     if (middle < cluster.at) continue
     cluster.flights.set(flight.id, { ...flight, diesAt: middle, why: 'cut' })
-    unschedule(cluster, flight.id)
+    unscheduleFlight(cluster, flight.id)
     cluster.schedule(middle, cause, { kind: 'die', flight: flight.id, to })
   }
 }
 
-/** Takes a message's arrival or death out of the queue, and out of what waits for a paused process. */
-export function unschedule(cluster: Cluster, flight: number): void {
+/** Removes a message's pending arrival or drop from the task queue and from paused members' deferred tasks. */
+export function unscheduleFlight(cluster: Cluster, flight: number): void {
   cluster.queue.retain((task) => !('flight' in task) || task.flight !== flight)
   for (const member of cluster.members) {
-    if (member.parked.length === 0) continue
-    member.parked = member.parked.filter((task) => !('flight' in task) || task.flight !== flight)
+    if (member.deferredTasks.length === 0) continue
+    member.deferredTasks = member.deferredTasks.filter(
+      (task) => !('flight' in task) || task.flight !== flight,
+    )
   }
 }
 
-function launch(
+function startFlight(
   cluster: Cluster,
-  sent: TraceOf<'sent'>,
+  sent: TraceEventOf<'sent'>,
   incarnation: number,
-  load: Pick<SimFlight, 'message' | 'db' | 'answer'>,
+  payload: Pick<SimFlight, 'message' | 'db' | 'reply'>,
 ): void {
   const { id: sentId, msg: id, type, from, to, at, arrivesAt, diesAt, why, request } = sent
-  cluster.tell(sent)
+  cluster.emitStamped(sent)
   cluster.flights.set(id, {
     id,
     sent,
@@ -210,9 +212,9 @@ function launch(
     diesAt,
     why,
     delayed: false,
-    message: load.message,
-    db: load.db,
-    answer: load.answer,
+    message: payload.message,
+    db: payload.db,
+    reply: payload.reply,
     request,
     incarnation,
   })
@@ -224,13 +226,13 @@ function confirmsRead({ type, context }: Message): boolean {
   return (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') && context !== null && context.length > 0
 }
 
-/** The client request behind a forwarded proposal or read. */
-function requestOf(from: SimMember, m: Message): number {
+/** Returns the number of the client request behind a forwarded proposal or read, or 0. */
+function clientRequestNumber(from: SimMember, m: Message): number {
   if (from.server === null) return 0
   if (m.type === 'MsgReadIndex') return from.server.reads.current?.reads[0]?.request ?? 0
   if (m.type !== 'MsgProp') return 0
   const [entry] = m.entries
-  const pending = from.server.pending.get(requestIdOf(entry?.data ?? null, entry?.type))
+  const pending = from.server.pending.get(extractRequestId(entry?.data ?? null, entry?.type))
   return pending?.kind === 'client' ? pending.request : 0
 }
 
@@ -238,6 +240,6 @@ function drawJitter(rng: { below(bound: number): number }, jitterMicros: SimMicr
   return jitterMicros === 0 ? 0 : rng.below(jitterMicros + 1)
 }
 
-function half(sentAt: SimMicros, arrivesAt: SimMicros): SimMicros {
+function midpoint(sentAt: SimMicros, arrivesAt: SimMicros): SimMicros {
   return sentAt + Math.floor((arrivesAt - sentAt) / 2)
 }

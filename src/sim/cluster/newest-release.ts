@@ -2,7 +2,10 @@ import type { ClusterConfig } from '../../model/recording/config.ts'
 import { compareReleases, type Release } from '../../model/releases/releases.ts'
 import type { SimMember } from './member.ts'
 
-/** An operator has the etcdctl of the newest member: it knows all commands, and the older members understand it. */
+/**
+ * Returns the newest etcd release among the members. It is used for etcdctl, since that knows every command and works
+ * with older members.
+ */
 export function newestRelease({
   members,
   config,

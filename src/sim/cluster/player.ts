@@ -4,11 +4,11 @@ import type { Input } from '../../model/input/input.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
 import { Simulation } from './simulation.ts'
 
-/** Steps between keyframes. */
+/** Maximum number of steps between keyframes. */
 const KEYFRAME_STEPS = 2048
-/** Events that take as long: a start may apply a whole log in one step. */
+/** Maximum number of trace events between keyframes. A single start can apply a whole log in one step. */
 const KEYFRAME_EVENTS = 32_768
-/** Inputs that take as long as many steps: a member reads all that it has on its disk. */
+/** Inputs that force a keyframe, because reading a member's whole disk is slow to replay. */
 const READS_DISK: ReadonlySet<Input['kind']> = new Set(['restart', 'start'])
 
 interface Keyframe {
@@ -17,15 +17,15 @@ interface Keyframe {
 }
 
 /**
- * A recording being played. Its Inputs run right after the step that their position names.
- * Keyframes are clones of past states, never moved; they share what never changes.
+ * Plays a recording, running each input right after the step at its position. Seeks using keyframes: immutable clones
+ * of past states that share unchanged data.
  */
 export class Player {
   private constructor(
     readonly recording: Recording,
     private current: Simulation,
     private done: number,
-    /** In position order; the first is the start. */
+    /** Keyframes in position order. The first is the initial state. */
     private keyframes: readonly Keyframe[],
   ) {}
 
@@ -34,31 +34,34 @@ export class Player {
     return new Player(recording, sim.clone(), 0, [{ sim, inputsDone: 0 }])
   }
 
-  /** Where it stands. Steps go through the player, so that its Inputs find their place. */
+  /** The simulation at the current position. Step it only through the player, so that inputs run at their positions. */
   get sim(): Simulation {
     return this.current
   }
 
-  /** Number of the recording's Inputs that have run. */
+  /** Number of the recording's inputs that have run. */
   get inputsDone(): number {
     return this.done
   }
 
-  /** Position of the next step or Input; null when nothing will ever happen. */
+  /** Returns the position of the next step or input, or null if there is none. */
   nextPos(): Pos | null {
     const input = this.recording.inputs[this.done]
     const { pos } = this.current
     const stepAt = this.current.nextAt()
-    const step = stepAt === null ? null : after(pos, stepAt)
+    const step = stepAt === null ? null : posAfter(pos, stepAt)
     if (input !== undefined && (step === null || comparePos(step, input.pos) > 0)) {
-      return after(pos, Math.max(input.pos.at, pos.at))
+      return posAfter(pos, Math.max(input.pos.at, pos.at))
     }
     return step
   }
 
-  /** One step, or the Input whose turn it is, which is the answer. Not to be called when `nextPos` is null. */
+  /**
+   * Runs the next step or input. Returns the input, or null for a scheduled step. Must not be called when `nextPos` is
+   * null.
+   */
   step(): Input | null {
-    const recorded = this.due()
+    const recorded = this.dueInput()
     if (recorded === null) {
       this.current.step()
       return null
@@ -70,36 +73,36 @@ export class Player {
     return input
   }
 
-  /** Plays up to and with `to`; `each` sees every step. Never back. */
+  /** Plays forward up to and including `to`, calling `each` after every step. Never moves backward. */
   runTo(to: Pos, each?: (sim: Simulation) => void): void {
     for (;;) {
       const next = this.nextPos()
       if (next === null || comparePos(next, to) > 0) break
       const input = this.step()
-      this.keep(input !== null && READS_DISK.has(input.kind))
+      this.maybeSaveKeyframe(input !== null && READS_DISK.has(input.kind))
       each?.(this.current)
     }
     this.current.advanceTo(to.at)
   }
 
-  /** Stands at `pos` afterwards, wherever it stood before. */
+  /** Moves to `pos`, forward or backward. */
   seek(pos: Pos): void {
     const ahead = comparePos(this.current.pos, pos) <= 0
-    let nearest = this.nearest(pos)
-    if (ahead && comparePos(nearest.sim.pos, this.current.pos) <= 0)
-      nearest = { sim: this.current, inputsDone: this.done }
-    else this.current = nearest.sim.clone()
-    this.done = nearest.inputsDone
+    let nearestKeyframe = this.nearestKeyframe(pos)
+    if (ahead && comparePos(nearestKeyframe.sim.pos, this.current.pos) <= 0)
+      nearestKeyframe = { sim: this.current, inputsDone: this.done }
+    else this.current = nearestKeyframe.sim.clone()
+    this.done = nearestKeyframe.inputsDone
     this.runTo(pos)
   }
 
   /**
-   * A player of another recording of the same seed and configuration, standing at `at`. Keeps every keyframe that both
-   * recordings have in common.
+   * Returns a player at position `at` for another recording with the same seed and config. Reuses the keyframes that
+   * both have in common.
    */
   fork(recording: Recording, at: Pos): Player {
     const [one, other] = [this.recording.inputs, recording.inputs]
-    const shared = one.findIndex((input, place) => other[place] !== input && !sameInput(input, other[place]))
+    const shared = one.findIndex((input, i) => other[i] !== input && !sameInput(input, other[i]))
     const common = shared < 0 ? one.length : shared
     const isUsable = ({ sim, inputsDone }: Keyframe): boolean => {
       if (inputsDone > common) return false
@@ -123,32 +126,32 @@ export class Player {
     return new Player(this.recording, this.current.clone(), this.done, this.keyframes)
   }
 
-  private due(): RecordedInput | null {
+  private dueInput(): RecordedInput | null {
     const input = this.recording.inputs[this.done]
     if (input === undefined) return null
     const stepAt = this.current.nextAt()
     if (stepAt === null) return input
-    return comparePos(after(this.current.pos, stepAt), input.pos) > 0 ? input : null
+    return comparePos(posAfter(this.current.pos, stepAt), input.pos) > 0 ? input : null
   }
 
   private run(input: Input): void {
-    // A recording that was edited by hand may ask for what makes no sense: a step in which nothing happens.
-    if (this.current.refuses(input) === null) this.current.apply(input)
+    // A hand-edited recording may contain an invalid input, which becomes a no-op step.
+    if (this.current.validate(input) === null) this.current.apply(input)
     else this.current.skip()
   }
 
-  /** `now`: a keyframe is due whatever the number of steps, unless there is one. */
-  private keep(now: boolean): void {
+  /** Saves a keyframe if one is due. `force` saves one regardless of the interval, unless this step already has one. */
+  private maybeSaveKeyframe(force: boolean): void {
     const last = defined(this.keyframes.at(-1), 'the start is a keyframe')
     const steps = this.current.steps - last.sim.steps
     const isDue =
       steps >= KEYFRAME_STEPS || this.current.trace.length - last.sim.trace.length >= KEYFRAME_EVENTS
-    if (now ? steps <= 0 : !isDue) return
+    if (force ? steps <= 0 : !isDue) return
     assert(comparePos(last.sim.pos, this.current.pos) < 0, 'keyframes are in position order')
     this.keyframes = [...this.keyframes, { sim: this.current.clone(), inputsDone: this.done }]
   }
 
-  private nearest(pos: Pos): Keyframe {
+  private nearestKeyframe(pos: Pos): Keyframe {
     let low = 0
     let high = this.keyframes.length - 1
     while (low < high) {
@@ -160,8 +163,8 @@ export class Player {
   }
 }
 
-/** Where a thing that happens at `at` stands when `pos` was the last. */
-function after(pos: Pos, at: number): Pos {
+/** Returns the position of a step at time `at` that follows position `pos`. */
+function posAfter(pos: Pos, at: number): Pos {
   return at === pos.at ? { at, seq: pos.seq + 1 } : { at, seq: 1 }
 }
 

@@ -3,21 +3,21 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 import { Rng } from '../../base/rng.ts'
 import { Disk, type SurvivingBytes } from '../../etcd/disk/disk.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import { entryFacts } from '../../etcd/server/payload.ts'
-import { recover, type Recovered } from '../../etcd/server/start/recover.ts'
+import { summarizeEntry } from '../../etcd/server/payload.ts'
+import { recoverFromDisk, type RecoveredState } from '../../etcd/server/start/recover.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
-import type { EntryFacts } from '../../model/events/trace.ts'
+import type { EntrySummary } from '../../model/events/trace.ts'
 import { defaultConfig } from '../../model/recording/config.ts'
 import type { SimMember } from './member.ts'
 import { Simulation } from './simulation.ts'
 import { LabRunner } from '../script/lab-runner.ts'
-import { factsOf } from '../../model/releases/releases.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { FIRST_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 /**
- * A long run of three members in which everything happens that touches a disk: entries and votes, commits of the db, cuts, snapshots
- * taken and received, releases, purges, a repair. After every single operation on a disk the power goes, on a copy of it: the last write
- * is there, or not, or a part of it. What the member has promised must be there; nothing else may.
+ * A long three-member run that exercises every kind of disk write: entries, votes, db commits, WAL rotation, snapshots,
+ * releases, purges and a repair. After each disk operation, a copy of the disk loses power, with all, part or none of
+ * the last write surviving. Recovery must find everything the member acknowledged and nothing that was never written.
  */
 const OPERATIONS = [
   'create',
@@ -62,15 +62,18 @@ wait until healthy
 ${puts(4)}wait 2s
 `
 
-/** What a member's storage holds: entries are put there when their fsync has ended, before anything is answered. */
-interface Promised {
+/**
+ * A member's Raft storage. Entries are added after their fsync and before any response, so they must survive a power
+ * cut.
+ */
+interface DurableState {
   readonly term: number
   readonly vote: string
   readonly first: number
   readonly terms: readonly number[]
 }
 
-interface Cut {
+interface PowerCut {
   readonly member: string
   readonly operation: string
   readonly disk: Disk
@@ -79,12 +82,12 @@ interface Cut {
 
 afterEach(() => vi.restoreAllMocks())
 
-describe('the power goes after every single operation on a disk of a long run', () => {
-  test('and no member has lost what it had promised, or has what never was', { timeout: 1_200_000 }, () => {
+describe('a power cut after every disk operation of a long run', () => {
+  test('never loses acknowledged state or recovers state that never existed', { timeout: 1_200_000 }, () => {
     const run = new WatchedRun()
     run.play(SCRIPT)
     const { kinds, cases, operations } = run
-    expect(run.broken).toEqual([])
+    expect(run.failures).toEqual([])
     for (const kind of ['snapshot-taken', 'snapshot-received', 'snapshot-restored', 'wal-cut', 'purged'])
       expect(kinds.has(kind), kind).toBe(true)
     expect([...operations].sort()).toEqual([...OPERATIONS].sort())
@@ -93,18 +96,18 @@ describe('the power goes after every single operation on a disk of a long run', 
 })
 
 class WatchedRun {
-  readonly broken: string[] = []
+  readonly failures: string[] = []
   readonly kinds = new Set<string>()
   readonly operations = new Set<string>()
   cases = 0
   private readonly sim = Simulation.create(7, { ...defaultConfig(3), ...SETTINGS })
-  private promised = new Map<string, Promised>()
-  private readonly entries = new Map<string, EntryFacts>()
+  private durable = new Map<string, DurableState>()
+  private readonly entries = new Map<string, EntrySummary>()
   private readonly snapshots = new Set<string>()
   private readonly hashes = new Map<number, number>()
   private committed = 0
   private traced = 0
-  private cuts: Cut[] = []
+  private cuts: PowerCut[] = []
   private busy = false
 
   play(script: string): void {
@@ -138,7 +141,8 @@ class WatchedRun {
     if (operation === 'append' && bytes instanceof Uint8Array && typeof path === 'string') {
       const { durableBytes = 0, bytes: length = 0 } = disk.list((one) => one === path)[0] ?? {}
       const before = length - bytes.length - durableBytes
-      for (const part of partsOf(bytes.length)) if (before + part > 0) cut([{ path, bytes: before + part }])
+      for (const part of survivingLengths(bytes.length))
+        if (before + part > 0) cut([{ path, bytes: before + part }])
     }
     if (operation === 'replace') {
       const whole = disk.unsyncedBytes(DB_PATH)
@@ -148,7 +152,7 @@ class WatchedRun {
     }
   }
 
-  /** What was cut within a step is looked at when the step has told what it did. */
+  /** Checks the power cuts of a step once the step has emitted its events. */
   private afterStep(): void {
     const { sim } = this
     for (const event of sim.trace.since(this.traced)) {
@@ -166,10 +170,10 @@ class WatchedRun {
     for (const cut of this.cuts) this.check(cut)
     this.busy = false
     this.cuts = []
-    for (const member of sim.members) this.promise(member)
+    for (const member of sim.members) this.recordDurableState(member)
   }
 
-  private promise(member: SimMember): void {
+  private recordDurableState(member: SimMember): void {
     const { storage } = member.server?.node ?? {}
     if (storage === undefined) return
     const { term, vote } = storage.hardState
@@ -177,63 +181,67 @@ class WatchedRun {
     const terms = Array.from({ length: storage.lastIndex() - first + 1 }, (_, i) =>
       Number(storage.term(first + i)),
     )
-    this.promised.set(member.name, { term, vote, first, terms })
+    this.durable.set(member.name, { term, vote, first, terms })
   }
 
-  private check({ member, operation, disk, surviving }: Cut): void {
+  private check({ member, operation, disk, surviving }: PowerCut): void {
     this.cases++
     disk.crash(surviving)
-    const promised = this.promised.get(member)
-    // Before the first Save nothing is promised: a disk without a log is that of a new member.
-    if (promised === undefined && !disk.paths().some((path) => path.endsWith('.wal'))) return
-    const found = recover(disk, factsOf(this.sim.config.release), SETTINGS.walSegmentBytes)
-    const problem = found.ok ? this.problemOf(found.value, promised) : found.error
-    if (problem === null || this.broken.length > 20) return
+    const durable = this.durable.get(member)
+    // Nothing is acknowledged before the first Save: a disk without a WAL belongs to a new member.
+    if (durable === undefined && !disk.paths().some((path) => path.endsWith('.wal'))) return
+    const found = recoverFromDisk(disk, getReleaseBehavior(this.sim.config.release), SETTINGS.walSegmentBytes)
+    const problem = found.ok ? this.findProblem(found.value, durable) : found.error
+    if (problem === null || this.failures.length > 20) return
     const where = surviving.map(({ path, bytes }) => `${bytes} B of ${path}`).join()
-    this.broken.push(`${member} at ${this.sim.pos.at} after ${operation} (${where}): ${problem}`)
+    this.failures.push(`${member} at ${this.sim.pos.at} after ${operation} (${where}): ${problem}`)
   }
 
-  private problemOf(found: Recovered, promised: Promised | undefined): string | null {
+  private findProblem(found: RecoveredState, durable: DurableState | undefined): string | null {
     const { hardState, entries, snapshot, backend } = found
     const start = snapshot?.metadata.index ?? 0
     if (snapshot !== null && !this.snapshots.has(`${start}/${snapshot.metadata.term}`))
       return `a snapshot that was never taken: ${start}`
     if (hardState.commit > this.committed && hardState.commit > 3)
-      return `commit ${hardState.commit} was never`
+      return `commit ${hardState.commit} was never reached`
     for (const entry of entries) {
       const known = this.entries.get(`${entry.index}/${entry.term}`)
-      const facts = entryFacts(entry, (id) => this.sim.memberById(id)?.name ?? id)
+      const facts = summarizeEntry(entry, (id) => this.sim.memberById(id)?.name ?? id)
       if (known === undefined || known.key !== facts.key || known.value !== facts.value)
-        return `entry ${entry.index} of term ${entry.term} was never written so`
+        return `entry ${entry.index} of term ${entry.term} differs from what was written`
     }
     if (backend.consistentIndex < start) return `the db is behind the snapshot at ${start}`
     const hash = this.hashes.get(backend.kv.rev)
-    if (hash !== backend.kv.hashKv()) return `a key space that never was, at revision ${backend.kv.rev}`
-    return promised === undefined ? null : lost(found, promised, start)
+    if (hash !== backend.kv.hashKv()) return `a key space that never existed, at revision ${backend.kv.rev}`
+    return durable === undefined ? null : findLostState(found, durable, start)
   }
 }
 
-function lost({ hardState, entries }: Recovered, promised: Promised, start: number): string | null {
-  const { term, vote, first, terms } = promised
-  if (hardState.term < term) return `term ${term} was promised, ${hardState.term} is left`
+function findLostState(
+  { hardState, entries }: RecoveredState,
+  durable: DurableState,
+  start: number,
+): string | null {
+  const { term, vote, first, terms } = durable
+  if (hardState.term < term) return `term ${term} was acknowledged, ${hardState.term} is left`
   if (hardState.term === term && vote !== hardState.vote && !/^0+$/.test(vote))
     return `the vote of term ${term} is lost`
   for (const [i, wanted] of terms.entries()) {
     const index = first + i
     if (index <= start) continue
     const found = entries[index - start - 1]?.term
-    // A newer leader's entry took its place, and what follows it is gone with it.
+    // An entry from a newer leader overwrote this one and truncated the rest.
     if (found !== undefined && found > wanted) return null
     if (found !== wanted)
-      return `entry ${index} of term ${wanted} was promised, ${found ?? 'nothing'} is left`
+      return `entry ${index} of term ${wanted} was acknowledged, ${found ?? 'nothing'} is left`
   }
   return null
 }
 
 const rng = Rng.fromSeed(FIRST_SEED)
 
-/** Lengths of the prefix of a write that survives: its frame header, half, all, and random ones. */
-function partsOf(bytes: number): readonly number[] {
+/** Returns the lengths of a write's surviving prefix to test: the frame header, half, all, and random ones. */
+function survivingLengths(bytes: number): readonly number[] {
   const parts = [8, bytes >> 1, bytes, ...Array.from({ length: FUZZ_SCALE }, () => rng.below(bytes + 1))]
   return [...new Set(parts.filter((part) => part > 0 && part <= bytes))]
 }

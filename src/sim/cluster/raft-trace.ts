@@ -1,19 +1,20 @@
 import type { Id64 } from '../../base/id64.ts'
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { Name } from '../../model/input/input.ts'
-import type { EntryFacts, TraceFacts } from '../../model/events/trace.ts'
+import type { EntrySummary, TraceEventData } from '../../model/events/trace.ts'
 import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
 
 /**
- * What raft tells, with names in place of ids; null for a line that only a debugger wants. The commonest work of a run:
- * `member` stands first, since V8 adds to a record that was spread twenty times slower.
+ * Converts a Raft event to a trace event, replacing IDs with names. Returns null for events that are not traced, such
+ * as debug logs. Hot path: `member` comes before the spread, because V8 is 20 times slower at adding a property after
+ * one.
  */
-export function raftFacts(
+export function raftEventToTrace(
   member: Name,
   event: RaftEvent,
   nameOf: (id: Id64) => Name,
-  tell: (event: Extract<RaftEvent, { readonly entries: unknown }>) => readonly EntryFacts[],
-): TraceFacts | null {
+  describeEntries: (event: Extract<RaftEvent, { readonly entries: unknown }>) => readonly EntrySummary[],
+): TraceEventData | null {
   const nameOrNull = (id: Id64 | null): Name | null => (id === null ? null : nameOf(id))
   switch (event.kind) {
     case 'role':
@@ -30,9 +31,9 @@ export function raftFacts(
       return { member, ...event, voter: nameOf(event.voter) }
     case 'appended':
     case 'truncated':
-      return { member, ...event, entries: tell(event) }
+      return { member, ...event, entries: describeEntries(event) }
     case 'proposal-dropped': {
-      const asked = tell(event)[0]?.asked
+      const asked = describeEntries(event)[0]?.asked
       const { kind, why, to } = event
       return asked === undefined ? null : { member, kind, why, to: nameOrNull(to), ...asked }
     }
@@ -56,7 +57,9 @@ export function raftFacts(
   }
 }
 
-/** A member by its name, anybody else by its id's hex. */
-export function nameOfId(names: (id: Id64) => { readonly name: Name } | undefined): (id: Id64) => Name {
-  return (id) => names(id)?.name ?? hexOf(id)
+/** Returns a function that maps a member ID to its name, or to the ID in hex if it is unknown. */
+export function createNameResolver(
+  names: (id: Id64) => { readonly name: Name } | undefined,
+): (id: Id64) => Name {
+  return (id) => names(id)?.name ?? idToHex(id)
 }

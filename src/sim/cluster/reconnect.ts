@@ -1,17 +1,17 @@
 import type { ApiResponse } from '../../model/pb/rpcpb.ts'
-import { isStream, type ClientRequest } from '../../model/input/client-request.ts'
+import { isStreamingRequest, type ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimRequest } from './client.ts'
 import type { Cluster } from './cluster.ts'
 import type { MemberStatus, SimMember } from './member.ts'
-import { sendOutside } from './network.ts'
-import { endRequest, findRequest, keepRequest, unscheduleClient } from './requests.ts'
+import { sendClientMessage } from './network.ts'
+import { endRequest, findRequest, storeRequest, cancelRequestTasks } from './requests.ts'
 
-/** A client that reaches nobody tries again so often (gRPC's first pause). */
+/** Interval between a client's reconnection attempts (gRPC's initial backoff). */
 const RECONNECT_MICROS = 1_000_000
 const CLOSING_TEXT = 'rpc error: code = Unavailable desc = transport is closing'
-/** What etcd's client never asks twice by itself: it might be done twice. */
-const ASKED_ONCE: readonly ClientRequest['verb'][] = [
+/** Requests that etcd's client never retries automatically, because they could be applied twice. */
+const NON_RETRYABLE_VERBS: readonly ClientRequest['verb'][] = [
   'put',
   'del',
   'txn',
@@ -23,14 +23,17 @@ const ASKED_ONCE: readonly ClientRequest['verb'][] = [
   'member-promote',
 ]
 
-/** The first that answers a new connection; only where none does, one whose process hangs: its kernel takes the connection. */
-export function runningOf(cluster: Cluster, names: readonly Name[]): Name | undefined {
+/**
+ * Picks the first running member for a new connection. Falls back to a paused one, whose kernel still accepts
+ * connections.
+ */
+export function pickEndpoint(cluster: Cluster, names: readonly Name[]): Name | undefined {
   const first = (status: MemberStatus): Name | undefined =>
-    names.find((name) => cluster.member(name).status === status && !cluster.member(name).closes)
+    names.find((name) => cluster.member(name).status === status && !cluster.member(name).isDraining)
   return first('running') ?? first('paused')
 }
 
-/** A process has ended, and with it the connections of its clients, who notice it a moment later. */
+/** Breaks the client connections of a process that has exited. Each client notices after the link latency. */
 export function breakConnections(cluster: Cluster, member: SimMember): void {
   for (const { name: client, requests } of cluster.clients.values()) {
     const at = cluster.at + cluster.links.latencyMicros(member.name, client)
@@ -42,44 +45,45 @@ export function breakConnections(cluster: Cluster, member: SimMember): void {
 }
 
 /**
- * The member that a request was sent to is gone. A write ends there, and nobody knows whether it was done; everything else is
- * asked again of another member, or of the same one when it is back. Streams go on where they were.
+ * Handles a request whose member went away. A write fails with an unknown outcome. Other requests are retried on
+ * another member, or on the same one once it is back, and streams resume where they left off.
  */
-export function reconnect(cluster: Cluster, request: number): void {
+export function reconnectRequest(cluster: Cluster, request: number): void {
   const open = findRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
   const { client, opened } = open
-  if (opened.accepted && ASKED_ONCE.includes(opened.what.verb)) {
-    unscheduleClient(cluster, request)
+  if (opened.accepted && NON_RETRYABLE_VERBS.includes(opened.what.verb)) {
+    cancelRequestTasks(cluster, request)
     const ending = { status: 'lost', response: null, error: CLOSING_TEXT, revision: 0 } as const
     return endRequest(cluster, client, opened, ending)
   }
-  // A renewal of the old stream would come beside the new one.
-  if (isStream(opened.what)) unscheduleClient(cluster, request)
-  const to = runningOf(cluster, opened.endpoints)
+  // Cancel the old stream's pending keep-alive, which would duplicate the new stream's.
+  if (isStreamingRequest(opened.what)) cancelRequestTasks(cluster, request)
+  const to = pickEndpoint(cluster, opened.endpoints)
   const { what, to: from } = opened
-  // Of one that reaches nobody only the first try is told.
+  // While no member is reachable, only the first attempt is traced.
   if (opened.accepted || to !== undefined)
-    cluster.emit({ kind: 'client-again', client, request, what, from, to: to ?? null, unled: false })
-  keepRequest(cluster, client, { ...opened, to: to ?? opened.to, accepted: to !== undefined })
-  if (to !== undefined) return sendOutside(cluster, client, to, request, null)
-  reconnectLater(cluster, request)
+    cluster.emit({ kind: 'client-again', client, request, what, from, to: to ?? null, noLeader: false })
+  storeRequest(cluster, client, { ...opened, to: to ?? opened.to, accepted: to !== undefined })
+  if (to !== undefined) return sendClientMessage(cluster, client, to, request, null)
+  scheduleReconnect(cluster, request)
 }
 
-export function reconnectLater(cluster: Cluster, request: number): void {
+export function scheduleReconnect(cluster: Cluster, request: number): void {
   cluster.schedule(cluster.at + RECONNECT_MICROS, cluster.cause, { kind: 'client-reconnect', request })
 }
 
-/** What a member is asked: a watch that is opened again begins where it broke off. */
-export function askedNow({ what, resumesAt }: SimRequest): ClientRequest {
+/** Returns the request to send to the server. A reopened watch starts at its resume revision. */
+export function requestToSend({ what, resumesAt }: SimRequest): ClientRequest {
   return what.verb === 'watch' ? { ...what, revision: resumesAt } : what
 }
 
 /**
- * Where a watch goes on after this answer, as etcd's client counts: behind the last event, but *at* the revision of any other
- * answer, so that an event of that very revision is told a second time.
+ * Returns the revision at which a watch resumes after this response. Like etcd's client, it resumes after the last
+ * event, but *at* the header revision of a response without events, so an event of that revision can be delivered
+ * twice.
  */
-export function resumedAfter({ resumesAt }: SimRequest, response: ApiResponse): number {
+export function nextResumeRevision({ resumesAt }: SimRequest, response: ApiResponse): number {
   if (response.kind !== 'watch') return resumesAt
   const last = response.events.at(-1)
   if (last !== undefined) return last.kv.modRevision + 1

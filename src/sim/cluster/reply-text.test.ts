@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 
 import { revisionHeader } from '../../model/pb/rpcpb.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
-import { emptyResponse } from '../../etcd/server/rpc/watch.ts'
-import { replyText } from './reply-text.ts'
+import { emptyWatchResponse } from '../../etcd/server/rpc/watch.ts'
+import { formatReply } from './reply-text.ts'
 
 const WATCH: WatchRequest = {
   verb: 'watch',
@@ -14,13 +14,13 @@ const WATCH: WatchRequest = {
   progressNotify: false,
 }
 
-test('a watch that a compaction has overtaken ends with what etcdctl says of it', () => {
-  const response = emptyResponse(revisionHeader(5))
-  expect(replyText(WATCH, response)).toBe('')
-  expect(replyText(WATCH, { ...response, canceled: true, compactRevision: 4 })).toBe(
+test('a watch canceled by compaction ends with etcdctl’s error message', () => {
+  const response = emptyWatchResponse(revisionHeader(5))
+  expect(formatReply(WATCH, response)).toBe('')
+  expect(formatReply(WATCH, { ...response, canceled: true, compactRevision: 4 })).toBe(
     'watch was canceled (etcdserver: mvcc: required revision has been compacted)',
   )
-  expect(replyText(WATCH, { ...response, canceled: true, cancelReason: 'why not' })).toBe(
+  expect(formatReply(WATCH, { ...response, canceled: true, cancelReason: 'why not' })).toBe(
     'watch was canceled (why not)',
   )
 })

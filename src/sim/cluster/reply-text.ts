@@ -1,27 +1,34 @@
-import { textOf } from '../../base/bytes.ts'
-import { hexOf } from '../../base/id64.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { ApiResponse } from '../../model/pb/rpcpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { authDone } from '../../etcd/etcdctl/auth-text.ts'
-import { canceledLine, PLAIN, responseSimple } from '../../etcd/etcdctl/print-simple.ts'
+import { formatAuthConfirmation } from '../../etcd/etcdctl/auth-text.ts'
+import {
+  formatWatchCanceled,
+  DEFAULT_PRINT_OPTIONS,
+  formatResponseSimple,
+} from '../../etcd/etcdctl/print-simple.ts'
 
-/** What etcdctl would print of an answer, without the last newline. */
-export function replyText(what: ClientRequest, response: ApiResponse): string {
-  const end = response.kind === 'watch' && response.canceled ? canceledLine(response) : ''
-  return `${responseSimple(response, { ...PLAIN, subject: subjectOf(what) })}${end}`.replace(/\n$/, '')
+/** Formats a response as etcdctl prints it, without the trailing newline. */
+export function formatReply(what: ClientRequest, response: ApiResponse): string {
+  const end = response.kind === 'watch' && response.canceled ? formatWatchCanceled(response) : ''
+  return `${formatResponseSimple(response, { ...DEFAULT_PRINT_OPTIONS, subject: subjectOf(what) })}${end}`.replace(
+    /\n$/,
+    '',
+  )
 }
 
-/** Of a get of one key its value; of a question about the members their list as JSON; null else. */
+/** Returns the first value of a range response, the member list of a membership response as JSON, or else null. */
 export function replyValue(response: ApiResponse): string | null {
   switch (response.kind) {
     case 'range':
-      return response.kvs[0] === undefined ? null : textOf(response.kvs[0].value)
+      return response.kvs[0] === undefined ? null : decodeUtf8(response.kvs[0].value)
     case 'member-add':
     case 'member-remove':
     case 'member-update':
     case 'member-promote':
     case 'member-list':
-      return JSON.stringify(response.members.map((member) => ({ ...member, id: hexOf(member.id) })))
+      return JSON.stringify(response.members.map((member) => ({ ...member, id: idToHex(member.id) })))
     default:
       return null
   }
@@ -35,6 +42,6 @@ function subjectOf(what: ClientRequest): string {
       return String(what.revision)
     default:
       if ('id' in what) return what.id
-      return authDone(what) || ('name' in what ? what.name : '')
+      return formatAuthConfirmation(what) || ('name' in what ? what.name : '')
   }
 }

@@ -1,36 +1,37 @@
 import { assert, defined } from '../../base/assert.ts'
-import { hexOf, type Id64 } from '../../base/id64.ts'
+import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import { START, type Pos, type SimMicros } from '../../model/position.ts'
-import type { ActionRefusal } from '../../model/recording/refusal.ts'
+import { START_POS, type Pos, type SimMicros } from '../../model/position.ts'
+import type { ActionError } from '../../model/recording/user-error.ts'
 import type { ServerTimer } from '../../etcd/server/server-host.ts'
 import type { SimClient } from './client.ts'
 import { Cluster } from './cluster.ts'
-import { filesBelow, madeDirs, readFile } from './data-files.ts'
-import { applyInput, refusesInput } from './faults/index.ts'
+import { listFilesUnder, clientDataDirs, readClientFile } from './data-files.ts'
+import { applyInput, validateInput } from './faults/index.ts'
 import type { SimFlight } from './flight.ts'
-import { leaderAmong } from './leader.ts'
+import { findLeader } from './leader.ts'
 import type { SimLinks } from './links.ts'
 import type { SimMember } from './member.ts'
-import { HEALTH_MICROS } from '../../etcd/server/membership/reconfig-check.ts'
+import { HEALTH_INTERVAL_MICROS } from '../../etcd/server/membership/reconfig-check.ts'
 import { connectedSince } from './members.ts'
 import { runTask } from './run-task.ts'
 import type { TraceLog } from './trace-log.ts'
 
 /**
- * A cluster on a virtual clock. Moves only by `step`, `apply` and `advanceTo`; the same seed, configuration and Inputs at the
- * same positions give the same run, bit for bit. What it hands out is to be read, never changed.
+ * A simulated cluster on a virtual clock. Advances only through `step`, `apply` and `advanceTo`. Deterministic: the
+ * same seed, config and inputs at the same positions produce a bit-identical run. Treat everything it returns as
+ * read-only.
  */
 export class Simulation {
-  /** `cluster`: of this folder only; the outside reads the members below. */
+  /** `cluster` is internal to this folder. Other code uses the accessors below. */
   private constructor(readonly cluster: Cluster) {}
 
   static create(seed: number, config: ClusterConfig): Simulation {
     return new Simulation(Cluster.create(seed, config))
   }
 
-  /** Shares all that never changes; both go on independently. */
+  /** Returns an independent copy that shares all immutable data. */
   clone(): Simulation {
     return new Simulation(this.cluster.clone())
   }
@@ -43,43 +44,43 @@ export class Simulation {
     return this.cluster.config
   }
 
-  /** The last step done. */
+  /** Position of the last executed step. */
   get pos(): Pos {
     const { at, seq } = this.cluster
-    return at === 0 && seq === 0 ? START : { at, seq }
+    return at === 0 && seq === 0 ? START_POS : { at, seq }
   }
 
-  /** When the next scheduled step is due; null when nothing is scheduled. */
+  /** Returns the time of the next scheduled step, or null if nothing is scheduled. */
   nextAt(): SimMicros | null {
     return this.cluster.queue.peek()?.at ?? null
   }
 
-  /** Exactly one scheduled step. */
+  /** Executes exactly one scheduled step. */
   step(): void {
     const task = defined(this.cluster.queue.pop(), 'a step is scheduled')
     this.cluster.beginStep(task.at, task.cause)
     runTask(this.cluster, task)
   }
 
-  /** An Input is a step of the current instant. It must not be refused. */
+  /** Applies an input as a step of the current instant. Throws if the input is invalid. */
   apply(input: Input): void {
-    const refusal = this.refuses(input)
-    assert(refusal === null, `an applied Input makes sense: ${refusal?.why ?? ''}`)
+    const error = this.validate(input)
+    assert(error === null, `an applied input must be valid: ${error?.why ?? ''}`)
     this.cluster.beginStep(this.cluster.at, -1)
     applyInput(this.cluster, input)
   }
 
-  /** A step of the current instant in which nothing happens: a recorded Input that makes no sense here. */
+  /** Executes a no-op step in the current instant, in place of a recorded input that is invalid here. */
   skip(): void {
     this.cluster.beginStep(this.cluster.at, -1)
   }
 
-  /** Steps done since the start. */
+  /** Number of steps executed so far. */
   get steps(): number {
     return this.cluster.steps
   }
 
-  /** Moves the clock to the start of `at`, when nothing is scheduled before. Never back. */
+  /** Advances the clock to the start of instant `at`. No step may be scheduled before it. Never moves backward. */
   advanceTo(at: SimMicros): void {
     if (at <= this.cluster.at) return
     assert((this.nextAt() ?? at) >= at, 'the clock does not jump over a step')
@@ -87,12 +88,12 @@ export class Simulation {
     this.cluster.seq = 0
   }
 
-  /** Why an Input makes no sense now; null when it does. `run/recording/refusal-text.ts` has the sentence. */
-  refuses(input: Input): ActionRefusal | null {
-    return refusesInput(this.cluster, input)
+  /** Returns the reason an input cannot be applied now, or null if it is valid. */
+  validate(input: Input): ActionError | null {
+    return validateInput(this.cluster, input)
   }
 
-  /** 16 hex digits, over every trace event so far. */
+  /** Returns a hash of all trace events so far, as 16 hex digits. */
   hash(): string {
     return this.cluster.hash.digest()
   }
@@ -101,17 +102,19 @@ export class Simulation {
     return this.cluster.trace
   }
 
-  /** Fewest voters that the cluster ever had. */
-  get leastVoters(): number {
-    return this.cluster.leastVoters
+  /** Smallest number of voters that the cluster has ever had. */
+  get minVoters(): number {
+    return this.cluster.minVoters
   }
 
-  /** A process ran on a disk from which a fault had taken what was entrusted to it: nothing is promised any more. */
+  /**
+   * True once a process has run on a disk that lost or corrupted durable data. Raft's invariants no longer apply then.
+   */
   get tampered(): boolean {
     return this.cluster.tampered
   }
 
-  /** In the order of the configuration; members that were added later follow, removed ones stay. */
+  /** All members, including removed ones: the initial ones in config order, then those added later. */
   get members(): readonly SimMember[] {
     return this.cluster.members
   }
@@ -121,29 +124,29 @@ export class Simulation {
   }
 
   memberById(id: Id64): SimMember | undefined {
-    return this.cluster.memberOf(id)
+    return this.cluster.memberById(id)
   }
 
-  /** Who bears an id, or may bear it once it is added; the id itself for a stranger. */
+  /** Returns the name for a member ID, including a proposed one, or the ID in hex if it is unknown. */
   nameOf(id: Id64): Name {
-    return this.cluster.named(id)?.name ?? hexOf(id)
+    return this.cluster.resolveId(id)?.name ?? idToHex(id)
   }
 
   get clients(): readonly SimClient[] {
     return [...this.cluster.clients.values()]
   }
 
-  /** A file as a client's tools see it; null when there is none. */
-  fileOf(client: Name, path: string): Uint8Array | null {
-    return readFile(this.cluster, client, path)
+  /** Reads a file as a client's tools see it. Returns null if it does not exist. */
+  readFile(client: Name, path: string): Uint8Array | null {
+    return readClientFile(this.cluster, client, path)
   }
 
-  /** Whether a file or a directory of that path is there. */
+  /** Returns true if a file or directory exists at this path. */
   hasPath(client: Name, path: string): boolean {
-    return this.fileOf(client, path) !== null || filesBelow(this.cluster, client, path).size > 0
+    return this.readFile(client, path) !== null || listFilesUnder(this.cluster, client, path).size > 0
   }
 
-  /** The lease that a client was granted last; null before the first. */
+  /** ID of the most recently granted lease, or null if there is none yet. */
   get lastLease(): Id64 | null {
     return this.cluster.lastLease
   }
@@ -152,13 +155,13 @@ export class Simulation {
     return this.cluster.links
   }
 
-  /** Messages under way, by the id of their `sent` event. */
+  /** Messages in flight, by message number. */
   get flights(): ReadonlyMap<number, SimFlight> {
     return this.cluster.flights
   }
 
-  /** When a timer of a member's server is due; null when it is not set. */
-  timerOf(member: Name, timer: ServerTimer): SimMicros | null {
+  /** Returns the time at which a member's server timer fires, or null if it is not set. */
+  timerDueAt(member: Name, timer: ServerTimer): SimMicros | null {
     const tasks = this.cluster.queue.sorted()
     const due = tasks.find(
       (task) => task.kind === 'server-timer' && task.member === member && task.timer === timer,
@@ -166,26 +169,31 @@ export class Simulation {
     return due?.at ?? null
   }
 
-  /** What a member's data dir can be replaced by: the copies of it that were kept, in order, and the dirs that clients' tools made. */
-  copiesOf(member: Name): readonly string[] {
+  /**
+   * Lists the data dirs that can replace a member's own: its saved copies in order, then dirs created by client tools.
+   */
+  dataDirCopies(member: Name): readonly string[] {
     const { copies } = this.cluster
     const own = [...copies].filter(([, copy]) => copy.member === member).map(([name]) => name)
-    return [...own, ...[...madeDirs(this.cluster).keys()].filter((dir) => !copies.has(dir))]
+    return [...own, ...[...clientDataDirs(this.cluster).keys()].filter((dir) => !copies.has(dir))]
   }
 
-  /** The running member that leads in the highest term. */
+  /** Returns the running leader with the highest term, or null. */
   leader(): SimMember | null {
-    return leaderAmong(this.members)
+    return findLeader(this.members)
   }
 
-  /** Since when two members reach each other both ways; null when they do not. */
+  /** Returns since when two members have been connected in both directions, or null if they are not. */
   connectedSince(a: Name, b: Name): SimMicros | null {
     return connectedSince(this.cluster, this.member(a), this.member(b))
   }
 
-  /** The moment after which that connection is old enough for a change of the members, by the clock of `a`; null when there is none. */
-  countsAfter(a: Name, b: Name): SimMicros | null {
+  /**
+   * Returns when the connection from `a` to `b` becomes old enough, on `a`'s clock, for the reconfiguration health
+   * check. Null if they are not connected.
+   */
+  connectionHealthyAt(a: Name, b: Name): SimMicros | null {
     const [since, { clock }] = [this.connectedSince(a, b), this.member(a)]
-    return since === null ? null : clock.whenShows(clock.shows(since) + HEALTH_MICROS)
+    return since === null ? null : clock.toSimTime(clock.toLocalTime(since) + HEALTH_INTERVAL_MICROS)
   }
 }

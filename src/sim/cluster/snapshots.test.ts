@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest'
-import { stateOf } from '../../../tests/state-of.ts'
+import { snapshotState } from '../../../tests/state-snapshot.ts'
 
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import { decodeSnapFile } from '../../etcd/snap/snap-file.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import type { SimMember } from './member.ts'
 import type { Simulation } from './simulation.ts'
 import {
-  ask,
-  cluster,
+  sendRequest,
+  createCluster,
   eventsOf,
-  followers,
+  followerNames,
   get,
-  leader,
+  leaderOf,
   put,
   randomInputs,
   runFor,
   runUntil,
   runUntilLeader,
-  watch,
+  runWithCheckers,
 } from '../../../tests/support/runs.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 1024 }
 
-function busy(members: number, puts: number, changes = {}): Simulation {
-  const sim = cluster(members, 1, { ...SMALL, ...changes })
+function clusterWithWrites(members: number, puts: number, changes = {}): Simulation {
+  const sim = createCluster(members, 1, { ...SMALL, ...changes })
   runUntilLeader(sim)
   write(sim, puts)
   runFor(sim, 1)
@@ -32,7 +32,7 @@ function busy(members: number, puts: number, changes = {}): Simulation {
 }
 
 function write(sim: Simulation, puts: number): void {
-  for (let i = 0; i < puts; i++) put(sim, leader(sim).name, `k${i % 7}`, `v${sim.trace.length}`)
+  for (let i = 0; i < puts; i++) put(sim, leaderOf(sim).name, `k${i % 7}`, `v${sim.trace.length}`)
 }
 
 const names = (member: SimMember, ending: string): string[] =>
@@ -41,13 +41,13 @@ const names = (member: SimMember, ending: string): string[] =>
     .filter((path) => path.endsWith(ending))
     .map((path) => path.slice('member/'.length))
 
-describe('a lone member', () => {
-  it('takes a snapshot whenever more than snapshotCount entries were applied, as etcd does with 10', () => {
-    const sim = busy(1, 42)
+describe('a single member', () => {
+  it('takes a snapshot once more than snapshotCount entries are applied, like etcd with a count of 10', () => {
+    const sim = clusterWithWrites(1, 42)
     expect(eventsOf(sim, 'snapshot-taken').map(({ index }) => index)).toEqual([11, 22, 33, 44])
     expect(eventsOf(sim, 'snapshot-saved').map(({ compacted }) => compacted)).toEqual([6, 17, 28, 39])
-    expect(leader(sim).server?.node.storage.firstIndex()).toBe(40)
-    expect(names(leader(sim), '.snap')).toEqual([
+    expect(leaderOf(sim).server?.node.storage.firstIndex()).toBe(40)
+    expect(names(leaderOf(sim), '.snap')).toEqual([
       'snap/0000000000000002-000000000000000b.snap',
       'snap/0000000000000002-0000000000000016.snap',
       'snap/0000000000000002-0000000000000021.snap',
@@ -55,14 +55,14 @@ describe('a lone member', () => {
     ])
   })
 
-  it('writes what a reader of etcd’s files expects', () => {
-    const sim = busy(1, 30)
+  it('writes snapshot and db files in etcd’s formats', () => {
+    const sim = clusterWithWrites(1, 30)
     const [member] = sim.members
     const file = decodeSnapFile(member!.disk.read('member/snap/0000000000000002-0000000000000016.snap'))
     if (!file.ok) throw new Error(file.error)
     expect(file.value.metadata).toMatchObject({ index: 22, term: 2, confState: { voters: [member!.id] } })
     const text = new TextDecoder().decode(file.value.data!)
-    expect(text).toContain(`"Path":"/0/members/${hexOf(member!.id)}/raftAttributes"`)
+    expect(text).toContain(`"Path":"/0/members/${idToHex(member!.id)}/raftAttributes"`)
     expect(text).toContain(
       '"Path":"/0/version","CreatedIndex":0,"ModifiedIndex":0,"ExpireTime":"0001-01-01T00:00:00Z","Value":"3.7.0"',
     )
@@ -72,8 +72,8 @@ describe('a lone member', () => {
     expect([...db.value.buckets.keys()]).toContain('members_removed')
   })
 
-  it('starts again from its snapshot, and applies only what its backend does not hold', () => {
-    const sim = busy(1, 40)
+  it('restarts from its snapshot and applies only the entries that its backend lacks', () => {
+    const sim = clusterWithWrites(1, 40)
     const [member] = sim.members
     const { kv, applied } = member!.server!
     sim.apply({ kind: 'crash', member: 'n1' })
@@ -87,26 +87,26 @@ describe('a lone member', () => {
     expect(eventsOf(sim, 'applied', length).every(({ index }) => index > applied - 2)).toBe(true)
   })
 
-  it('purges what it no longer needs, every 30 s', () => {
-    const sim = busy(1, 200, { maxWals: 2, maxSnapshots: 3 })
+  it('purges old WAL and snapshot files every 30 s', () => {
+    const sim = clusterWithWrites(1, 200, { maxWals: 2, maxSnapshots: 3 })
     runFor(sim, 31)
     const purged = eventsOf(sim, 'purged').map(({ path }) => path)
     expect(
       purged.some((path) => path.endsWith('.wal')) && purged.some((path) => path.endsWith('.snap')),
     ).toBe(true)
-    expect(names(leader(sim), '.snap').length).toBe(3)
-    expect(names(leader(sim), '.wal').length).toBe(2)
+    expect(names(leaderOf(sim), '.snap').length).toBe(3)
+    expect(names(leaderOf(sim), '.wal').length).toBe(2)
     sim.apply({ kind: 'crash', member: 'n1' })
     sim.apply({ kind: 'restart', member: 'n1' })
     runFor(sim, 3)
-    expect(leader(sim).server?.kv.rev).toBe(201)
+    expect(leaderOf(sim).server?.kv.rev).toBe(201)
   })
 })
 
-describe('a follower that the log no longer serves', () => {
-  function late(): { sim: Simulation; name: string; since: number } {
-    const sim = busy(3, 8)
-    const [name = ''] = followers(sim)
+describe('a follower that is behind the compacted log', () => {
+  function laggingFollower(): { sim: Simulation; name: string; since: number } {
+    const sim = clusterWithWrites(3, 8)
+    const [name = ''] = followerNames(sim)
     sim.apply({ kind: 'crash', member: name })
     write(sim, 40)
     const since = sim.trace.length
@@ -114,34 +114,34 @@ describe('a follower that the log no longer serves', () => {
     return { sim, name, since }
   }
 
-  it('gets a snapshot, and then has what the others have', () => {
-    const { sim, name, since } = late()
+  it('receives a snapshot and then matches the other members', () => {
+    const { sim, name, since } = laggingFollower()
     runUntil(sim, () => eventsOf(sim, 'snapshot-restored', since).length > 0)
     runFor(sim, 2)
     const [sent] = eventsOf(sim, 'snapshot-sent', since)
     const [restored] = eventsOf(sim, 'snapshot-restored', since)
-    expect(sent).toMatchObject({ member: leader(sim).name, to: name })
+    expect(sent).toMatchObject({ member: leaderOf(sim).name, to: name })
     expect(sent!.first).toBeGreaterThan(12)
     expect(restored).toMatchObject({ member: name, index: sent!.index, term: sent!.term })
     expect(eventsOf(sim, 'sent', since).filter(({ type }) => type === 'MsgSnap').length).toBe(1)
-    expect(sim.member(name).server?.kv.hashKv()).toBe(leader(sim).server?.kv.hashKv())
-    expect(sim.member(name).server?.membership.members).toEqual(leader(sim).server?.membership.members)
+    expect(sim.member(name).server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
+    expect(sim.member(name).server?.membership.members).toEqual(leaderOf(sim).server?.membership.members)
     expect(names(sim.member(name), '.snap.db')).toEqual([])
     put(sim, name, 'after', 'all')
     expect(get(sim, name, 'after').value).toBe('all')
   })
 
-  it('starts again from the snapshot that it got', () => {
-    const { sim, name, since } = late()
+  it('restarts from the snapshot it received', () => {
+    const { sim, name, since } = laggingFollower()
     runUntil(sim, () => eventsOf(sim, 'snapshot-restored', since).length > 0)
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
     runFor(sim, 3)
-    expect(sim.member(name).server?.kv.hashKv()).toBe(leader(sim).server?.kv.hashKv())
+    expect(sim.member(name).server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
   })
 
-  it('that dies at any moment on the way gets there all the same', () => {
-    const { sim, name, since } = late()
+  it('catches up even if it crashes at any step of the transfer', () => {
+    const { sim, name, since } = laggingFollower()
     const moments: Simulation[] = []
     while (eventsOf(sim, 'snapshot-restored', since).length === 0) {
       moments.push(sim.clone())
@@ -152,55 +152,55 @@ describe('a follower that the log no longer serves', () => {
       moment.apply({ kind: 'crash', member: name })
       moment.apply({ kind: 'restart', member: name })
       runFor(moment, 12)
-      expect(moment.member(name).server?.kv.hashKv()).toBe(leader(moment).server?.kv.hashKv())
+      expect(moment.member(name).server?.kv.hashKv()).toBe(leaderOf(moment).server?.kv.hashKv())
     }
     expect(moments.length).toBeGreaterThan(5)
   })
 
-  it('gets another one when the first is lost', () => {
-    const { sim, name } = late()
-    sim.apply({ kind: 'drop-next', type: 'MsgSnap', from: leader(sim).name, to: name })
+  it('receives another snapshot if the first is lost', () => {
+    const { sim, name } = laggingFollower()
+    sim.apply({ kind: 'drop-next', type: 'MsgSnap', from: leaderOf(sim).name, to: name })
     runFor(sim, 12)
     expect(eventsOf(sim, 'dropped').filter(({ type }) => type === 'MsgSnap').length).toBe(1)
-    expect(sim.member(name).server?.kv.hashKv()).toBe(leader(sim).server?.kv.hashKv())
+    expect(sim.member(name).server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
   })
 })
 
-it('a member that joins after a first snapshot is brought up by one', () => {
-  const sim = busy(3, 30)
+it('a member that joins after the first snapshot catches up through a snapshot', () => {
+  const sim = clusterWithWrites(3, 30)
   runFor(sim, 6)
   const peerURLs = ['http://127.0.0.1:42380']
   expect(
-    ask(sim, leader(sim).name, { verb: 'member-add', name: 'n4', peerURLs, learner: false }).status,
+    sendRequest(sim, leaderOf(sim).name, { verb: 'member-add', name: 'n4', peerURLs, learner: false }).status,
   ).toBe('ok')
   sim.apply({ kind: 'start', member: 'n4' })
   runUntil(sim, () => eventsOf(sim, 'snapshot-restored').length > 0)
   runFor(sim, 3)
   const joined = sim.member('n4')
-  expect(joined.server?.kv.hashKv()).toBe(leader(sim).server?.kv.hashKv())
+  expect(joined.server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
   expect(joined.server?.membership.members.length).toBe(4)
 })
 
-it('a clone that was made at any step goes on as its original does', () => {
-  const sim = cluster(3, 5, { ...SMALL, workload: 8 })
+it('a clone taken at any step continues like the original', () => {
+  const sim = createCluster(3, 5, { ...SMALL, workload: 8 })
   for (let i = 0; i < 6; i++) {
     runFor(sim, 1)
     const clone = sim.clone()
     runFor(sim, 4)
     runFor(clone, 4)
     expect(clone.hash()).toBe(sim.hash())
-    expect(stateOf(clone)).toEqual(stateOf(sim))
+    expect(snapshotState(clone)).toEqual(snapshotState(sim))
   }
 })
 
-it('no checker complains of random runs with snapshots', () => {
+it('no checker reports a violation on random runs with snapshots', () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const sim = cluster(seed % 2 === 0 ? 3 : 5, seed, {
+    const sim = createCluster(seed % 2 === 0 ? 3 : 5, seed, {
       ...SMALL,
       snapshotCatchUpEntries: seed % 3,
       workload: 8,
     })
-    expect(watch(sim, 14_000_000, randomInputs(seed, sim.members.length, 10))).toEqual([])
+    expect(runWithCheckers(sim, 14_000_000, randomInputs(seed, sim.members.length, 10))).toEqual([])
     expect(eventsOf(sim, 'snapshot-saved').length).toBeGreaterThan(3)
   }
 })

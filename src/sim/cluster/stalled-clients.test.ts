@@ -12,7 +12,7 @@ etcdctl lease keep-alive $lease &
 wait 5s
 `
 
-test('a client that stalls loses what hangs on its lease, and hears of it when it goes on', () => {
+test('a stalled client loses the keys attached to its lease, and finds out when it resumes', () => {
   const lines = parseLabScript(`${HOLDS_A_LOCK}as c2 etcdctl get lock --print-value-only
 stall c1
 wait 5s
@@ -23,12 +23,12 @@ wait 2s
   if (!lines.ok) throw new Error(lines.error)
   const runner = new LabRunner(Simulation.create(1, defaultConfig(3)))
   runner.runScript(lines.value)
-  const said = runner.results().map(({ stdout }) => stdout)
-  expect(said.filter((text) => text === 'A\n')).toHaveLength(1)
-  expect(said.find((text) => text.includes('keepalived'))).toMatch(/expired or revoked\.\n$/)
+  const outputs = runner.results().map(({ stdout }) => stdout)
+  expect(outputs.filter((text) => text === 'A\n')).toHaveLength(1)
+  expect(outputs.find((text) => text.includes('keepalived'))).toMatch(/expired or revoked\.\n$/)
 })
 
-test('a client that stalls past its own limit gives up when it goes on, and does not ask again', () => {
+test('a client stalled past its timeout gives up when it resumes, without retrying', () => {
   const lines = parseLabScript(`wait until leader
 crash n2
 crash n3

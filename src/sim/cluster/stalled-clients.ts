@@ -5,26 +5,26 @@ import type { Cluster } from './cluster.ts'
 import { findRequest } from './requests.ts'
 import type { Task } from './task.ts'
 
-/** A client's process stands still, or goes on with everything that has fallen due meanwhile. */
+/** Stalls a client's process, or resumes it and reschedules the tasks that came due in the meantime. */
 export function stallClient(cluster: Cluster, name: Name, stalled: boolean): void {
-  const client = defined(cluster.clients.get(name), 'a client that stalls has asked for something')
-  const { parked } = client
-  if ((parked !== null) === stalled) return
-  keep(cluster, { ...client, parked: stalled ? [] : null })
-  for (const task of parked ?? []) cluster.reschedule(task, cluster.at)
+  const client = defined(cluster.clients.get(name), 'a stalled client has sent a request before')
+  const { deferredTasks } = client
+  if ((deferredTasks !== null) === stalled) return
+  storeClient(cluster, { ...client, deferredTasks: stalled ? [] : null })
+  for (const task of deferredTasks ?? []) cluster.reschedule(task, cluster.at)
 }
 
-/** Whether a task is that of a client who stands still; it then waits with him. */
-export function parkForClient(cluster: Cluster, task: Task): boolean {
-  const name = ownerOf(cluster, task)
+/** Defers a task if it belongs to a stalled client. Returns true if it did. */
+export function deferIfClientStalled(cluster: Cluster, task: Task): boolean {
+  const name = taskOwner(cluster, task)
   const client = name === null ? undefined : cluster.clients.get(name)
-  if (client === undefined || client.parked === null) return false
-  keep(cluster, { ...client, parked: [...client.parked, task] })
+  if (client === undefined || client.deferredTasks === null) return false
+  storeClient(cluster, { ...client, deferredTasks: [...client.deferredTasks, task] })
   return true
 }
 
-/** Whose process would have to do it; null for a machine's. */
-function ownerOf(cluster: Cluster, task: Task): Name | null {
+/** Returns the name of the client or message receiver that would run a task, or null for a member's own task. */
+function taskOwner(cluster: Cluster, task: Task): Name | null {
   switch (task.kind) {
     case 'arrive':
       return task.to
@@ -39,6 +39,6 @@ function ownerOf(cluster: Cluster, task: Task): Name | null {
   }
 }
 
-function keep(cluster: Cluster, client: SimClient): void {
+function storeClient(cluster: Cluster, client: SimClient): void {
   cluster.clients = new Map(cluster.clients).set(client.name, client)
 }

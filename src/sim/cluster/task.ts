@@ -4,44 +4,47 @@ import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { Heap } from '../../base/heap.ts'
 
-/** What is scheduled. `order` settles an instant within a rank; `cause` is the trace id that scheduled it. */
-export type Task = TaskStamp & TaskFacts
+/**
+ * A scheduled simulator task. Tasks run in order of `at`, `rank` and `order`; `cause` is the trace ID of the event that
+ * scheduled it.
+ */
+export type Task = TaskSchedule & TaskPayload
 
-export interface TaskStamp {
+export interface TaskSchedule {
   readonly at: SimMicros
   readonly rank: number
   readonly order: number
   readonly cause: number
 }
 
-export type TaskFacts =
+export type TaskPayload =
   | { readonly kind: 'start'; readonly member: Name }
   | { readonly kind: 'disk-done'; readonly member: Name }
   | { readonly kind: 'arrive'; readonly flight: number; readonly to: Name }
   | { readonly kind: 'die'; readonly flight: number; readonly to: Name }
   | { readonly kind: 'client-timeout'; readonly request: number }
   | { readonly kind: 'client-renewal'; readonly request: number }
-  /** The client notices that its connection broke, or looks for somebody who runs. */
+  /** A client notices that its connection broke, or retries connecting. */
   | { readonly kind: 'client-reconnect'; readonly request: number }
-  /** A member notices that a request which it had handed on did not arrive. */
+  /** A member notices that a request it forwarded was lost. */
   | { readonly kind: 'relay-lost'; readonly request: number; readonly member: Name }
   | { readonly kind: 'server-timer'; readonly member: Name; readonly timer: ServerTimer }
-  /** What the sender of a snapshot learns of it; `peer` is the receiver's id. */
+  /** The sender of a snapshot learns whether it arrived. `peer` is the receiver's ID. */
   | { readonly kind: 'snap-report'; readonly member: Name; readonly peer: Id64; readonly arrived: boolean }
-  /** A process that was asked to stop looks whether its clients have hung up, or a successor leads. */
+  /** A stopping process checks whether its clients have disconnected or leadership has moved. */
   | {
       readonly kind: 'stop'
       readonly member: Name
       readonly waitsFor: 'clients' | 'successor'
       readonly giveUpAt: SimMicros
     }
-  /** The power goes in the middle of a write. */
+  /** The power fails in the middle of a write. */
   | { readonly kind: 'tear'; readonly member: Name }
   | { readonly kind: 'workload' }
   | { readonly kind: 'tick'; readonly member: Name }
 
-/** Order inside one instant. */
-export const RANKS: Readonly<Record<Task['kind'], number>> = {
+/** Execution order of task kinds within one instant, lowest first. */
+export const TASK_RANKS: Readonly<Record<Task['kind'], number>> = {
   start: 0,
   'disk-done': 1,
   arrive: 2,
@@ -58,11 +61,11 @@ export const RANKS: Readonly<Record<Task['kind'], number>> = {
   tick: 4,
 }
 
-export function taskQueue(): Heap<Task> {
-  return new Heap<Task>(before)
+export function createTaskQueue(): Heap<Task> {
+  return new Heap<Task>(runsBefore)
 }
 
-function before(a: Task, b: Task): boolean {
+function runsBefore(a: Task, b: Task): boolean {
   if (a.at !== b.at) return a.at < b.at
   if (a.rank !== b.rank) return a.rank < b.rank
   return a.order < b.order

@@ -1,49 +1,49 @@
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import type { Cluster } from './cluster.ts'
 import type { SimMember } from './member.ts'
-import { crashProcess } from './process-end.ts'
+import { crashProcess } from './process-exit.ts'
 
-/** Now, when an fsync is under way, else in the middle of the next one. */
+/** Cuts the power now if an fsync is in progress, and otherwise in the middle of the next one. */
 export function tearNextWrite(cluster: Cluster, member: SimMember): void {
-  if (member.sync !== null) tear(cluster, member)
-  else member.tearsNext = true
+  if (member.sync !== null) crashWithTornWrite(cluster, member)
+  else member.tearNextSync = true
 }
 
-/** An fsync begins: when its write is to be torn, the power goes half way. */
-export function tearIfWanted(cluster: Cluster, member: SimMember): void {
-  if (!member.tearsNext) return
-  member.tearsNext = false
-  const middle = cluster.at + Math.floor(member.syncTakes / 2)
+/** Called when an fsync begins. If a torn write is armed, schedules the power failure for halfway through it. */
+export function scheduleTearIfArmed(cluster: Cluster, member: SimMember): void {
+  if (!member.tearNextSync) return
+  member.tearNextSync = false
+  const middle = cluster.at + Math.floor(member.effectiveFsyncMicros / 2)
   cluster.schedule(middle, cluster.cause, { kind: 'tear', member: member.name })
 }
 
 const SECTOR_BYTES = 512
 
 /**
- * About half of what each file was given is on the platter, in whole sectors: that is what etcd's repair looks for.
- * DIFF(etcd): a write within one sector, which a disk makes as a whole or not at all, is torn in its middle, so that there is
- * something to see.
+ * Crashes a member so that about half of each file's unsynced bytes survive, in whole sectors, which is what etcd's WAL
+ * repair expects. DIFF(etcd): a write within one sector is atomic on a real disk, but is torn in the middle here to
+ * make it visible.
  */
-export function tear(cluster: Cluster, member: SimMember): void {
+export function crashWithTornWrite(cluster: Cluster, member: SimMember): void {
   if (member.server === null) return
   const { disk } = member
   const unsynced = disk
     .list((path) => path.endsWith('.wal'))
     .filter(({ bytes, durableBytes }) => bytes > durableBytes)
-  // At a cut etcd syncs the old segment before the new one gets its name: a torn segment never has one behind it.
+  // etcd syncs the old WAL segment before it renames the new one, so a torn segment is always the last.
   const log = unsynced.slice(0, 1).map(({ path, bytes, durableBytes }) => ({
     path,
-    bytes: unsynced.length > 1 ? bytes - durableBytes : halfOf(durableBytes, bytes),
+    bytes: unsynced.length > 1 ? bytes - durableBytes : survivingByteCount(durableBytes, bytes),
   }))
-  const pages = disk.has(DB_PATH) ? halfOf(0, disk.unsyncedBytes(DB_PATH)) : 0
+  const pages = disk.has(DB_PATH) ? survivingByteCount(0, disk.unsyncedBytes(DB_PATH)) : 0
   const surviving = pages === 0 ? log : [...log, { path: DB_PATH, bytes: pages }]
   crashProcess(cluster, member, surviving)
 }
 
-/** How much of the bytes from `durable` to `end` survives: up to a sector's end near their middle. */
-function halfOf(durable: number, end: number): number {
+/** Returns how many of the bytes from `durable` to `end` survive: up to a sector boundary near the middle. */
+function survivingByteCount(durable: number, end: number): number {
   const middle = Math.floor((durable + end) / 2)
   const before = middle - (middle % SECTOR_BYTES)
-  const torn = [before, before + SECTOR_BYTES].find((place) => place > durable && place < end) ?? middle
+  const torn = [before, before + SECTOR_BYTES].find((offset) => offset > durable && offset < end) ?? middle
   return torn - durable
 }

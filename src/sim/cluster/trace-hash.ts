@@ -1,36 +1,40 @@
 import { assertNever } from '../../base/assert.ts'
-import { EVENTS } from '../../model/events/events.ts'
+import { EVENT_SPECS } from '../../model/events/event-specs.ts'
 import type { TraceEvent, TraceKind } from '../../model/events/trace.ts'
 
-/** What `EVENTS` counts of each kind. A kind goes in as its name's hash, so that the order of the table means nothing. */
+/**
+ * The hashed fields of each event kind, from `EVENT_SPECS`. A kind is hashed by name, so the order of that table does
+ * not matter.
+ */
 const FIELDS: ReadonlyMap<TraceKind, { readonly word: number; readonly fields: readonly string[] }> = new Map(
-  Object.entries(EVENTS).flatMap(([kind, { hashed }]) =>
+  Object.entries(EVENT_SPECS).flatMap(([kind, { hashed }]) =>
     hashed === null ? [] : [[kind as TraceKind, { word: fnv(kind), fields: hashed }]],
   ),
 )
 
-/** What text is mixed in as, by text: a memo of a pure function. Short texts recur (names, types); others are not kept. */
-const TEXT_WORDS = new Map<string, number>()
+/** Cache of string hashes. Only short strings, such as names and types, recur and are cached. */
+const STRING_HASHES = new Map<string, number>()
 
 /**
- * Running 64-bit hash of what a run does, in two 32-bit lanes. Numbers go in as two 32-bit words (low, high), text as
- * its FNV-1a over UTF-16 units and its length, lists and records with their sizes, null as a word of its own.
+ * Running 64-bit hash of a run's trace, in two 32-bit lanes. Numbers are mixed in as 32-bit words (low, then high if
+ * needed), strings as their FNV-1a over UTF-16 code units plus their length, arrays and objects with their sizes, and
+ * null as a sentinel.
  */
 export class TraceHash {
   private a = 0x243f6a88
   private b = 0x85a308d3 | 0
 
   add(event: TraceEvent): void {
-    const act = FIELDS.get(event.kind)
-    if (act === undefined) return
-    this.word(act.word)
+    const spec = FIELDS.get(event.kind)
+    if (spec === undefined) return
+    this.word(spec.word)
     this.number(event.at)
     this.word(event.seq)
     const facts = event as unknown as Record<string, unknown>
-    for (const field of act.fields) this.value(facts[field])
+    for (const field of spec.fields) this.value(facts[field])
   }
 
-  /** 16 hex digits. */
+  /** Returns the hash as 16 hex digits. */
   digest(): string {
     return hex32(scramble(this.a ^ (this.b >>> 7))) + hex32(scramble(this.b ^ Math.imul(this.a, 0x2c1b3c6d)))
   }
@@ -55,10 +59,10 @@ export class TraceHash {
   }
 
   private text(text: string): void {
-    let word = TEXT_WORDS.get(text)
+    let word = STRING_HASHES.get(text)
     if (word === undefined) {
       word = fnv(text)
-      if (text.length <= 24 && TEXT_WORDS.size < 4096) TEXT_WORDS.set(text, word)
+      if (text.length <= 24 && STRING_HASHES.size < 4096) STRING_HASHES.set(text, word)
     }
     this.word(word)
     this.word(text.length)

@@ -1,57 +1,57 @@
 import { defined } from '../../base/assert.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 
-const CHUNK = 1024
+const CHUNK_SIZE = 1024
 
 /**
- * Everything that happened, append-only. Full chunks are shared between clones; only the last one is copied.
- * Invariant: the event at place `i` has `id === i`.
+ * Append-only log of a run's trace events, stored in chunks. Clones share full chunks and copy only the last one.
+ * Invariant: the event at index `i` has `id === i`.
  */
 export class TraceLog {
   private full: (readonly TraceEvent[])[] = []
   private tail: TraceEvent[] = []
   private dropped = 0
 
-  /** Number of events that ever happened; also the next event's id. */
+  /** Total number of events, including evicted ones. Also the next event's ID. */
   get length(): number {
-    return (this.dropped + this.full.length) * CHUNK + this.tail.length
+    return (this.dropped + this.full.length) * CHUNK_SIZE + this.tail.length
   }
 
-  /** Lowest id that is still held. */
-  get firstHeld(): number {
-    return this.dropped * CHUNK
+  /** Lowest event ID that has not been evicted. */
+  get firstRetainedId(): number {
+    return this.dropped * CHUNK_SIZE
   }
 
   append(event: TraceEvent): void {
     this.tail.push(event)
-    if (this.tail.length === CHUNK) {
+    if (this.tail.length === CHUNK_SIZE) {
       this.full.push(this.tail)
       this.tail = []
     }
   }
 
   at(id: number): TraceEvent {
-    const chunk = Math.floor(id / CHUNK) - this.dropped
+    const chunk = Math.floor(id / CHUNK_SIZE) - this.dropped
     const events = chunk === this.full.length ? this.tail : this.full[chunk]
-    return defined(events?.[id % CHUNK], `trace event ${id} is held`)
+    return defined(events?.[id % CHUNK_SIZE], `trace event ${id} is retained`)
   }
 
-  /** Events with ids from `id` on. */
+  /** Returns the retained events from `id` on. */
   since(id: number): TraceEvent[] {
     return this.range(id, this.length)
   }
 
-  /** Events with ids in [from, to), as far as they are held. */
+  /** Returns the retained events with IDs in [from, to). */
   range(from: number, to: number): TraceEvent[] {
     const out: TraceEvent[] = []
     const end = Math.min(to, this.length)
-    for (let id = Math.max(from, this.firstHeld); id < end; id++) out.push(this.at(id))
+    for (let id = Math.max(from, this.firstRetainedId); id < end; id++) out.push(this.at(id))
     return out
   }
 
-  /** Lets go of whole chunks before `id`: for long runs that nobody looks back on. */
+  /** Evicts whole chunks before `id`, to bound memory in long runs that never look back. */
   dropBefore(id: number): void {
-    const chunks = Math.min(Math.floor(id / CHUNK) - this.dropped, this.full.length)
+    const chunks = Math.min(Math.floor(id / CHUNK_SIZE) - this.dropped, this.full.length)
     if (chunks <= 0) return
     this.full = this.full.slice(chunks)
     this.dropped += chunks

@@ -1,17 +1,17 @@
-import { beginRequest } from './clients.ts'
+import { beginRequest } from './client-requests.ts'
 import type { Cluster } from './cluster.ts'
-import { scheduleWorkload } from './workload-clock.ts'
+import { scheduleWorkload } from './workload-schedule.ts'
 
 const WORKLOAD_KEYS = 10
 
 /**
- * One put of the workload: `put k3 13`. It stays with one member as long as that answers, and goes to the next
- * running one when it does not.
+ * Sends one workload put, such as `put k3 13`. Stays with one member until a request to it fails, then moves to the
+ * next running one.
  */
 export function runWorkload(cluster: Cluster): void {
   const { members } = cluster
   const sent = cluster.workload.sent + 1
-  const to = target(cluster)
+  const to = pickTargetIndex(cluster)
   cluster.workload = { started: true, sent, to }
   const name = members[to]?.name
   scheduleWorkload(cluster)
@@ -21,11 +21,11 @@ export function runWorkload(cluster: Cluster): void {
   beginRequest(cluster, cluster.config.workloadClient, what, [name], false)
 }
 
-function target(cluster: Cluster): number {
+function pickTargetIndex(cluster: Cluster): number {
   const { members, workload } = cluster
   for (let i = 0; i < members.length; i++) {
-    const place = (workload.to + i) % members.length
-    if (members[place]?.status !== 'down') return place
+    const index = (workload.to + i) % members.length
+    if (members[index]?.status !== 'down') return index
   }
   return workload.to
 }

@@ -1,64 +1,71 @@
-import type { AnswerLine, BlockAnswer, BlockNote } from '../../model/blocks.ts'
+import type { CommandOutput, BlockResult, BlockNote } from '../../model/doc-blocks.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { parse } from '../shell/parse.ts'
-import { Endless, Shell, type Running, type ShellState, type Wait } from '../shell/shell.ts'
-import { NotHere, Unfinished } from '../shell/syntax.ts'
+import { parseShellScript } from '../shell/parse.ts'
+import { ShellLimitError, Shell, type ShellTask, type ShellState, type WaitReason } from '../shell/shell.ts'
+import { UnsupportedShellError, IncompleteInputError } from '../shell/syntax.ts'
 import type { PageCluster } from './page-cluster.ts'
-import { Stopped, type Caller, type PagePrograms } from './page-programs.ts'
-import type { BlockStep } from './read-block.ts'
-import type { StandIns } from './stand-ins.ts'
+import { BlockStoppedError, type ProgramCaller, type PagePrograms } from './page-programs.ts'
+import type { BlockStep } from './parse-code-block.ts'
+import type { PageSubstitutions } from './substitutions.ts'
 
-/** What the blocks of a page share. */
-export interface PageMachine {
+/** The cluster, shell and programs shared by all code blocks of a documentation page. */
+export interface PageEnvironment {
   readonly cluster: PageCluster
   readonly shell: ShellState
   readonly programs: PagePrograms
-  readonly standIns: StandIns
+  readonly substitutions: PageSubstitutions
 }
 
-/** `quiet`: done for the block without being a part of it; only its errors and notes are shown. */
+/**
+ * A step to run for a code block. `quiet` marks a setup step that is not part of the block; only its errors and notes
+ * are shown.
+ */
 export type RunStep = BlockStep & { readonly quiet?: true; readonly note?: BlockNote }
 
 interface Task {
-  readonly running: Running
-  readonly places: Set<number>
-  wait: Wait
+  readonly running: ShellTask
+  readonly jobIds: Set<number>
+  wait: WaitReason
 }
 
 const LOG_LINE = /^(?:\{"level":"(?:info|warn)"|\d{4}-\d\d-\d\d[T ]\S+(?:\t(?:info|warn)\t| [IW] \|))/
-/** `<key>`, `<path to the file>`: the reader is asked for it. */
+/** Matches a placeholder such as `<key>` or `<path to the file>`, which the user is asked to fill in. */
 const PLACEHOLDER = /(?<![<\w])<[A-Za-z][\w .:/-]*\w>/
 const EXIT_NOT_RUN = 2
 const EXIT_STOPPED = 130
 
-/** One press of *Run*: the block's steps, one after the other. A command that stays open does so beside those after it. */
+/**
+ * One execution of a code block. Runs its steps in order; a long-running command such as a watch continues alongside
+ * the later ones.
+ */
 export class BlockRun {
-  readonly lines: AnswerLine[] = []
-  /** From the first question to a member to the last moment at which one was open. */
-  asked: { readonly from: SimMicros; to: SimMicros } | null = null
+  readonly lines: CommandOutput[] = []
+  /** Time span from the block's first request to the last moment one was pending, or null if it has sent none. */
+  requestSpan: { readonly from: SimMicros; to: SimMicros } | null = null
   private tasks: Task[] = []
   private isStopped = false
-  /** The line that waits for the reader to fill it in. */
-  private blank: { readonly placeholder: string; readonly line: AnswerLine } | null = null
+  /** The line whose placeholder is waiting for user input, or null. */
+  private pendingPlaceholder: { readonly placeholder: string; readonly line: CommandOutput } | null = null
 
   constructor(
-    private readonly page: PageMachine,
+    private readonly page: PageEnvironment,
     private steps: RunStep[],
   ) {}
 
-  get state(): BlockAnswer['state'] {
+  get state(): BlockResult['state'] {
     const waits = this.tasks.map(({ wait }) => wait)
     if (waits.includes('secret')) return 'secret'
-    if (this.blank !== null || waits.includes('reads') || waits.includes('listens')) return 'reads'
+    if (this.pendingPlaceholder !== null || waits.includes('reads') || waits.includes('listens'))
+      return 'reads'
     return waits.length > 0 ? 'open' : 'ended'
   }
 
-  /** Nothing of it is left but what stays open. */
-  get isThrough(): boolean {
+  /** True if all steps have run and only long-running commands remain. */
+  get allStepsDone(): boolean {
     return this.steps.length === 0 && this.tasks.every(({ wait }) => wait === 'open' || wait === 'listens')
   }
 
-  /** Lets its commands go on; whether one of them is busy. */
+  /** Resumes each running command once. Returns true if any is still busy. */
   poll(): boolean {
     for (const task of this.tasks) {
       const { done, value } = task.running.next()
@@ -68,10 +75,12 @@ export class BlockRun {
     return this.tasks.some(({ wait }) => wait === 'busy')
   }
 
-  /** Begins the next step, unless something waits for the reader; whether it did. Asked only while nothing is busy. */
-  goOn(): boolean {
+  /**
+   * Starts the next step unless user input is pending. Returns true if it did. Call it only while no command is busy.
+   */
+  startNextStep(): boolean {
     const [step] = this.steps
-    if (step === undefined || this.blank !== null) return false
+    if (step === undefined || this.pendingPlaceholder !== null) return false
     if (step.kind !== 'input' && this.tasks.some(({ wait }) => wait === 'reads' || wait === 'secret'))
       return false
     const placeholder =
@@ -79,72 +88,74 @@ export class BlockRun {
         ? undefined
         : PLACEHOLDER.exec(step.text.replace(/'[^']*'|"[^"]*"| #.*/g, ''))?.[0]
     if (placeholder !== undefined) {
-      this.blank = { placeholder, line: this.addLine({ ...step, quiet: true }) }
-      this.blank.line.pieces.push({ to: 'note', note: { kind: 'fill-in', placeholder } })
+      this.pendingPlaceholder = { placeholder, line: this.addLine({ ...step, quiet: true }) }
+      this.pendingPlaceholder.line.pieces.push({ to: 'note', note: { kind: 'fill-in', placeholder } })
       return false
     }
     this.steps.shift()
-    if (step.kind === 'input') this.give(step.text)
+    if (step.kind === 'input') this.sendInput(step.text)
     else this.begin(step)
     return true
   }
 
-  /** A line of the reader's; null: the end of his input. */
+  /** Delivers a line of user input. Null means end of input. */
   type(text: string | null): void {
-    if (this.blank === null) return this.give(text === null ? null : `${text}\n`)
+    if (this.pendingPlaceholder === null) return this.sendInput(text === null ? null : `${text}\n`)
     if (text === null) return this.stop()
-    const { placeholder, line } = this.blank
+    const { placeholder, line } = this.pendingPlaceholder
     const word = /^[\w./:,=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
     line.pieces.push({ to: 'in', text: `${text}\n` })
     this.steps = this.steps.map((step) => ({ ...step, text: step.text.replaceAll(placeholder, () => word) }))
-    this.blank = null
+    this.pendingPlaceholder = null
   }
 
-  /** Ctrl-C in each of its terminals. */
+  /** Interrupts all of the block's commands, like Ctrl-C, and discards the remaining steps. */
   stop(): void {
     this.isStopped = true
     this.steps = []
-    this.blank = null
-    for (const { places } of this.tasks) for (const place of places) this.page.cluster.jobs.interrupt(place)
+    this.pendingPlaceholder = null
+    for (const { jobIds } of this.tasks) for (const jobId of jobIds) this.page.cluster.jobs.interrupt(jobId)
   }
 
-  private give(text: string | null): void {
+  private sendInput(text: string | null): void {
     const { jobs } = this.page.cluster
-    const place = this.tasks.flatMap(({ places }) => [...places]).findLast((one) => jobs.job(one)?.reads)
-    if (place === undefined) return
-    if (text === null) jobs.endInput(place)
-    else jobs.giveInput(place, text)
+    const jobId = this.tasks.flatMap(({ jobIds }) => [...jobIds]).findLast((one) => jobs.job(one)?.reads)
+    if (jobId === undefined) return
+    if (text === null) jobs.endInput(jobId)
+    else jobs.writeStdin(jobId, text)
   }
 
-  private addLine({ text, kind, printed, remarks, quiet }: RunStep): AnswerLine {
+  private addLine({ text, kind, printed: expectedOutput, remarks, quiet }: RunStep): CommandOutput {
     const own =
-      quiet === true ? { command: '', printed: '', remarks: '' } : { command: text, printed, remarks }
-    const line = { ...own, aside: kind === 'aside', pieces: [], exit: null }
+      quiet === true
+        ? { command: '', expectedOutput: '', remarks: '' }
+        : { command: text, expectedOutput, remarks }
+    const line = { ...own, inOtherTerminal: kind === 'aside', pieces: [], exit: null }
     this.lines.push(line)
     return line
   }
 
   private begin(step: RunStep): void {
-    const { cluster, programs, standIns } = this.page
+    const { cluster, programs, substitutions } = this.page
     const line = this.addLine(step)
     const note = (one: BlockNote): void => void line.pieces.push({ to: 'note', note: one })
     if (step.note !== undefined) note(step.note)
-    let said = ''
-    const caller: Caller = {
-      places: new Set(),
+    let output = ''
+    const caller: ProgramCaller = {
+      jobIds: new Set(),
       isStopped: () => this.isStopped,
       note,
-      typed: (text) => line.pieces.push({ to: 'in', text }),
-      asked: () => {
+      onInput: (text) => line.pieces.push({ to: 'in', text }),
+      onRequest: () => {
         if (step.quiet === true) return
-        this.asked ??= { from: cluster.now, to: cluster.now }
-        if (this.steps.length > 0 || !this.isThrough) this.asked.to = cluster.now
+        this.requestSpan ??= { from: cluster.now, to: cluster.now }
+        if (this.steps.length > 0 || !this.allStepsDone) this.requestSpan.to = cluster.now
       },
     }
     const streams = {
       stdin: null,
       out(text: string): void {
-        said += text
+        output += text
         if (step.quiet !== true && text !== '') line.pieces.push({ to: 'out', text })
       },
       err(text: string): void {
@@ -152,34 +163,34 @@ export class BlockRun {
           line.pieces.push({ to: LOG_LINE.test(one) ? 'log' : 'err', text: one })
       },
     }
-    const spawn = (running: Running): void => {
-      this.tasks.push({ running: told(running, note), places: caller.places, wait: 'busy' })
+    const spawn = (running: ShellTask): void => {
+      this.tasks.push({ running: reportErrors(running, note), jobIds: caller.jobIds, wait: 'busy' })
     }
     const shell = new Shell(this.page.shell, {
       program: (argv, variables, own) => programs.start(argv, variables, own, caller),
       spawn,
-      lacks: (what, passed) => note({ kind: 'lacks', what, passed }),
+      reportUnsupported: (what, passed) => note({ kind: 'lacks', what, passed }),
     })
-    function* script(): Running {
-      return yield* shell.run(parse(step.text), streams)
+    function* script(): ShellTask {
+      return yield* shell.run(parseShellScript(step.text), streams)
     }
-    function* whole(): Running {
-      line.exit = yield* told(script(), note)
-      standIns.learn(step.text, step.printed + step.remarks, said)
+    function* runStep(): ShellTask {
+      line.exit = yield* reportErrors(script(), note)
+      substitutions.learn(step.text, step.printed + step.remarks, output)
       return line.exit
     }
-    spawn(whole())
+    spawn(runStep())
   }
 }
 
-/** What ends a line before its time is said to the reader. */
-function* told(running: Running, note: (note: BlockNote) => void): Running {
+/** Runs a command, converting interrupts and shell errors into an exit code and a note for the user. */
+function* reportErrors(running: ShellTask, note: (note: BlockNote) => void): ShellTask {
   try {
     return yield* running
   } catch (error) {
-    if (error instanceof Stopped) return EXIT_STOPPED
-    if (error instanceof Endless) note({ kind: 'endless' })
-    else if (error instanceof NotHere || error instanceof Unfinished)
+    if (error instanceof BlockStoppedError) return EXIT_STOPPED
+    if (error instanceof ShellLimitError) note({ kind: 'endless' })
+    else if (error instanceof UnsupportedShellError || error instanceof IncompleteInputError)
       note({ kind: 'lacks', what: error.message, passed: false })
     else throw error
     return EXIT_NOT_RUN

@@ -4,16 +4,19 @@ import { defaultConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
 import type { Release } from '../../model/releases/releases.ts'
 import { EtcdctlJobs } from '../script/etcdctl-jobs.ts'
-import { refusesInWords } from '../script/refuses-in-words.ts'
-import { goalReached } from '../script/wait-goals.ts'
+import { inputErrorMessage } from '../script/input-error-message.ts'
+import { isWaitGoalReached } from '../script/wait-goals.ts'
 import { Simulation } from '../cluster/simulation.ts'
 
 const SEED = 1
-/** Where the members take their clients. */
+/** Client ports of the three members. */
 export const CLIENT_PORTS = [2379, 22379, 32379] as const
 const HEALTHY_WITHIN: SimMicros = 20_000_000
 
-/** The cluster of etcd's own Procfile, so with the ids that its documentation prints: three members on one machine, healthy. */
+/**
+ * The cluster behind a documentation page: three healthy members on one machine. It matches etcd's Procfile, so its IDs
+ * are those in etcd's docs.
+ */
 export class PageCluster {
   readonly sim: Simulation
   readonly jobs: EtcdctlJobs
@@ -32,7 +35,7 @@ export class PageCluster {
       jitterMs: 0,
       fsyncMs: 1,
     })
-    this.jobs = new EtcdctlJobs(this.sim, (input) => this.attempt(input))
+    this.jobs = new EtcdctlJobs(this.sim, (input) => this.tryApply(input))
     while (!this.isSettled && this.now < HEALTHY_WITHIN) this.step(HEALTHY_WITHIN)
   }
 
@@ -40,12 +43,12 @@ export class PageCluster {
     return this.sim.pos.at
   }
 
-  /** It is healthy, and whoever was removed has ended. */
+  /** True if the cluster is healthy and all removed members have exited. */
   get isSettled(): boolean {
     const { sim } = this
     return (
-      goalReached('healthy', sim) &&
-      sim.members.every((one) => one.standing !== 'removed' || one.status === 'down')
+      isWaitGoalReached('healthy', sim) &&
+      sim.members.every((one) => one.membershipStatus !== 'removed' || one.status === 'down')
     )
   }
 
@@ -53,16 +56,16 @@ export class PageCluster {
     return { version: RECORDING_VERSION, seed: SEED, config: this.sim.config, inputs: [...this.inputs] }
   }
 
-  /** Makes an Input now, or says why it makes no sense. */
-  attempt(input: Input): string | null {
-    const refusal = refusesInWords(this.sim, input)
-    if (refusal !== null) return refusal
+  /** Applies and records an input. Returns the error message if it is invalid, or else null. */
+  tryApply(input: Input): string | null {
+    const error = inputErrorMessage(this.sim, input)
+    if (error !== null) return error
     this.inputs.push({ pos: this.sim.pos, input })
     this.sim.apply(input)
     return null
   }
 
-  /** To the next thing that happens, or to `until` if that is earlier. */
+  /** Runs the next step, or advances the clock to `until` if that is earlier. */
   step(until: SimMicros): void {
     const due = Math.min(until, this.jobs.nextDue() ?? until)
     if ((this.sim.nextAt() ?? Infinity) > due) this.sim.advanceTo(due)

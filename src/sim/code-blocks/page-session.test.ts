@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 
-import type { BlockAnswer } from '../../model/blocks.ts'
+import type { BlockResult } from '../../model/doc-blocks.ts'
 import { PageSession } from './page-session.ts'
-import { readBlock } from './read-block.ts'
+import { parseCodeBlock } from './parse-code-block.ts'
 
 const sessionOf = (...texts: string[]): PageSession =>
   new PageSession(
-    texts.map((text) => ({ text, runs: text.includes('etcdctl'), before: null })),
+    texts.map((text) => ({ text, runnable: text.includes('etcdctl'), before: null })),
     '3.6.17',
   )
 
-function shown(answers: readonly BlockAnswer[], block: number): string {
+function outputOf(answers: readonly BlockResult[], block: number): string {
   const pieces = answers.find((one) => one.block === block)?.lines.flatMap((line) => line.pieces) ?? []
   return pieces
     .map((one) => (one.to === 'note' ? `(${one.note.kind})` : one.to === 'log' ? '(log)' : one.text))
@@ -32,8 +32,8 @@ test.each([
     ['etcdctl txn -i', 'mod("a") > "0"\n', '\n', 'get a\n', '\n', '\n'],
     'SUCCESS',
   ],
-])('what is typed and what is printed in %j', (text, typed, printed) => {
-  const steps = readBlock(text)
+])('separates commands from output in %j', (text, typed, printed) => {
+  const steps = parseCodeBlock(text)
   expect(steps.map((step) => step.text)).toEqual(typed)
   expect(
     steps
@@ -43,7 +43,7 @@ test.each([
   ).toBe(printed)
 })
 
-test('a block tells which earlier ones were not run, if one of them changes something, and runs them on request', () => {
+test('a block lists the earlier blocks that were skipped if one changes state, and runs them on request', () => {
   const session = sessionOf(
     'etcdctl get a',
     'K=a',
@@ -52,64 +52,64 @@ test('a block tells which earlier ones were not run, if one of them changes some
     'etcdctl lock m',
     'etcdctl get $K',
   )
-  expect(session.act({ does: 'run', block: 2 })).toMatchObject([{ skipped: [] }])
-  expect(session.act({ does: 'run', block: 5 })[1]).toMatchObject({ skipped: [1, 3, 4] })
-  const answers = session.act({ does: 'catch-up', block: 5 })
-  expect(shown(answers, 5)).toBe('a\n1\n')
+  expect(session.act({ action: 'run', block: 2 })).toMatchObject([{ skipped: [] }])
+  expect(session.act({ action: 'run', block: 5 })[1]).toMatchObject({ skipped: [1, 3, 4] })
+  const answers = session.act({ action: 'catch-up', block: 5 })
+  expect(outputOf(answers, 5)).toBe('a\n1\n')
   expect(answers.map(({ state, skipped }) => [state, ...skipped].join())).toEqual(Array(5).fill('ended'))
 })
 
-test('the second who wants a lock gets it when the first is stopped', () => {
+test('a second lock command acquires the lock when the first is stopped', () => {
   const session = sessionOf('etcdctl lock m', 'etcdctl lock m')
-  session.act({ does: 'run', block: 0 })
-  expect(shown(session.act({ does: 'run', block: 1 }), 1)).toBe('')
-  expect(shown(session.act({ does: 'stop', block: 0 }), 1)).toMatch(/^m\/[0-9a-f]+\n/)
+  session.act({ action: 'run', block: 0 })
+  expect(outputOf(session.act({ action: 'run', block: 1 }), 1)).toBe('')
+  expect(outputOf(session.act({ action: 'stop', block: 0 }), 1)).toMatch(/^m\/[0-9a-f]+\n/)
 })
 
-test('a lease that the page prints stands for the own one, which is said once; it lasts as long as no command takes time', () => {
+test('a lease ID from the page is replaced with the real one and noted once; its TTL runs only while commands do', () => {
   const session = sessionOf(
     '$ etcdctl lease grant 5\nlease 32695410dcc0ca06 granted with TTL(5s)\n$ etcdctl put a 1 --lease=32695410dcc0ca06',
     'ETCDCTL_API=3 etcdctl lease timetolive 32695410dcc0ca06\nsleep 6\netcdctl get a',
   )
-  expect(shown(session.act({ does: 'run', block: 0 }), 0)).toMatch(/granted.*\n\(stands-for\)OK\n$/)
-  expect(shown(session.act({ does: 'run', block: 1 }), 1)).toMatch(
+  expect(outputOf(session.act({ action: 'run', block: 0 }), 0)).toMatch(/granted.*\n\(stands-for\)OK\n$/)
+  expect(outputOf(session.act({ action: 'run', block: 1 }), 1)).toMatch(
     /^\(log\)lease \w+ granted with TTL\(5s\), remaining\(4s\)\n$/,
   )
 })
 
-test('addresses stand for members in the order in which the page names them', () => {
+test('addresses map to members in the order in which the page mentions them', () => {
   const session = sessionOf(
     'etcdctl --endpoints=10.0.0.7:2379 get a',
     'etcdctl --endpoints db2:2379 endpoint status',
   )
-  expect(shown(session.act({ does: 'run', block: 1 }), 1)).toMatch(
+  expect(outputOf(session.act({ action: 'run', block: 1 }), 1)).toMatch(
     /^\(stands-for\)127.0.0.1:22379, 91bc3c398fb3c146, /,
   )
 })
 
-test('what is typed for a placeholder is one word, whatever it holds', () => {
+test('input for a placeholder is quoted as a single word', () => {
   const session = sessionOf('etcdctl put <key> 1\netcdctl get <key>')
-  expect(session.act({ does: 'run', block: 0 })).toMatchObject([{ state: 'reads' }])
-  expect(shown(session.act({ does: 'type', block: 0, text: "it's; $(a)" }), 0)).toContain(
+  expect(session.act({ action: 'run', block: 0 })).toMatchObject([{ state: 'reads' }])
+  expect(outputOf(session.act({ action: 'type', block: 0, text: "it's; $(a)" }), 0)).toContain(
     "OK\nit's; $(a)\n1\n",
   )
 })
 
-test('an unknown flag before the command takes the next word with it', () => {
+test('an unknown flag before the command consumes the next word', () => {
   const session = sessionOf('etcdctl --cluster endpoint hashkv', 'etcdctl --limit 1 get a')
-  expect(shown(session.act({ does: 'run', block: 0 }), 0)).toContain('unknown command "hashkv"')
-  expect(shown(session.act({ does: 'run', block: 1 }), 1)).toBe('')
+  expect(outputOf(session.act({ action: 'run', block: 0 }), 0)).toContain('unknown command "hashkv"')
+  expect(outputOf(session.act({ action: 'run', block: 1 }), 1)).toBe('')
 })
 
-test('a page that replaces the member that it asks goes on at another, and its own line starts the new one', () => {
+test('after a page removes its own endpoint, commands use another member, and its etcd line starts the replacement', () => {
   const session = sessionOf(
     'etcdctl member remove 8211f1d0f64f3269',
     'etcdctl member add m4 --peer-urls=http://10.0.0.4:2380',
     'export ETCD_INITIAL_CLUSTER_STATE=existing\netcd [flags] # then etcdctl',
     'etcdctl member list',
   )
-  const answers = session.act({ does: 'catch-up', block: 3 })
-  expect(shown(answers, 1)).toMatch(/^\(stands-for\)Member +\w+ added/)
-  expect(shown(answers, 2)).toBe('(joined)')
-  expect(shown(answers, 3)).toContain('started, m4, http://10.0.0.4:2380')
+  const answers = session.act({ action: 'catch-up', block: 3 })
+  expect(outputOf(answers, 1)).toMatch(/^\(stands-for\)Member +\w+ added/)
+  expect(outputOf(answers, 2)).toBe('(joined)')
+  expect(outputOf(answers, 3)).toContain('started, m4, http://10.0.0.4:2380')
 })

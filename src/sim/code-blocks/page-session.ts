@@ -1,67 +1,77 @@
-import { ASKS_ETCD, type BlockAct, type BlockAnswer, type PageBlock } from '../../model/blocks.ts'
+import {
+  ETCD_COMMAND_PATTERN,
+  type BlockAction,
+  type BlockResult,
+  type DocBlock,
+} from '../../model/doc-blocks.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { Release } from '../../model/releases/releases.ts'
 import { ShellState } from '../shell/shell.ts'
-import { BlockRun, type PageMachine, type RunStep } from './block-run.ts'
+import { BlockRun, type PageEnvironment, type RunStep } from './block-run.ts'
 import { CLIENT_PORTS, PageCluster } from './page-cluster.ts'
 import { PagePrograms } from './page-programs.ts'
-import { readBlock } from './read-block.ts'
-import { StandIns } from './stand-ins.ts'
+import { parseCodeBlock } from './parse-code-block.ts'
+import { PageSubstitutions } from './substitutions.ts'
 
-/** When nothing was busy for so long, every watch has heard what there is to hear. */
-const CALM: SimMicros = 150_000
-/** A command that leaves nothing behind for later blocks. */
-const ONLY_READS =
+/** Idle time after which every watch is assumed to have received all its events. */
+const IDLE_MICROS: SimMicros = 150_000
+/** Matches a read-only command, which has no effect on later blocks. */
+const READ_ONLY_COMMAND =
   /^[^=]*(?:=\S* +)*\S*(?:etcd[cu]tl\b.* (?:get|watch|list|status|health|hashkv|version|timetolive|--help)\b|curl\b(?![^]*\/v3\/(?!kv\/range)))/
-/** Of a block without a button these lines count: variables, and the members' quota. */
-const SETS_UP =
+/**
+ * Matches the lines that still take effect in a block without a Run button: variable assignments and the quota flag.
+ */
+const SETUP_LINE =
   /^(?:export +)?\w+=(?:"[^"`(]*"|'[^']*'|[^\s`(]*)\s*(?:#.*)?$|^\S*etcd [^]*--quota-backend-bytes/
-/** A link holds no more. */
-const LARGEST_PICTURE = 200_000
+/** Limit on generated data above which a run no longer fits in a link, so no replay is offered. */
+const MAX_REPLAY_BYTES = 200_000
 
-interface Started {
+interface StartedRun {
   readonly run: BlockRun
   readonly number: number
   readonly skipped: readonly number[]
 }
 
-/** The blocks of one page on one cluster, in whatever order a reader runs them. Each act returns when nothing goes on by itself any more. */
+/**
+ * Runs the code blocks of a documentation page against one cluster, in any order. Each action returns once all commands
+ * are idle.
+ */
 export class PageSession {
-  private readonly page: PageMachine
-  /** The last run of each block. */
-  private readonly started = new Map<number, Started>()
-  /** Blocks without a button whose variables were taken, and wrappers whose `data-before` was done. */
-  private readonly taken = new Set<string>()
-  /** Blocks that are to run one after the other. The first is under way. */
+  private readonly page: PageEnvironment
+  /** The latest run of each block, by block index. */
+  private readonly started = new Map<number, StartedRun>()
+  /** Setup already applied: variables from blocks without a Run button, and wrappers' `data-before` commands. */
+  private readonly appliedSetup = new Set<string>()
+  /** Blocks to run in sequence. The first is running. */
   private queue: number[] = []
   private runs = 0
 
   constructor(
-    private readonly blocks: readonly PageBlock[],
+    private readonly blocks: readonly DocBlock[],
     release: Release,
   ) {
     const cluster = new PageCluster(release)
-    const standIns = new StandIns(cluster.sim, blocks.map(({ text }) => text).join('\n'))
+    const substitutions = new PageSubstitutions(cluster.sim, blocks.map(({ text }) => text).join('\n'))
     const shell = new ShellState()
     const all = CLIENT_PORTS.map((port) => `localhost:${port}`)
     shell.variables.set('ENDPOINTS', all.join()).set('ENDPOINT', all[0] ?? '')
-    this.page = { cluster, standIns, shell, programs: new PagePrograms(cluster, standIns) }
+    this.page = { cluster, substitutions, shell, programs: new PagePrograms(cluster, substitutions) }
   }
 
-  /** The answers of all blocks that have run. */
-  act(act: BlockAct): readonly BlockAnswer[] {
+  /** Performs a user action on a block. Returns the results of all blocks that have run. */
+  act(act: BlockAction): readonly BlockResult[] {
     const run = this.started.get(act.block)?.run
-    if (act.does === 'type') run?.type(act.text)
+    if (act.action === 'type') run?.type(act.text)
     else {
       run?.stop()
-      this.calm()
-      this.queue = act.does === 'catch-up' ? [...this.notRunBefore(act.block), act.block] : []
-      if (act.does !== 'stop') this.start(this.queue[0] ?? act.block)
+      this.runUntilIdle()
+      this.queue = act.action === 'catch-up' ? [...this.notRunBefore(act.block), act.block] : []
+      if (act.action !== 'stop') this.start(this.queue[0] ?? act.block)
     }
-    do this.calm()
-    while ([...this.started.values()].some((one) => one.run.goOn()) || this.nextInQueue())
-    const isSmall = this.page.programs.madeBytes < LARGEST_PICTURE
+    do this.runUntilIdle()
+    while ([...this.started.values()].some((one) => one.run.startNextStep()) || this.nextInQueue())
+    const isSmall = this.page.programs.generatedBytes < MAX_REPLAY_BYTES
     return [...this.started].map(([block, { run: one, number, skipped }]) => {
       return {
         block,
@@ -69,86 +79,91 @@ export class PageSession {
         lines: one.lines,
         state: one.state,
         skipped,
-        asked: isSmall && one.asked !== null,
+        contactedMember: isSmall && one.requestSpan !== null,
       }
     })
   }
 
-  /** The run so far, and when the block's commands were under way. */
-  picture(block: number): {
+  /** Returns the recording so far and the time span in which a block's commands ran. */
+  replayFor(block: number): {
     readonly recording: Recording
     readonly from: SimMicros
     readonly to: SimMicros
   } {
     const { recording, now } = this.page.cluster
-    return { recording, ...(this.started.get(block)?.run.asked ?? { from: now, to: now }) }
+    return { recording, ...(this.started.get(block)?.run.requestSpan ?? { from: now, to: now }) }
   }
 
   private start(block: number): void {
     const { text = '', before = null } = this.blocks[block] ?? {}
     const steps: RunStep[] = []
     for (const [i, earlier] of this.blocks.slice(0, block).entries()) {
-      if (earlier.runs || !this.isNew(`block ${i}`)) continue
-      for (const step of readBlock(earlier.text))
-        if (SETS_UP.test(step.text)) steps.push({ ...step, quiet: true })
+      if (earlier.runnable || !this.isNew(`block ${i}`)) continue
+      for (const step of parseCodeBlock(earlier.text))
+        if (SETUP_LINE.test(step.text)) steps.push({ ...step, quiet: true })
     }
-    if (before !== null && this.isNew(`wrapper ${before.wrapper}`)) steps.push(...supposed(before.text))
+    if (before !== null && this.isNew(`wrapper ${before.wrapper}`)) steps.push(...setupSteps(before.text))
     const missed = this.notRunBefore(block)
     const matters = missed.some((i) => changesSomething(this.blocks[i]))
     const skipped = matters
-      ? missed.map((i) => this.blocks.slice(0, i + 1).filter(({ runs }) => runs).length)
+      ? missed.map((i) => this.blocks.slice(0, i + 1).filter(({ runnable }) => runnable).length)
       : []
-    const run = new BlockRun(this.page, [...steps, ...readBlock(text)])
+    const run = new BlockRun(this.page, [...steps, ...parseCodeBlock(text)])
     this.started.set(block, { run, number: ++this.runs, skipped })
   }
 
   private isNew(what: string): boolean {
-    return !this.taken.has(what) && this.taken.add(what).has(what)
+    return !this.appliedSetup.has(what) && this.appliedSetup.add(what).has(what)
   }
 
   private notRunBefore(block: number): readonly number[] {
-    return this.blocks.slice(0, block).flatMap(({ runs }, i) => (runs && !this.started.has(i) ? [i] : []))
+    return this.blocks
+      .slice(0, block)
+      .flatMap(({ runnable }, i) => (runnable && !this.started.has(i) ? [i] : []))
   }
 
-  /** What a block that is only caught up with leaves open is ended: a lock would keep the next one waiting. */
+  /**
+   * Moves on to the next queued block, first stopping the current one's long-running commands, since a held lock would
+   * block it.
+   */
   private nextInQueue(): boolean {
     const [now = -1, next] = this.queue
     const run = this.started.get(now)?.run
-    if (next === undefined || run?.isThrough !== true) return false
+    if (next === undefined || run?.allStepsDone !== true) return false
     run.stop()
-    this.calm()
+    this.runUntilIdle()
     this.queue.shift()
     this.start(next)
     return true
   }
 
-  private calm(): void {
+  private runUntilIdle(): void {
     const { cluster } = this.page
     const runs = [...this.started.values()].map(({ run }) => run).filter(({ state }) => state !== 'ended')
     if (runs.length === 0) return
-    for (let until = cluster.now + CALM; ; cluster.step(until)) {
-      if (runs.filter((run) => run.poll()).length > 0) until = cluster.now + CALM
+    for (let until = cluster.now + IDLE_MICROS; ; cluster.step(until)) {
+      if (runs.filter((run) => run.poll()).length > 0) until = cluster.now + IDLE_MICROS
       if (cluster.now >= until) return
     }
   }
 }
 
-function changesSomething(block: PageBlock | undefined): boolean {
+function changesSomething(block: DocBlock | undefined): boolean {
   if (block === undefined) return false
   return (
     block.before !== null ||
-    readBlock(block.text).some(({ kind, text }) => kind !== 'input' && !ONLY_READS.test(text))
+    parseCodeBlock(block.text).some(({ kind, text }) => kind !== 'input' && !READ_ONLY_COMMAND.test(text))
   )
 }
 
-/** `put foo bar; stop infra2; sleep 5`: etcdctl's commands without its name, and members that start and stop. */
-function supposed(lines: string): readonly RunStep[] {
+/** Expands setup shorthand such as `put foo bar; stop infra2; sleep 5` into quiet etcdctl, goreman and shell steps. */
+function setupSteps(lines: string): readonly RunStep[] {
   const commands = (lines.match(/(?:"[^"]*"|'[^']*'|[^;\n])+/g) ?? [])
     .map((line) => line.trim())
     .filter(Boolean)
   return commands.map((line, i) => {
-    const isWhole = ASKS_ETCD.test(line) || /^(sleep |export |\w+=)/.test(line)
-    const text = isWhole
+    const isFullCommand = ETCD_COMMAND_PATTERN.test(line) || /^(sleep |export |\w+=)/.test(line)
+    const text = isFullCommand
       ? line
       : /^(start|stop|restart) /.test(line)
         ? `goreman run ${line}`

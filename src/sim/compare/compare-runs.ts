@@ -1,14 +1,17 @@
 import { assertNever } from '../../base/assert.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { Parting, Turn, TwoRuns } from '../../model/claims/two-runs.ts'
+import type { RunDivergence, RunMilestone, RunComparisonResult } from '../../model/claims/run-comparison.ts'
 import { RunTally } from './run-tally.ts'
 
-/** What comes later in one run than in the other by less than this is no difference. */
-const SLACK: SimMicros = 500_000
+/** Events whose times differ by less than this between two runs count as the same. */
+const TIME_TOLERANCE: SimMicros = 500_000
 
-/** Two runs up to the same moment: where they part, and what each cost. Asked again of the same ones it plays on from there. */
-export class Comparison {
+/**
+ * Compares two runs up to a given time: where they diverge and their metrics. Later calls continue from where the last
+ * one stopped.
+ */
+export class RunComparison {
   private readonly a: RunTally
   private readonly b: RunTally
 
@@ -17,35 +20,42 @@ export class Comparison {
     this.b = new RunTally(b)
   }
 
-  /** Whether it is of these two. */
-  isOf(a: Recording, b: Recording): boolean {
+  /** Returns true if this comparison is of these two recordings. */
+  matches(a: Recording, b: Recording): boolean {
     return [a, b].every(
       (one, i) => JSON.stringify(one) === JSON.stringify((i === 0 ? this.a : this.b).recording),
     )
   }
 
-  upTo(until: SimMicros): TwoRuns {
-    for (const run of [this.a, this.b]) run.playTo(until + SLACK)
+  upTo(until: SimMicros): RunComparisonResult {
+    for (const run of [this.a, this.b]) run.playTo(until + TIME_TOLERANCE)
     return {
       until,
-      parting: partingOf(this.a.turns, this.b.turns, until),
-      a: this.a.figures(until),
-      b: this.b.figures(until),
+      divergence: findDivergence(this.a.milestones, this.b.milestones, until),
+      a: this.a.metrics(until),
+      b: this.b.metrics(until),
     }
   }
 }
 
-const KINDS: readonly Turn['kind'][] = ['leads', 'stands', 'answered', 'committed']
+const KINDS: readonly RunMilestone['kind'][] = ['leads', 'stands', 'answered', 'committed']
 
-/** The earliest turn that one run has and the other has not at the same place in the order of its kind. */
-function partingOf(a: readonly Turn[], b: readonly Turn[], until: SimMicros): Parting | null {
-  let first: Parting | null = null
+/** Finds the earliest milestone that differs between two runs, comparing the milestones of each kind in order. */
+function findDivergence(
+  a: readonly RunMilestone[],
+  b: readonly RunMilestone[],
+  until: SimMicros,
+): RunDivergence | null {
+  let first: RunDivergence | null = null
   for (const kind of KINDS) {
     const [ours, theirs] = [a, b].map((turns) => turns.filter((turn) => turn.kind === kind))
     const length = Math.max(ours?.length ?? 0, theirs?.length ?? 0)
     for (let i = 0; i < length; i++) {
       const pair = { a: ours?.[i] ?? null, b: theirs?.[i] ?? null }
-      if (nameOf(pair.a) === nameOf(pair.b) && Math.abs((pair.a?.at ?? 0) - (pair.b?.at ?? 0)) < SLACK)
+      if (
+        milestoneKey(pair.a) === milestoneKey(pair.b) &&
+        Math.abs((pair.a?.at ?? 0) - (pair.b?.at ?? 0)) < TIME_TOLERANCE
+      )
         continue
       const at = Math.min(pair.a?.at ?? Infinity, pair.b?.at ?? Infinity)
       if (at <= until && (first === null || at < first.at)) first = { at, ...pair }
@@ -55,8 +65,8 @@ function partingOf(a: readonly Turn[], b: readonly Turn[], until: SimMicros): Pa
   return first
 }
 
-/** What a turn is without its time. */
-function nameOf(turn: Turn | null): string {
+/** Returns a key that identifies a milestone regardless of its time. */
+function milestoneKey(turn: RunMilestone | null): string {
   if (turn === null) return ''
   switch (turn.kind) {
     case 'stands':

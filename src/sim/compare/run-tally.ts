@@ -1,46 +1,46 @@
-import { commandText } from '../../model/input/command-text.ts'
-import { LedStretches } from '../../model/pacing/led-stretches.ts'
-import { endOf, type SimMicros } from '../../model/position.ts'
+import { formatRequest } from '../../model/input/command-text.ts'
+import { LeaderIntervalTracker } from '../../model/pacing/leader-intervals.ts'
+import { endOfInstant, type SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { RunFigures, Turn } from '../../model/claims/two-runs.ts'
+import type { RunStats, RunMilestone } from '../../model/claims/run-comparison.ts'
 import { Player } from '../cluster/player.ts'
 
 const WRITES: readonly string[] = ['put', 'del', 'txn']
 
-/** Plays a run and writes down what matters of it. Goes only forward. */
+/** Plays a recording forward and collects its milestones and metrics, for comparing runs. */
 export class RunTally {
   private readonly player: Player
-  private readonly led: LedStretches
-  private readonly list: Turn[] = []
+  private readonly leaderPeriods: LeaderIntervalTracker
+  private readonly list: RunMilestone[] = []
   private seen = 0
-  /** Highest index that anybody called committed. */
+  /** Highest index that any leader has reported as committed. */
   private committed = 0
   private readonly writes: { readonly at: SimMicros; readonly ok: boolean; readonly known: boolean }[] = []
   private readonly written: { readonly at: SimMicros; readonly bytes: number }[] = []
 
   constructor(readonly recording: Recording) {
     this.player = Player.start(recording)
-    this.led = new LedStretches(recording.config)
+    this.leaderPeriods = new LeaderIntervalTracker(recording.config)
   }
 
-  /** In the order in which they came. */
-  get turns(): readonly Turn[] {
+  /** Campaigns, elections, commits and client responses so far, in order. */
+  get milestones(): readonly RunMilestone[] {
     return this.list
   }
 
   playTo(until: SimMicros): void {
-    this.player.runTo(endOf(until))
+    this.player.runTo(endOfInstant(until))
     const { trace } = this.player.sim
     for (const event of trace.since(this.seen)) this.observe(event)
     this.seen = trace.length
   }
 
-  /** Up to `until`, which has been played. */
-  figures(until: SimMicros): RunFigures {
+  /** Returns the run's metrics up to time `until`, which must already have been played. */
+  metrics(until: SimMicros): RunStats {
     const writes = this.writes.filter(({ at }) => at <= until)
-    const ledMicros = this.led
-      .stretches()
+    const ledMicros = this.leaderPeriods
+      .intervals()
       .reduce((sum, { from, to }) => sum + Math.max(0, Math.min(to ?? until, until) - from), 0)
     return {
       leaders: this.list.filter(({ kind, at }) => kind === 'leads' && at <= until).length,
@@ -53,7 +53,7 @@ export class RunTally {
   }
 
   private observe(event: TraceEvent): void {
-    this.led.observe(event)
+    this.leaderPeriods.observe(event)
     const { at } = event
     if (event.kind === 'campaign' && event.type !== 'pre')
       this.list.push({ kind: 'stands', at, member: event.member, term: event.term })
@@ -69,7 +69,7 @@ export class RunTally {
     }
     if (event.kind !== 'client-done') return
     const { client, status, what } = event
-    this.list.push({ kind: 'answered', at, client, text: commandText(what), status })
+    this.list.push({ kind: 'answered', at, client, text: formatRequest(what), status })
     if (WRITES.includes(what.verb))
       this.writes.push({ at, ok: status === 'ok', known: status === 'ok' || status === 'error' })
   }

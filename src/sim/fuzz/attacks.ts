@@ -4,67 +4,73 @@ import type { Input, Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { healingInputs } from './chaos.ts'
 
-/** One move of an attack: made as soon as `when` holds; the attack is given up when that takes longer than `most`. */
-export interface Move {
-  readonly when: (sim: Simulation) => boolean
-  readonly most: SimMicros
-  /** Left out when it makes no sense then. */
+/**
+ * One move of a scripted attack. It is made once `isReady` holds; the attack is abandoned if that takes longer than
+ * `timeout`.
+ */
+export interface AttackMove {
+  readonly isReady: (sim: Simulation) => boolean
+  readonly timeout: SimMicros
+  /** The input to apply. Skipped if it is invalid at that time. */
   readonly input: Input
 }
 
-/** A story that breaks a promise when its rule is off, with the seed's own cast and timing; null: not now. */
-export type Attack = (rng: Rng, sim: Simulation) => readonly Move[] | null
+/**
+ * Builds a fault sequence that violates an invariant when its Raft rule is off, with random members and timing. Returns
+ * null if it does not apply now.
+ */
+export type Attack = (rng: Rng, sim: Simulation) => readonly AttackMove[] | null
 
 const MS: SimMicros = 1000
-const SOON: SimMicros = 3_000_000
+const MOVE_TIMEOUT: SimMicros = 3_000_000
 
 /**
- * Two leaders of one term: the voter votes for the first, forgets it in a crash, and votes for the second, who heard
- * of nothing.
+ * Elects two leaders in one term: a voter votes for the first, forgets its vote in a crash, and votes for the second,
+ * which was partitioned away.
  */
-export const voteTwice: Attack = (rng, sim) => {
-  const cast = threeAlive(rng, sim)
-  if (cast === null) return null
-  const [first, voter, second] = cast
+export const voteTwiceAttack: Attack = (rng, sim) => {
+  const members = shuffleThreeMembers(rng, sim)
+  if (members === null) return null
+  const [first, voter, second] = members
   return [
-    now({ kind: 'heal' }),
-    after(rng.between(100, 600) * MS, apart([first, voter], [second])),
-    now({ kind: 'campaign', member: first }),
-    after(rng.between(20, 60) * MS, { kind: 'crash', member: voter }),
-    now(apart([first], [voter, second])),
-    now({ kind: 'restart', member: voter }),
-    after(rng.between(1, 80) * MS, { kind: 'campaign', member: second }),
-    after(rng.between(200, 600) * MS, { kind: 'heal' }),
+    moveNow({ kind: 'heal' }),
+    moveAfter(rng.between(100, 600) * MS, partition([first, voter], [second])),
+    moveNow({ kind: 'campaign', member: first }),
+    moveAfter(rng.between(20, 60) * MS, { kind: 'crash', member: voter }),
+    moveNow(partition([first], [voter, second])),
+    moveNow({ kind: 'restart', member: voter }),
+    moveAfter(rng.between(1, 80) * MS, { kind: 'campaign', member: second }),
+    moveAfter(rng.between(200, 600) * MS, { kind: 'heal' }),
   ]
 }
 
 /**
- * Figure 8 of the paper with three members: the old leader's entry reaches a majority in a later term, is counted as
- * committed, and is overwritten by the leader of the term between.
+ * Figure 8 of the Raft paper, with three members: an old leader's entry reaches a majority in a later term, is counted
+ * as committed, and is then overwritten by the leader of the term in between.
  */
-export const figureEight: Attack = (rng, sim) => {
+export const figureEightAttack: Attack = (rng, sim) => {
   const leader = sim.leader()?.name
-  const cast = threeAlive(rng, sim)
-  if (leader === undefined || cast === null) return null
-  const [between, witness] = cast.filter((name) => name !== leader)
+  const members = shuffleThreeMembers(rng, sim)
+  if (leader === undefined || members === null) return null
+  const [between, witness] = members.filter((name) => name !== leader)
   if (between === undefined || witness === undefined) return null
-  const lastOf = (name: Name): number => sim.member(name).server?.durable ?? 0
+  const lastOf = (name: Name): number => sim.member(name).server?.durableIndex ?? 0
   const old = lastOf(leader)
   return [
-    now(apart([leader], [between, witness])),
-    now(put(leader, `old${old}`)),
-    when((s) => durable(s, leader) > old, { kind: 'campaign', member: between }),
-    when((s) => leads(s, between), apart([leader], [between], [witness])),
-    when((s) => durable(s, between) > old, apart([leader, witness], [between])),
-    ...campaignUntilItLeads(leader),
-    when((s) => commit(s, leader) > old, apart([leader], [between, witness])),
-    ...campaignUntilItLeads(between),
-    after(rng.between(50, 400) * MS, { kind: 'heal' }),
+    moveNow(partition([leader], [between, witness])),
+    moveNow(put(leader, `old${old}`)),
+    moveWhen((s) => durable(s, leader) > old, { kind: 'campaign', member: between }),
+    moveWhen((s) => isLeader(s, between), partition([leader], [between], [witness])),
+    moveWhen((s) => durable(s, between) > old, partition([leader, witness], [between])),
+    ...campaignTwice(leader),
+    moveWhen((s) => commit(s, leader) > old, partition([leader], [between, witness])),
+    ...campaignTwice(between),
+    moveAfter(rng.between(50, 400) * MS, { kind: 'heal' }),
   ]
 }
 
-/** A leader that is cut off answers a read before it knows, while the others have chosen and written. */
-export const staleRead: Attack = (rng, sim) => {
+/** Reads from an isolated leader that has not noticed yet, after the others have elected a new leader and written. */
+export const staleReadAttack: Attack = (rng, sim) => {
   const leader = sim.leader()?.name
   const rest = sim.members.map(({ name }) => name).filter((name) => name !== leader)
   const [next] = rest
@@ -72,16 +78,19 @@ export const staleRead: Attack = (rng, sim) => {
     return null
   const before = sim.trace.length
   return [
-    now(apart([leader], rest)),
-    ...campaignUntilItLeads(next),
-    now(put(next, `new${before}`, 'c8')),
-    when((s) => done(s, 'c8'), get(leader)),
-    after(rng.between(100, 500) * MS, { kind: 'heal' }),
+    moveNow(partition([leader], rest)),
+    ...campaignTwice(next),
+    moveNow(put(next, `new${before}`, 'c8')),
+    moveWhen((s) => done(s, 'c8'), get(leader)),
+    moveAfter(rng.between(100, 500) * MS, { kind: 'heal' }),
   ]
 }
 
-/** The leader dies when a majority has stored its entry and nobody else knows that; then all is quiet. */
-export const silentMajority: Attack = (rng, sim) => {
+/**
+ * Crashes the leader when a majority has stored its entry but no follower knows it is committed, then sends no more
+ * writes.
+ */
+export const silentMajorityAttack: Attack = (rng, sim) => {
   const leader = sim.leader()?.name
   const follower = sim.members.find(({ name }) => name !== leader)?.name
   if (
@@ -92,20 +101,20 @@ export const silentMajority: Attack = (rng, sim) => {
     return null
   const old = durable(sim, leader)
   return [
-    ...healingInputs(sim).map(now),
-    now(put(leader, `last${old}`)),
-    when((s) => durable(s, follower) > old, { kind: 'crash', member: leader }),
-    after((8000 + rng.between(1, 900)) * MS, { kind: 'restart', member: leader }),
+    ...healingInputs(sim).map(moveNow),
+    moveNow(put(leader, `last${old}`)),
+    moveWhen((s) => durable(s, follower) > old, { kind: 'crash', member: leader }),
+    moveAfter((8000 + rng.between(1, 900)) * MS, { kind: 'restart', member: leader }),
   ]
 }
 
-/** Its votes of this term may be given away already: then it asks again, in the next. */
-function campaignUntilItLeads(member: Name): readonly Move[] {
+/** Campaigns twice, because the votes of the first term may already be taken. */
+function campaignTwice(member: Name): readonly AttackMove[] {
   const campaign: Input = { kind: 'campaign', member }
-  return [now(campaign), after(150 * MS, campaign)]
+  return [moveNow(campaign), moveAfter(150 * MS, campaign)]
 }
 
-function threeAlive(rng: Rng, sim: Simulation): [Name, Name, Name] | null {
+function shuffleThreeMembers(rng: Rng, sim: Simulation): [Name, Name, Name] | null {
   if (sim.members.length !== 3 || sim.members.some(({ status }) => status !== 'running')) return null
   const names = sim.members.map(({ name }) => name)
   const first = rng.pick(names)
@@ -113,7 +122,7 @@ function threeAlive(rng: Rng, sim: Simulation): [Name, Name, Name] | null {
   return rng.chance(1, 2) ? [first, one, other] : [first, other, one]
 }
 
-function apart(...groups: readonly (readonly Name[])[]): Input {
+function partition(...groups: readonly (readonly Name[])[]): Input {
   return { kind: 'partition', groups }
 }
 
@@ -125,19 +134,19 @@ function get(to: Name): Input {
   return { kind: 'client', client: 'c9', request: { verb: 'get', key: 'a', serializable: false }, to: [to] }
 }
 
-export function now(input: Input): Move {
-  return { when: () => true, most: 0, input }
+export function moveNow(input: Input): AttackMove {
+  return { isReady: () => true, timeout: 0, input }
 }
 
-export function after(micros: SimMicros, input: Input): Move {
-  return { when: waited(micros), most: micros + 200 * MS, input }
+export function moveAfter(micros: SimMicros, input: Input): AttackMove {
+  return { isReady: waited(micros), timeout: micros + 200 * MS, input }
 }
 
-export function when(condition: (sim: Simulation) => boolean, input: Input): Move {
-  return { when: condition, most: SOON, input }
+export function moveWhen(condition: (sim: Simulation) => boolean, input: Input): AttackMove {
+  return { isReady: condition, timeout: MOVE_TIMEOUT, input }
 }
 
-/** True once that much time has passed since it was first asked. */
+/** Returns a predicate that becomes true `micros` after its first call. */
 function waited(micros: SimMicros): (sim: Simulation) => boolean {
   let since: SimMicros | null = null
   return (sim) => {
@@ -146,12 +155,12 @@ function waited(micros: SimMicros): (sim: Simulation) => boolean {
   }
 }
 
-function leads(sim: Simulation, name: Name): boolean {
+function isLeader(sim: Simulation, name: Name): boolean {
   return sim.member(name).server?.isLeader === true
 }
 
 function durable(sim: Simulation, name: Name): number {
-  return sim.member(name).server?.durable ?? 0
+  return sim.member(name).server?.durableIndex ?? 0
 }
 
 function commit(sim: Simulation, name: Name): number {

@@ -1,21 +1,32 @@
-import { defaultConfig, RULE_NAMES, type ClusterConfig, type RuleName } from '../../model/recording/config.ts'
+import {
+  defaultConfig,
+  SAFETY_RULES,
+  type ClusterConfig,
+  type SafetyRule,
+} from '../../model/recording/config.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { figureEight, silentMajority, staleRead, voteTwice, type Attack } from './attacks.ts'
+import {
+  figureEightAttack,
+  silentMajorityAttack,
+  staleReadAttack,
+  voteTwiceAttack,
+  type Attack,
+} from './attacks.ts'
 import { CHAOS_WEIGHTS, MEMBER_WEIGHTS, type ChaosWeights } from './chaos.ts'
 
-/** Where the swarm looks when one rule is off. */
-export interface Bias {
+/** Fuzzer settings that steer it toward the violation expected when a Raft rule is off. */
+export interface FuzzBias {
   readonly config: Partial<ClusterConfig>
   readonly weights: ChaosWeights
-  readonly gapMost: SimMicros
-  /** A story of its own, told now and then between the dice; null for none. */
+  readonly maxGap: SimMicros
+  /** A scripted attack to mix in with the random inputs, or null. */
   readonly attack: Attack | null
-  /** What is tilted, in words. */
-  readonly says: string
+  /** Human-readable description of the bias. */
+  readonly description: string
 }
 
-/** What each rule guards, in words; `--off list` prints it. */
-export const RULE_PROMISES: Readonly<Record<RuleName, string>> = {
+/** Description of each Raft rule and the invariant it protects. Printed by `--off list`. */
+export const RULE_DESCRIPTIONS: Readonly<Record<SafetyRule, string>> = {
   'stale-log-vote-check': 'a member votes only for a log as complete as its own: leader completeness',
   'persist-vote': 'a vote is on disk before it is answered: election safety',
   'fsync-before-answer': 'an entry is on disk before it is acknowledged: durability of acknowledged writes',
@@ -29,10 +40,16 @@ export const RULE_PROMISES: Readonly<Record<RuleName, string>> = {
   'strict-reconfig-check': 'members change only while enough are connected: a cluster keeps its majority',
 }
 
-const PLAIN: Bias = { config: {}, weights: CHAOS_WEIGHTS, gapMost: 250_000, attack: null, says: '' }
+const NO_BIAS: FuzzBias = {
+  config: {},
+  weights: CHAOS_WEIGHTS,
+  maxGap: 250_000,
+  attack: null,
+  description: '',
+}
 
-/** Three members, and none that is loyal to a leader it has just heard: votes are asked for at any time. */
-const THREE: Partial<ClusterConfig> = {
+/** Three members without CheckQuorum or PreVote, so a member can grant a vote right after hearing from a leader. */
+const THREE_MEMBERS: Partial<ClusterConfig> = {
   initialCluster: defaultConfig(3).initialCluster,
   checkQuorum: false,
   preVote: false,
@@ -40,7 +57,7 @@ const THREE: Partial<ClusterConfig> = {
   snapshotCount: defaultConfig(3).snapshotCount,
 }
 
-/** Members come and go, and some are down meanwhile. */
+/** Weights that add and remove members while some are down. */
 const MEMBERS_CHANGE: ChaosWeights = {
   ...CHAOS_WEIGHTS,
   ...MEMBER_WEIGHTS,
@@ -48,7 +65,7 @@ const MEMBERS_CHANGE: ChaosWeights = {
   'member-remove': 12,
 }
 
-/** Little but writes and crashes, so that a story is seldom disturbed. */
+/** Weights with little besides writes and crashes, so that a scripted attack is rarely disturbed. */
 const QUIET: ChaosWeights = {
   ...CHAOS_WEIGHTS,
   stall: 0,
@@ -63,63 +80,68 @@ const QUIET: ChaosWeights = {
   loss: 0,
 }
 
-const BIASES: Readonly<Record<RuleName, Partial<Bias>>> = {
+const BIASES: Readonly<Record<SafetyRule, Partial<FuzzBias>>> = {
   'stale-log-vote-check': {
-    says: 'more partitions and campaigns',
+    description: 'more partitions and campaigns',
     weights: { ...CHAOS_WEIGHTS, partition: 8, heal: 8, campaign: 6 },
   },
   'persist-vote': {
-    says: 'three members without check-quorum; a voter that crashes after its vote and is asked again',
-    config: THREE,
-    attack: voteTwice,
+    description: 'three members without check-quorum; a voter that crashes after its vote and is asked again',
+    config: THREE_MEMBERS,
+    attack: voteTwiceAttack,
   },
   'fsync-before-answer': {
-    says: 'more crashes and slow disks',
+    description: 'more crashes and slow disks',
     weights: { ...CHAOS_WEIGHTS, crash: 12, restart: 18, 'slow-disk': 12 },
   },
   'commit-own-term': {
-    says: 'three members without check-quorum, one entry a message, nothing that only delays; the moves of Figure 8',
-    config: { ...THREE, maxSizePerMsg: 1 },
+    description:
+      'three members without check-quorum, one entry a message, nothing that only delays; the moves of Figure 8',
+    config: { ...THREE_MEMBERS, maxSizePerMsg: 1 },
     weights: QUIET,
-    attack: figureEight,
+    attack: figureEightAttack,
   },
-  'log-matching-check': { says: 'more partitions', weights: { ...CHAOS_WEIGHTS, partition: 8, heal: 8 } },
+  'log-matching-check': {
+    description: 'more partitions',
+    weights: { ...CHAOS_WEIGHTS, partition: 8, heal: 8 },
+  },
   'majority-quorum': {
-    says: 'more partitions and campaigns',
+    description: 'more partitions and campaigns',
     weights: { ...CHAOS_WEIGHTS, partition: 10, heal: 8, campaign: 6 },
   },
   'read-index-confirmation': {
-    says: 'three members without check-quorum; reads from a leader that was cut off',
-    config: THREE,
-    attack: staleRead,
+    description: 'three members without check-quorum; reads from a leader that was cut off',
+    config: THREE_MEMBERS,
+    attack: staleReadAttack,
   },
   'no-op': {
-    says: 'few writes; a leader that dies when a majority has stored its entry and nobody knows, then quiet',
+    description:
+      'few writes; a leader that dies when a majority has stored its entry and nobody knows, then quiet',
     config: { workload: 0 },
     weights: { ...CHAOS_WEIGHTS, put: 6 },
-    attack: silentMajority,
+    attack: silentMajorityAttack,
   },
   'pre-vote': {
-    says: 'pre-vote and check-quorum promised; more cuts and partitions',
+    description: 'pre-vote and check-quorum promised; more cuts and partitions',
     config: { preVote: true, checkQuorum: true, lossPermille: 0 },
     weights: { ...CHAOS_WEIGHTS, partition: 8, cut: 8 },
   },
   'check-quorum': {
-    says: 'check-quorum promised, fast disks; more partitions',
+    description: 'check-quorum promised, fast disks; more partitions',
     config: { checkQuorum: true, fsyncMs: 4 },
     weights: { ...CHAOS_WEIGHTS, partition: 8, 'slow-disk': 0 },
   },
   'strict-reconfig-check': {
-    says: 'the strict check promised; members are added and removed while some are down',
+    description: 'the strict check promised; members are added and removed while some are down',
     config: { strictReconfigCheck: true },
     weights: MEMBERS_CHANGE,
   },
 }
 
-export function biasOf(rulesOff: readonly RuleName[]): Bias {
-  const known = RULE_NAMES.filter((rule) => rulesOff.includes(rule)).map((rule) => BIASES[rule])
-  return known.reduce<Bias>(
+export function biasForRulesOff(rulesOff: readonly SafetyRule[]): FuzzBias {
+  const known = SAFETY_RULES.filter((rule) => rulesOff.includes(rule)).map((rule) => BIASES[rule])
+  return known.reduce<FuzzBias>(
     (bias, part) => ({ ...bias, ...part, config: { ...bias.config, ...part.config } }),
-    PLAIN,
+    NO_BIAS,
   )
 }

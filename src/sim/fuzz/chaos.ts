@@ -1,25 +1,25 @@
 import type { Rng } from '../../base/rng.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { MemberRequest } from '../../model/input/client-request.ts'
-import { calmInputs, drawInput } from '../../model/input/input-draw.ts'
+import { faultResetInputs, randomInput } from '../../model/input/random-input.ts'
 import { INPUT_KINDS, inputSpec, type Input, type InputKind, type Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { factsOf } from '../../model/releases/releases.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 
-/** What the swarm may do, and how often, relative to each other. */
-export type ChaosWeights = Readonly<Record<InputKind | KeyAct | MemberAct, number>>
+/** Relative frequency of each action that the fuzzer can take. */
+export type ChaosWeights = Readonly<Record<InputKind | KeyAction | MemberAction, number>>
 
-/** `txn` replaces one value by another. */
-type KeyAct = 'put' | 'get' | 'del' | 'txn'
-type MemberAct = 'member-add' | 'learner-add' | 'member-remove' | 'member-promote' | 'member-update'
+/** A key operation. `txn` is a compare-and-swap. */
+type KeyAction = 'put' | 'get' | 'del' | 'txn'
+type MemberAction = 'member-add' | 'learner-add' | 'member-remove' | 'member-promote' | 'member-update'
 
 export const CHAOS_WEIGHTS: ChaosWeights = {
   put: 40,
   get: 16,
   del: 5,
   txn: 8,
-  ...(Object.fromEntries(INPUT_KINDS.map((kind) => [kind, inputSpec(kind).swarm])) as Record<
+  ...(Object.fromEntries(INPUT_KINDS.map((kind) => [kind, inputSpec(kind).fuzzWeight])) as Record<
     InputKind,
     number
   >),
@@ -30,7 +30,7 @@ export const CHAOS_WEIGHTS: ChaosWeights = {
   'member-update': 0,
 }
 
-/** With changes of the members. */
+/** Weights to add for runs that include membership changes. */
 export const MEMBER_WEIGHTS = {
   start: 10,
   'member-add': 4,
@@ -42,33 +42,33 @@ export const MEMBER_WEIGHTS = {
   'leave-joint': 3,
 } as const
 
-/** Voters and learners together; machines that were ever there, removed ones too, are twice as many. */
-const MEMBERS_MOST = 7
+/** Maximum number of voters plus learners. Twice as many machines are allowed, counting removed ones. */
+const MAX_MEMBERS = 7
 
 const CLIENTS: readonly Name[] = ['c1', 'c2', 'c3', 'c4', 'c5', 'c6']
 const KEYS = ['a', 'b', 'c'] as const
 const MS: SimMicros = 1000
 
-/** Random trouble, from the seed alone. It looks at the simulation only to ask for what makes sense. */
-export class Chaos {
+/** Generates random faults and client requests from a seed. Inspects the simulation only to produce valid inputs. */
+export class ChaosGenerator {
   private written = 0
   private introduced = 0
 
   constructor(
     private readonly rng: Rng,
     private readonly weights: ChaosWeights,
-    /** Longest pause between two acts. */
-    private readonly gapMost: SimMicros,
+    /** Longest delay between two inputs. */
+    private readonly maxGap: SimMicros,
   ) {}
 
   nextGap(): SimMicros {
-    return this.rng.between(MS, this.gapMost)
+    return this.rng.between(MS, this.maxGap)
   }
 
-  /** An Input that makes sense now; null when the dice fell on one that does not. */
+  /** Returns a random input, or null if the one drawn is invalid now. */
   next(sim: Simulation): Input | null {
     const input = this.draw(this.kind(), sim)
-    return input !== null && sim.refuses(input) === null && !doublesProposal(input, sim) ? input : null
+    return input !== null && sim.validate(input) === null && !duplicatesProposal(input, sim) ? input : null
   }
 
   private kind(): keyof ChaosWeights {
@@ -96,19 +96,19 @@ export class Chaos {
       case 'torn-write':
       case 'pause': {
         const up = sim.members.filter(({ status }) => status === 'running').length
-        // A cluster without a quorum is worth a look, not the whole run.
+        // Lose the quorum occasionally, but not for most of the run.
         if (up - 1 <= names.length / 2 && !rng.chance(1, 4)) return null
         return { kind, member }
       }
       case 'restart':
       case 'resume': {
         const status = kind === 'restart' ? 'down' : 'paused'
-        const waiting = sim.members.filter((other) => other.status === status && !other.untrue)
+        const waiting = sim.members.filter((other) => other.status === status && !other.diskTampered)
         return waiting.length === 0 ? null : { kind, member: rng.pick(waiting).name }
       }
       case 'start': {
         const waiting = sim.members.filter(
-          (other) => other.unstarted && other.standing !== 'removed' && !other.untrue,
+          (other) => other.unstarted && other.membershipStatus !== 'removed' && !other.diskTampered,
         )
         return waiting.length === 0 ? null : { kind, member: rng.pick(waiting).name }
       }
@@ -121,8 +121,8 @@ export class Chaos {
       case 'reconfigure':
         return this.reconfigure(sim)
       case 'stall': {
-        // One at a time: the others go on asking.
-        const stalled = sim.clients.find(({ parked }) => parked !== null)
+        // Stall one client at a time, so that the others keep sending requests.
+        const stalled = sim.clients.find(({ deferredTasks }) => deferredTasks !== null)
         if (stalled !== undefined) return { kind, client: stalled.name, stalled: false }
         return sim.clients.length === 0 ? null : { kind, client: rng.pick(sim.clients).name, stalled: true }
       }
@@ -137,61 +137,68 @@ export class Chaos {
         return kind === 'delay' ? { kind, message, micros: rng.between(1, 400) * MS } : { kind, message }
       }
       default:
-        return drawInput(kind, rng, names)
+        return randomInput(kind, rng, names)
     }
   }
 
-  /** One voter may go and one may come, a learner or a new member; the joint configuration may have to be left by hand. */
+  /**
+   * Draws a joint change that may remove one voter and may add one (a learner or a new member). It may need an explicit
+   * leave.
+   */
   private reconfigure(sim: Simulation): Input | null {
-    const present = sim.members.filter(({ standing }) => standing !== 'removed')
-    const voters = present.filter(({ standing }) => standing === 'voter').map(({ name }) => name)
-    const gone = mayLoseVoter(sim) && this.rng.chance(1, 2) ? this.rng.pick(voters) : null
-    const others = present.filter(({ standing }) => standing === 'learner').map(({ name }) => name)
-    const room = present.length < MEMBERS_MOST && sim.members.length < 2 * MEMBERS_MOST
+    const present = sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed')
+    const voters = present
+      .filter(({ membershipStatus }) => membershipStatus === 'voter')
+      .map(({ name }) => name)
+    const gone = canRemoveVoter(sim) && this.rng.chance(1, 2) ? this.rng.pick(voters) : null
+    const others = present
+      .filter(({ membershipStatus }) => membershipStatus === 'learner')
+      .map(({ name }) => name)
+    const room = present.length < MAX_MEMBERS && sim.members.length < 2 * MAX_MEMBERS
     if (room) others.push(`n${90 + this.introduced}`)
-    const comes = others.length > 0 && this.rng.chance(2, 3) ? this.rng.pick(others) : null
-    if (comes?.startsWith('n9') === true) this.introduced++
+    const added = others.length > 0 && this.rng.chance(2, 3) ? this.rng.pick(others) : null
+    if (added?.startsWith('n9') === true) this.introduced++
     const wanted = voters.filter((name) => name !== gone)
     return {
       kind: 'reconfigure',
-      voters: comes === null ? wanted : [...wanted, comes],
+      voters: added === null ? wanted : [...wanted, added],
       explicit: this.rng.chance(1, 3),
     }
   }
 
-  /** Asked of one member, whatever it may think of it. */
-  private memberRequest(act: MemberAct, sim: Simulation, to: Name): Input | null {
-    const client = idleClient(sim)
-    const present = sim.members.filter(({ standing }) => standing !== 'removed')
+  /** Draws a membership request for member `to`, which may reject it. */
+  private memberRequest(act: MemberAction, sim: Simulation, to: Name): Input | null {
+    const client = findIdleClient(sim)
+    const present = sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed')
     if (client === null) return null
-    const ask = (request: MemberRequest): Input => ({ kind: 'client', client, to: [to], request })
+    const toInput = (request: MemberRequest): Input => ({ kind: 'client', client, to: [to], request })
     if (act === 'member-add' || act === 'learner-add') {
-      if (present.length >= MEMBERS_MOST || sim.members.length >= 2 * MEMBERS_MOST) return null
+      if (present.length >= MAX_MEMBERS || sim.members.length >= 2 * MAX_MEMBERS) return null
       const name = `m${++this.introduced}`
       const peerURLs = [`http://10.0.0.${this.introduced}:2380`]
-      return ask({ verb: 'member-add', name, peerURLs, learner: act === 'learner-add' })
+      return toInput({ verb: 'member-add', name, peerURLs, learner: act === 'learner-add' })
     }
     if (act === 'member-update') {
       const moved = this.rng.pick(present)
       const peerURLs = [`http://10.0.1.${this.rng.between(1, 200)}:2380`]
       // With etcd's issue 21737 an updated learner is listed as a voter. The reconfiguration checks then miscount, and can
       // let the last real voter be removed. That known failure has its own test in `etcd-patches.test.ts`.
-      const spoils = [sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])].some(
-        (release) => factsOf(release).has('update-forgets-learner'),
+      const hasLearnerBug = [sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])].some(
+        (release) => getReleaseBehavior(release).has('update-forgets-learner'),
       )
-      if (spoils && moved.standing !== 'voter') return null
-      return ask({ verb: act, id: hexOf(moved.id), peerURLs })
+      if (hasLearnerBug && moved.membershipStatus !== 'voter') return null
+      return toInput({ verb: act, id: idToHex(moved.id), peerURLs })
     }
     const promotes = act === 'member-promote'
-    const subjects = present.filter(({ standing }) => !promotes || standing === 'learner')
+    const subjects = present.filter(({ membershipStatus }) => !promotes || membershipStatus === 'learner')
     if (subjects.length === 0) return null
     const subject = this.rng.pick(subjects)
-    if (!promotes && subject.standing === 'voter' && !mayLoseVoter(sim)) return null
-    return ask({ verb: act, id: hexOf(subject.id) })
+    if (!promotes && subject.membershipStatus === 'voter' && !canRemoveVoter(sim)) return null
+    return toInput({ verb: act, id: idToHex(subject.id) })
   }
 
-  private request(verb: KeyAct, sim: Simulation, to: Name): Input | null {
-    const client = idleClient(sim)
+  private request(verb: KeyAction, sim: Simulation, to: Name): Input | null {
+    const client = findIdleClient(sim)
     if (client === null) return null
     const key = this.rng.pick(KEYS)
     const input = { kind: 'client', client, to: [to] } as const
@@ -212,25 +219,29 @@ export class Chaos {
   }
 }
 
-/** A proposal that arrives twice is done twice. Between etcd's servers no connection does that, and raft does not guard against it. */
-function doublesProposal(input: Input, sim: Simulation): boolean {
+/**
+ * Returns true if the input would duplicate a MsgProp, which would be applied twice. etcd's transport never does this,
+ * and Raft does not guard against it.
+ */
+function duplicatesProposal(input: Input, sim: Simulation): boolean {
   if (input.kind === 'duplicate-next') return input.type === 'MsgProp'
   return input.kind === 'duplicate' && sim.flights.get(input.message)?.type === 'MsgProp'
 }
 
 /**
- * Of two voters one may be removed as the leader and stop before the other hears of it. That one then needs the vote
- * of the removed one, whose log may be longer: no healing helps, here or in etcd.
+ * Returns true if a voter can safely be removed. With two voters, a removed leader may stop before the other learns of
+ * the removal. That one then needs the removed member's vote, whose log may be longer, and cannot recover, here or in
+ * etcd.
  */
-function mayLoseVoter(sim: Simulation): boolean {
+function canRemoveVoter(sim: Simulation): boolean {
   const removing = sim.clients.some(({ requests }) =>
     requests.some(({ state, what }) => state === 'waiting' && what.verb === 'member-remove'),
   )
-  return !removing && sim.members.filter(({ standing }) => standing === 'voter').length >= 3
+  return !removing && sim.members.filter(({ membershipStatus }) => membershipStatus === 'voter').length >= 3
 }
 
-/** One whose last request has ended. */
-export function idleClient(sim: Simulation): Name | null {
+/** Returns a fuzzer client with no pending request, or null if all are busy. */
+export function findIdleClient(sim: Simulation): Name | null {
   const busy = new Set(
     sim.clients
       .filter(({ requests }) => requests.some(({ state }) => state === 'waiting'))
@@ -239,16 +250,19 @@ export function idleClient(sim: Simulation): Name | null {
   return CLIENTS.find((name) => !busy.has(name)) ?? null
 }
 
-/** Everything that makes the network whole, the disks fast, and the processes of members and clients run again. */
+/**
+ * Returns the inputs that clear all faults: they heal the network, reset disk speeds, and resume or restart members and
+ * clients.
+ */
 export function healingInputs(sim: Simulation): readonly Input[] {
   const { config } = sim
   const names = sim.members.map(({ name }) => name)
   const inputs: Input[] = [
     { kind: 'heal' },
-    ...INPUT_KINDS.flatMap((kind) => calmInputs(kind, names)),
+    ...INPUT_KINDS.flatMap((kind) => faultResetInputs(kind, names)),
     { kind: 'jitter', micros: config.jitterMs * MS },
     ...sim.clients
-      .filter(({ parked }) => parked !== null)
+      .filter(({ deferredTasks }) => deferredTasks !== null)
       .map(({ name }): Input => ({ kind: 'stall', client: name, stalled: false })),
   ]
   for (const from of names) {
@@ -256,10 +270,10 @@ export function healingInputs(sim: Simulation): readonly Input[] {
       if (from !== to) inputs.push({ kind: 'latency', from, to, micros: config.latencyMs * MS })
     }
   }
-  for (const { name, status, standing, unstarted } of sim.members) {
+  for (const { name, status, membershipStatus, unstarted } of sim.members) {
     inputs.push({ kind: 'slow-disk', member: name, micros: config.fsyncMs * MS })
     if (status === 'paused') inputs.push({ kind: 'resume', member: name })
-    if (status === 'down' && standing !== 'removed')
+    if (status === 'down' && membershipStatus !== 'removed')
       inputs.push({ kind: unstarted ? 'start' : 'restart', member: name })
   }
   return inputs

@@ -1,48 +1,53 @@
-import { hostPort } from '../../etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
 import { Player } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { MESSAGE_TYPES } from '../../model/pb/raftpb.ts'
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { TxnRequest } from '../../model/input/client-request.ts'
-import { commandText } from '../../model/input/command-text.ts'
-import { inputLine } from '../../model/input/input-line.ts'
+import { formatRequest } from '../../model/input/command-text.ts'
+import { formatInputLine } from '../../model/input/input-line.ts'
 import type { Input, InputOf, Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 
-/** A line of lab script, and when it runs. */
+/** A lab-script line and the time at which it runs. */
 export interface LabStep {
   readonly at: SimMicros
   readonly line: string
-  /** Who led then. */
+  /** The leader at that time, or null. */
   readonly leader: Name | null
 }
 
-/** What the swarm did in a recording up to `end`, as lab script. What no line can ask for is left out. */
-export function labSteps(recording: Recording, end: SimMicros): readonly LabStep[] {
+/**
+ * Converts a fuzz recording's inputs up to time `end` to lab-script lines. Omits inputs that lab script cannot express.
+ */
+export function recordingToLabSteps(recording: Recording, end: SimMicros): readonly LabStep[] {
   const player = Player.start(recording)
   const steps: LabStep[] = []
   for (let next = player.nextPos(); next !== null && next.at <= end; next = player.nextPos()) {
     const leader = player.sim.leader()?.name ?? null
     const input = player.step()
-    const said = input === null ? null : lineOf(input, player.sim)
-    if (said !== null) steps.push({ at: player.sim.pos.at, leader, ...said })
+    const step = input === null ? null : inputToStep(input, player.sim)
+    if (step !== null) steps.push({ at: player.sim.pos.at, leader, ...step })
   }
   return steps.sort((a, b) => a.at - b.at)
 }
 
-type Said = Partial<LabStep> & Pick<LabStep, 'line'>
+type PartialStep = Partial<LabStep> & Pick<LabStep, 'line'>
 
-/** `sim`: right after the Input. */
-function lineOf(input: Input, sim: Simulation): Said | null {
+/** Converts an input to a line. `sim` is the state right after the input. */
+function inputToStep(input: Input, sim: Simulation): PartialStep | null {
   if (input.kind === 'client') return { line: requestLine(input, sim) }
-  const line = inputLine(input)
-  return input.kind === 'drop' ? lossOf(input.message, sim) : line === null ? null : { line }
+  const line = formatInputLine(input)
+  return input.kind === 'drop' ? dropToStep(input.message, sim) : line === null ? null : { line }
 }
 
-/** A line can only ask for the loss of a message that is sent later. */
-function lossOf(message: number, sim: Simulation): Said | null {
-  const event = sim.trace.since(sim.trace.firstHeld).findLast(({ kind }) => kind === 'dropped')
+/**
+ * Converts a dropped message to a `drop next` line just before it was sent, because lab script can only drop future
+ * messages.
+ */
+function dropToStep(message: number, sim: Simulation): PartialStep | null {
+  const event = sim.trace.since(sim.trace.firstRetainedId).findLast(({ kind }) => kind === 'dropped')
   if (event?.kind !== 'dropped' || event.msg !== message) return null
   const type = MESSAGE_TYPES.find((known) => known === event.type)
   if (type === undefined) return null
@@ -52,18 +57,21 @@ function lossOf(message: number, sim: Simulation): Said | null {
 
 function requestLine({ client, request, to }: InputOf<'client'>, sim: Simulation): string {
   const urls = to.flatMap((name) => sim.member(name).identity.clientURLs.slice(0, 1))
-  const own = `as ${client} etcdctl --endpoints=${urls.map(hostPort).join()}`
+  const own = `as ${client} etcdctl --endpoints=${urls.map(normalizeHostPort).join()}`
   if (request.verb === 'txn') return `printf '${txnInput(request)}' | ${own} txn &`
   const command = sim.members.reduce(
-    (text, { id, name }) => text.replace(hexOf(id), `$${name}`),
-    commandText(request),
+    (text, { id, name }) => text.replace(idToHex(id), `$${name}`),
+    formatRequest(request),
   )
   return `${own} ${command} &`
 }
 
-/** Three parts, each ended by an empty line; of compares only those of values, which is all that the swarm has. */
+/**
+ * Formats a transaction as etcdctl input: three sections, each ending with an empty line. Supports only value compares,
+ * like the fuzzer.
+ */
 function txnInput({ compare, success, failure }: TxnRequest): string {
   const compares = compare.map(({ key, value }) => `value("${key}") = "${value}"`)
-  const parts = [compares, success.map(commandText), failure.map(commandText)]
+  const parts = [compares, success.map(formatRequest), failure.map(formatRequest)]
   return parts.map((lines) => [...lines, ''].join('\\n')).join('\\n') + '\\n'
 }

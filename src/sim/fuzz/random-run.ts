@@ -1,45 +1,48 @@
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
 import { Simulation } from '../cluster/simulation.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { type ClusterConfig, type RuleName, withRelease } from '../../model/recording/config.ts'
+import { type ClusterConfig, type SafetyRule, withRelease } from '../../model/recording/config.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
 import type { Release } from '../../model/releases/releases.ts'
-import { Chaos, CHAOS_WEIGHTS, healingInputs, MEMBER_WEIGHTS } from './chaos.ts'
-import { drawConfig } from './swarm-run.ts'
+import { ChaosGenerator, CHAOS_WEIGHTS, healingInputs, MEMBER_WEIGHTS } from './chaos.ts'
+import { randomConfig } from './fuzz-run.ts'
 
-/** What takes from a disk what it was trusted with: no promise holds from then on. */
-const DAMAGE = { 'flip-byte': 2, 'bit-rot': 2, wipe: 4, 'copy-dir': 6, 'put-back': 6 } as const
-const GAP_MOST: SimMicros = 400_000
+/** Weights for faults that destroy durable data, after which the invariants no longer apply. */
+const DAMAGE_WEIGHTS = { 'flip-byte': 2, 'bit-rot': 2, wipe: 4, 'copy-dir': 6, 'put-back': 6 } as const
+const MAX_GAP: SimMicros = 400_000
 
-/** A random run with all faults and all kinds of requests; everything is mended at `micros`. One in four loses data on the way. */
-export function randomRun(
+/**
+ * Generates a recording with random faults and requests of all kinds. All faults are healed at `micros`. One run in
+ * four includes data loss.
+ */
+export function randomRecording(
   seed: number,
   micros: SimMicros,
-  rulesOff: readonly RuleName[] = [],
+  rulesOff: readonly SafetyRule[] = [],
   release: Release | null = null,
 ): Recording {
   const rng = Rng.fromSeed(seed).fork('why')
-  const drawn = { ...drawConfig(rng), ...(rng.chance(1, 6) && { quotaBytes: 28_000 }) }
+  const drawn = { ...randomConfig(rng), ...(rng.chance(1, 6) && { quotaBytes: 28_000 }) }
   const config: ClusterConfig = { ...(release === null ? drawn : withRelease(drawn, release)), rulesOff }
   const sim = Simulation.create(seed, config)
   const weights = {
     ...CHAOS_WEIGHTS,
-    // `rareInput` has others.
+    // `rareInput` generates the transactions instead.
     txn: 0,
     ...(rng.chance(1, 2) ? MEMBER_WEIGHTS : {}),
-    ...(rng.chance(1, 4) ? DAMAGE : {}),
+    ...(rng.chance(1, 4) ? DAMAGE_WEIGHTS : {}),
   }
-  const chaos = new Chaos(rng, weights, GAP_MOST)
+  const chaos = new ChaosGenerator(rng, weights, MAX_GAP)
   const inputs: RecordedInput[] = []
   const runTo = (at: SimMicros): void => {
     while ((sim.nextAt() ?? Infinity) <= at) sim.step()
     sim.advanceTo(at)
   }
   const act = (input: Input): void => {
-    if (sim.refuses(input) !== null) return
+    if (sim.validate(input) !== null) return
     inputs.push({ pos: sim.pos, input })
     sim.apply(input)
   }
@@ -53,7 +56,10 @@ export function randomRun(
   return { version: RECORDING_VERSION, seed, config, inputs }
 }
 
-/** A leader cut off with a minority, who still appends what it is asked; or what clients ask beside puts, gets and deletions. */
+/**
+ * Draws a partition that leaves a member, often the leader, in a minority, or a request other than a plain put, get or
+ * delete.
+ */
 function rareInput(rng: Rng, sim: Simulation): Input | null {
   const leaders = sim.members.filter(({ server }) => server?.isLeader === true)
   const to = rng.pick(leaders.length > 0 && rng.chance(1, 2) ? leaders : sim.members).name
@@ -63,7 +69,7 @@ function rareInput(rng: Rng, sim: Simulation): Input | null {
     return { kind: 'partition', groups: [[to, ...others.slice(0, near)], others.slice(near)] }
   }
   const revision = Math.max(1, sim.leader()?.server?.kv.rev ?? 1)
-  const lease = sim.lastLease === null ? null : hexOf(sim.lastLease)
+  const lease = sim.lastLease === null ? null : idToHex(sim.lastLease)
   const put = { verb: 'put', key: 'd', value: String(revision) } as const
   const requests: readonly (ClientRequest | null)[] = [
     { verb: 'lease-grant', ttl: rng.between(1, 3), id: '0' },

@@ -1,29 +1,32 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 
-/** A broken promise, and how to see it. */
-export interface SwarmViolation {
+/** An invariant violation found by fuzzing, and how to reproduce it. */
+export interface FuzzViolation {
   readonly seed: number
   readonly claim: string
-  /** In the swarm's own run. */
+  /** Formatted time of the violation in the original fuzz run. */
   readonly at: string
-  /** The fewest lines of lab script that break it with this seed; null when none do. */
+  /** A minimized lab script that reproduces the violation with this seed, or null if none was found. */
   readonly script: string | null
-  /** The page, a moment before it breaks. */
+  /** Link that opens the run just before the violation. */
   readonly link: string
 }
 
-/** What `swarm --json` prints. */
-export interface SwarmReport {
+/** The output of `swarm --json`. */
+export interface FuzzReport {
   readonly runs: number
   readonly events: number
-  readonly violations: readonly SwarmViolation[]
+  readonly violations: readonly FuzzViolation[]
   readonly unconverged: readonly number[]
-  /** Seeds that met *One transaction, two outcomes*. All else that is told of them is of a second run, without that transaction. */
+  /**
+   * Seeds that hit *One transaction, two outcomes* (etcd issue 18667). Their other results come from a rerun without
+   * that transaction.
+   */
   readonly twoOutcomes: readonly number[]
   readonly faults: Readonly<Record<string, number>>
 }
 
-export const NOTHING: SwarmReport = {
+export const EMPTY_FUZZ_REPORT: FuzzReport = {
   runs: 0,
   events: 0,
   violations: [],
@@ -32,7 +35,7 @@ export const NOTHING: SwarmReport = {
   faults: {},
 }
 
-export function merge(a: SwarmReport, b: SwarmReport): SwarmReport {
+export function mergeFuzzReports(a: FuzzReport, b: FuzzReport): FuzzReport {
   const faults: Record<string, number> = { ...a.faults }
   for (const [kind, count] of Object.entries(b.faults)) faults[kind] = (faults[kind] ?? 0) + count
   return {
@@ -45,36 +48,36 @@ export function merge(a: SwarmReport, b: SwarmReport): SwarmReport {
   }
 }
 
-/** Whether a promise broke, or members did not come together. */
-export function hasFound({ violations, unconverged, twoOutcomes }: SwarmReport): boolean {
+/** Returns true if the report has a violation, an unconverged run or a seed that hit etcd issue 18667. */
+export function hasFindings({ violations, unconverged, twoOutcomes }: FuzzReport): boolean {
   return violations.length + unconverged.length + twoOutcomes.length > 0
 }
 
-/** Adds up what several runs printed; a file may hold several reports, one a line. */
-export function mergeFiles(
+/** Merges saved `swarm --json` reports. A file may contain several, one per line. */
+export function mergeReportFiles(
   paths: readonly string[],
   read: (path: string) => Result<string>,
-): Result<SwarmReport> {
-  let report = NOTHING
+): Result<FuzzReport> {
+  let report = EMPTY_FUZZ_REPORT
   for (const path of paths) {
     const text = read(path)
     if (!text.ok) return text
     for (const line of text.value.split('\n').filter((one) => one.trim() !== '')) {
       const part = parseReport(line)
-      if (part === null) return refuse(`${path} is not what swarm --json prints`)
-      report = merge(report, part)
+      if (part === null) return err(`${path} is not what swarm --json prints`)
+      report = mergeFuzzReports(report, part)
     }
   }
   return ok(report)
 }
 
-function parseReport(text: string): SwarmReport | null {
+function parseReport(text: string): FuzzReport | null {
   try {
-    const value = JSON.parse(text) as Partial<SwarmReport> | null
+    const value = JSON.parse(text) as Partial<FuzzReport> | null
     const { runs, events, violations, unconverged, faults } = value ?? {}
-    const isWhole = typeof runs === 'number' && typeof events === 'number' && typeof faults === 'object'
-    return isWhole && Array.isArray(violations) && Array.isArray(unconverged)
-      ? { ...NOTHING, ...value }
+    const isValid = typeof runs === 'number' && typeof events === 'number' && typeof faults === 'object'
+    return isValid && Array.isArray(violations) && Array.isArray(unconverged)
+      ? { ...EMPTY_FUZZ_REPORT, ...value }
       : null
   } catch {
     return null

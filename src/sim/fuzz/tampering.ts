@@ -1,44 +1,44 @@
 import type { Rng } from '../../base/rng.ts'
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import type { MemberRequest } from '../../model/input/client-request.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import { idleClient } from './chaos.ts'
+import { findIdleClient } from './chaos.ts'
 
-/** What somebody does to the disk of a member, while it runs or once it is down. */
+/** The ways to tamper with a member's disk, while it runs or after it is down. */
 const KINDS = ['wipe', 'put-back', 'fsync-lies'] as const
 
 /**
- * Somebody tampers with a disk, and does what the book says: the member is removed, and added anew on an empty disk, before a process
- * runs there again. One at a time, and while everybody else is well: then no promise may break.
+ * Tampers with one disk at a time while the cluster is healthy, then follows etcd's documented procedure: remove the
+ * member and re-add it with an empty disk before restarting it. No invariant may be violated.
  */
-export class Tampering {
+export class DiskTamperer {
   private victim: { readonly name: Name; readonly kind: (typeof KINDS)[number] } | null = null
 
   constructor(private readonly rng: Rng) {}
 
-  /** The next step, when it is time for one. */
+  /** Returns the next input, or null if there is nothing to do yet. */
   next(sim: Simulation): Input | null {
-    const replaced = sim.members.find(({ untrue }) => untrue)
+    const replaced = sim.members.find(({ diskTampered }) => diskTampered)
     if (replaced !== undefined) {
       this.victim = null
-      return replace(sim, replaced)
+      return nextReplacementInput(sim, replaced)
     }
-    if (this.victim !== null) return this.harm(sim)
-    const voters = sim.members.filter(({ standing }) => standing === 'voter')
+    if (this.victim !== null) return this.tamper(sim)
+    const voters = sim.members.filter(({ membershipStatus }) => membershipStatus === 'voter')
     const committed = sim.leader()?.server?.node.status().committed ?? Infinity
-    // Who was just added runs, and has nothing yet: with another disk the majority's copies would be gone.
-    const isWell =
+    // A newly added member runs but has no data yet, so losing another disk would lose the majority's copies.
+    const isHealthy =
       voters.length >= 3 &&
-      voters.every(({ status, server }) => status === 'running' && (server?.durable ?? 0) >= committed)
-    if (!isWell || !this.rng.chance(1, 4)) return null
+      voters.every(({ status, server }) => status === 'running' && (server?.durableIndex ?? 0) >= committed)
+    if (!isHealthy || !this.rng.chance(1, 4)) return null
     this.victim = { name: this.rng.pick(voters).name, kind: this.rng.pick(KINDS) }
     const { name, kind } = this.victim
     return kind === 'put-back' ? { kind: 'copy-dir', member: name, as: name } : null
   }
 
-  private harm(sim: Simulation): Input | null {
+  private tamper(sim: Simulation): Input | null {
     if (this.victim === null) return null
     const { name: member, kind } = this.victim
     if (kind === 'fsync-lies') return { kind, member, lies: true }
@@ -47,21 +47,24 @@ export class Tampering {
   }
 }
 
-/** What brings a member back whose disk cannot be trusted any more. */
-function replace(sim: Simulation, { name, id, status, standing, unstarted, disk }: SimMember): Input | null {
+/** Returns the next input in replacing a member whose disk was tampered with, or null to wait. */
+function nextReplacementInput(
+  sim: Simulation,
+  { name, id, status, membershipStatus, unstarted, disk }: SimMember,
+): Input | null {
   if (status !== 'down') return { kind: 'crash', member: name }
   if (unstarted)
     return disk.paths().length > 0 ? { kind: 'wipe', member: name } : { kind: 'start', member: name }
   const leader = sim.leader()
-  const client = idleClient(sim)
-  const isAsked = sim.clients.some(({ requests }) =>
+  const client = findIdleClient(sim)
+  const isChangePending = sim.clients.some(({ requests }) =>
     requests.some(({ state, what }) => state === 'waiting' && what.verb.startsWith('member-')),
   )
-  if (leader === null || client === null || isAsked) return null
+  if (leader === null || client === null || isChangePending) return null
   const peerURLs = sim.config.initialCluster.find((one) => one.name === name)?.peerURLs ?? []
   const request: MemberRequest =
-    standing === 'removed'
+    membershipStatus === 'removed'
       ? { verb: 'member-add', name, peerURLs, learner: false }
-      : { verb: 'member-remove', id: hexOf(id) }
+      : { verb: 'member-remove', id: idToHex(id) }
   return { kind: 'client', client, to: [leader.name], request }
 }

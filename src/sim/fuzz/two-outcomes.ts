@@ -1,20 +1,19 @@
-import { factsOf } from '../../model/releases/releases.ts'
-import { readsOldRevision } from './hunts.ts'
-import type { SwarmOutcome } from './swarm-run.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
+import { readsOldRevision } from './bug-attacks.ts'
+import type { FuzzOutcome } from './fuzz-run.ts'
 
 /**
- * Whether the first promise that a run broke was broken by *One transaction, two outcomes* (etcd's issue 18667), which the newest
- * patches before 3.7 still have: members came to other revisions by one entry, after such a transaction was sent. From then on
- * they differ, and whatever else breaks says nothing new.
+ * Returns true if a run's first violation is *One transaction, two outcomes* (etcd issue 18667, unfixed before 3.7):
+ * after such a transaction, one entry left members at different revisions. Any later violations are just consequences.
  */
-export function metTwoOutcomes({
+export function hitTwoOutcomesBug({
   violations: [first],
   recording: { config, inputs },
-}: SwarmOutcome): boolean {
+}: FuzzOutcome): boolean {
   return (
     first?.claim === 'state-machine-safety' &&
     config.rulesOff.length === 0 &&
-    factsOf(config.release).has('drops-reads-of-txn') &&
+    getReleaseBehavior(config.release).has('drops-reads-of-txn') &&
     inputs.some(({ pos, input }) => pos.at < first.at && readsOldRevision(input))
   )
 }

@@ -1,18 +1,18 @@
-import { hostPort } from '../../etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
 import {
   callOne,
-  listen,
-  open,
+  waitForEvent,
+  openStream,
   type RpcCall,
   type CommandShell,
-  type Program,
+  type RunningCommand,
 } from '../../etcd/etcdctl/program.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { answerJson, errorJson } from './answers.ts'
-import { probe } from './probes.ts'
-import { BadBody, NoText, requestOf, STREAMS } from './requests.ts'
+import { gatewayResponseJson, gatewayErrorJson } from './response-json.ts'
+import { handleProbe } from './probes.ts'
+import { InvalidBodyError, NonUtf8Error, parseGatewayRequest, STREAMING_ROUTES } from './parse-request.ts'
 
-interface CurlLine {
+interface CurlArgs {
   readonly url: string
   readonly body: string | null
   readonly method: string | null
@@ -22,23 +22,28 @@ interface CurlLine {
 
 const EXIT_USAGE = 2
 const EXIT_NO_CONNECTION = 7
-/** Longer than any time-out of the server's: curl has none of its own. */
+/** Longer than any server timeout, because curl has no timeout of its own. */
 const TIMEOUT = 60_000_000
 
-/** `curl` on the machine of a simulation. `lacks`: tells of a flag, a path or a host that only the real one has. */
-export function curl(sim: Simulation, lacks: (what: string) => void) {
-  return function* (argv: readonly string[], shell: CommandShell): Program {
-    const lacking = (what: string): number => {
-      lacks(`curl ${what}`)
+/**
+ * Returns a simulated `curl` for the cluster. `onUnsupported` is called with any flag, path or host that is not
+ * simulated.
+ */
+export function createCurl(sim: Simulation, onUnsupported: (what: string) => void) {
+  return function* (argv: readonly string[], shell: CommandShell): RunningCommand {
+    const unsupported = (what: string): number => {
+      onUnsupported(`curl ${what}`)
       return EXIT_USAGE
     }
-    const line = readLine(argv.slice(1))
-    if (typeof line === 'string') return lacking(line)
+    const line = parseCurlArgs(argv.slice(1))
+    if (typeof line === 'string') return unsupported(line)
     const [, host = '', port = '80', path = '', query = ''] =
       /^(?:\w+:\/\/)?([^/:]*)(?::(\d+))?([^?]*)\??(.*)/.exec(line.url) ?? []
-    const address = hostPort(`${host}:${port}`)
-    if (!address.startsWith('127.0.0.1:')) return lacking(host)
-    const member = sim.members.findLast(({ identity }) => identity.clientURLs.map(hostPort).includes(address))
+    const address = normalizeHostPort(`${host}:${port}`)
+    if (!address.startsWith('127.0.0.1:')) return unsupported(host)
+    const member = sim.members.findLast(({ identity }) =>
+      identity.clientURLs.map(normalizeHostPort).includes(address),
+    )
     if (member?.server == null) {
       if (!line.silent)
         shell.err(
@@ -48,47 +53,49 @@ export function curl(sim: Simulation, lacks: (what: string) => void) {
     }
     const route = /^\/v3(?:beta)?\/(.*)/.exec(path)?.[1]
     if (route === undefined) {
-      if (/^\/(v2|debug|config)\b/.test(path)) return lacking(path)
-      shell.out(yield* probe(sim, member, address, path, query))
+      if (/^\/(v2|debug|config)\b/.test(path)) return unsupported(path)
+      shell.out(yield* handleProbe(sim, member, address, path, query))
       return 0
     }
     if ((line.method ?? (line.body === null ? 'GET' : 'POST')) !== 'POST')
-      return lacking(`-X ${line.method ?? 'GET'} ${path}`)
+      return unsupported(`-X ${line.method ?? 'GET'} ${path}`)
     try {
-      const request = requestOf(route, line.body ?? '')
-      if (request === null) return lacking(path)
-      return yield* ask(
+      const request = parseGatewayRequest(route, line.body ?? '')
+      if (request === null) return unsupported(path)
+      return yield* callGateway(
         route,
         { request, endpoints: [address], timeoutMicros: TIMEOUT, token: line.token },
         shell,
       )
     } catch (error) {
-      if (error instanceof NoText || error instanceof BadBody) return lacking(`-d ${error.message}`)
+      if (error instanceof NonUtf8Error || error instanceof InvalidBodyError)
+        return unsupported(`-d ${error.message}`)
       throw error
     }
   }
 }
 
-function* ask(route: string, call: RpcCall, shell: CommandShell): Program {
+function* callGateway(route: string, call: RpcCall, shell: CommandShell): RunningCommand {
   if (call.request.verb !== 'watch') {
     const reply = yield* callOne(call)
-    if (!reply.ok) shell.out(errorJson(reply.error, shell.release))
-    else if (STREAMS.includes(route)) shell.out(`{"result":${answerJson(reply.response, shell.release)}}\n`)
-    else shell.out(answerJson(reply.response, shell.release))
+    if (!reply.ok) shell.out(gatewayErrorJson(reply.error, shell.release))
+    else if (STREAMING_ROUTES.includes(route))
+      shell.out(`{"result":${gatewayResponseJson(reply.response, shell.release)}}\n`)
+    else shell.out(gatewayResponseJson(reply.response, shell.release))
     return 0
   }
-  yield* open(call)
+  yield* openStream(call)
   for (;;) {
-    const heard = yield* listen(false)
-    if (heard.kind === 'end') return 0
-    if (heard.kind === 'item') shell.out(`{"result":${answerJson(heard.response, shell.release)}}\n`)
+    const next = yield* waitForEvent(false)
+    if (next.kind === 'end') return 0
+    if (next.kind === 'item') shell.out(`{"result":${gatewayResponseJson(next.response, shell.release)}}\n`)
   }
 }
 
-/** The line, or the flag that is not known here. */
-function readLine(words: readonly string[]): CurlLine | string {
+/** Parses curl's arguments. Returns the offending flag instead if one is not supported. */
+function parseCurlArgs(words: readonly string[]): CurlArgs | string {
   const left = words.flatMap((word) => /^(-[sSLkN]*[XdH])([^]+)$/.exec(word)?.slice(1) ?? [word])
-  let line: CurlLine = { url: '', body: null, method: null, token: '', silent: false }
+  let line: CurlArgs = { url: '', body: null, method: null, token: '', silent: false }
   for (let word = left.shift(); word !== undefined; word = left.shift()) {
     if (/^(-[SLkN]*s|--silent)/.test(word)) line = { ...line, silent: !word.includes('S') }
     if (!word.startsWith('-')) line = { ...line, url: word }

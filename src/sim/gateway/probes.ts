@@ -1,50 +1,55 @@
-import { hexOf, ID_NONE } from '../../base/id64.ts'
-import { callOne, type Effect, type Resumed } from '../../etcd/etcdctl/program.ts'
-import { expose } from '../../model/metrics/expose.ts'
-import type { FamilyName } from '../../model/metrics/families.ts'
-import { Meter } from '../../model/metrics/meter.ts'
-import { requestTimeoutOf } from '../../model/recording/request-timeout.ts'
-import { compareReleases, minorNameOf } from '../../model/releases/release-name.ts'
-import { ofRelease, type Release } from '../../model/releases/releases.ts'
-import { toldLayout } from '../../etcd/server/storage/layout.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
+import { callOne, type CommandEffect, type EffectResult } from '../../etcd/etcdctl/program.ts'
+import { formatMetrics } from '../../model/metrics/format-metrics.ts'
+import type { MetricFamilyName } from '../../model/metrics/families.ts'
+import { MetricsCollector } from '../../model/metrics/metrics-collector.ts'
+import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
+import { compareReleases, minorVersionOf } from '../../model/releases/release-name.ts'
+import { valueForRelease, type Release } from '../../model/releases/releases.ts'
+import { reportedStorageVersion } from '../../etcd/server/storage/storage-version.ts'
 import type { SimMember } from '../cluster/member.ts'
-import { reaches } from '../cluster/members.ts'
+import { canReach } from '../cluster/members.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
-type Asking<T> = Generator<Effect, T, Resumed>
+type RpcGenerator<T> = Generator<CommandEffect, T, EffectResult>
 
-/** The patches that brought `/livez` and `/readyz`. */
+/** The patch releases that introduced `/livez` and `/readyz`. */
 const PROBES_SINCE: Partial<Record<string, Release>> = { '3.4': '3.4.29', '3.5': '3.5.11' }
 
-/** The body of what a running member answers to a GET outside of its API. */
-export function* probe(
+/**
+ * Handles a GET for /health, /livez, /readyz, /version or /metrics on a running member, and returns the response body.
+ */
+export function* handleProbe(
   sim: Simulation,
   member: SimMember,
   address: string,
   path: string,
   query: string,
-): Asking<string> {
+): RpcGenerator<string> {
   const release = member.release ?? sim.config.release
   const { server } = member
   const excluded = [...query.matchAll(/exclude=(\w+)/g)].map(([, name]) => name)
   const alarms = server?.api.alarms.map(({ alarm }) => alarm) ?? []
   const isLearner = server?.membership.member(member.id)?.isLearner === true
-  /** null: it can. That the asker is nobody does not count against a member. */
-  function* cannotRead(serializable: boolean): Asking<string | null> {
-    // DIFF(etcd): it reads inside the server, where a learner may read linearizably too. Here the leader that it reaches reads for it.
-    const reader = isLearner && !serializable ? leaderReached(sim, member) : address
-    if (reader === null) return 'context deadline exceeded'
+  /**
+   * Attempts a read and returns its error, or null on success. Authentication errors do not make a member unhealthy.
+   */
+  function* readError(serializable: boolean): RpcGenerator<string | null> {
+    // DIFF(etcd): the probe reads inside the server, where a learner can also read linearizably. Here its leader reads
+    // for it.
+    const endpoint = isLearner && !serializable ? reachableLeaderAddress(sim, member) : address
+    if (endpoint === null) return 'context deadline exceeded'
     const reply = yield* callOne({
       request: { verb: 'get', key: 'health', serializable },
-      endpoints: [reader],
-      timeoutMicros: member.clock.lasts(requestTimeoutOf(sim.config)),
+      endpoints: [endpoint],
+      timeoutMicros: member.clock.toSimDuration(serverRequestTimeout(sim.config)),
     })
     return reply.ok || /user name is empty|permission denied/.test(reply.error) ? null : reply.error
   }
-  if (path === '/metrics') return metricsOf(sim, member)
+  if (path === '/metrics') return renderMetrics(sim, member)
   if (path === '/version') {
-    const storage = ofRelease({ '3.4': false, '3.6': true }, release) && {
-      storage: (server && toldLayout(server)) || 'unknown',
+    const storage = valueForRelease({ '3.4': false, '3.6': true }, release) && {
+      storage: (server && reportedStorageVersion(server)) || 'unknown',
     }
     return JSON.stringify({
       etcdserver: release,
@@ -57,48 +62,48 @@ export function* probe(
     const serializable = query.includes('serializable=true')
     let reason = alarm === undefined ? '' : `ALARM ${alarm}`
     if (reason === '' && !serializable && server?.lead === ID_NONE) reason = 'RAFT NO LEADER'
-    const error = reason === '' ? yield* cannotRead(serializable) : null
+    const error = reason === '' ? yield* readError(serializable) : null
     if (error !== null) reason = `RANGE ERROR:${error}`
     const body = JSON.stringify({
       health: String(reason === ''),
-      ...(minorNameOf(release) !== '3.4' && { reason }),
+      ...(minorVersionOf(release) !== '3.4' && { reason }),
     })
     return reason === '' ? body : `${body}\n`
   }
   const [, kind, only] = /^\/(livez|readyz)(?:\/(\w+))?$/.exec(path) ?? []
   const names =
     kind === 'livez' ? ['serializable_read'] : ['data_corruption', 'serializable_read', 'linearizable_read']
-  if (kind === 'readyz' && ofRelease({ '3.4': false, '3.5': true }, release)) names.push('non_learner')
-  const isThere =
-    kind !== undefined && compareReleases(release, PROBES_SINCE[minorNameOf(release)] ?? release) >= 0
-  if (!isThere || (only !== undefined && !names.includes(only))) return '404 page not found\n'
+  if (kind === 'readyz' && valueForRelease({ '3.4': false, '3.5': true }, release)) names.push('non_learner')
+  const isSupported =
+    kind !== undefined && compareReleases(release, PROBES_SINCE[minorVersionOf(release)] ?? release) >= 0
+  if (!isSupported || (only !== undefined && !names.includes(only))) return '404 page not found\n'
   let lines = ''
   for (const name of names.filter((one) => (only ?? one) === one && !excluded.includes(one))) {
     let error: string | null
     if (name === 'data_corruption') error = alarms.includes('CORRUPT') ? 'alarm activated: CORRUPT' : null
     else if (name === 'non_learner') error = isLearner ? 'not supported for learner' : null
-    else error = yield* cannotRead(name === 'serializable_read')
+    else error = yield* readError(name === 'serializable_read')
     lines += error === null ? `[+]${name} ok\n` : `[-]${name} failed: ${error}\n`
   }
   return lines.includes('[-]') ? `${lines}\n` : `${/\bverbose\b/.test(query) ? lines : ''}ok\n`
 }
 
-/** The address of whom a member believes to lead; null when there is none, or no way there and back. */
-function leaderReached(sim: Simulation, member: SimMember): string | null {
+/** Returns the client address of the member's leader, or null if it has none or cannot reach it. */
+function reachableLeaderAddress(sim: Simulation, member: SimMember): string | null {
   const leader = sim.memberById(member.server?.lead ?? ID_NONE)
-  if (leader === undefined || !reaches(sim.cluster, member, leader)) return null
+  if (leader === undefined || !canReach(sim.cluster, member, leader)) return null
   return leader.identity.clientURLs[0]?.replace(/^\w+:\/\//, '') ?? null
 }
 
-/** DIFF(etcd): only the series that the simulation counts. */
-function metricsOf(sim: Simulation, member: SimMember): string {
-  const meter = new Meter(sim.config)
+/** Renders a member's Prometheus metrics. DIFF(etcd): only the series that the simulation tracks. */
+function renderMetrics(sim: Simulation, member: SimMember): string {
+  const meter = new MetricsCollector(sim.config)
   for (const event of sim.trace.since(0)) meter.observe(event)
   const process = meter.read(sim.pos.at).get(member.name)
-  return process == null ? '' : expose(process, (name) => hexOf(sim.member(name).id), {}, HELP)
+  return process == null ? '' : formatMetrics(process, (name) => idToHex(sim.member(name).id), {}, HELP)
 }
 
-const HELP: Readonly<Record<FamilyName, string>> = {
+const HELP: Readonly<Record<MetricFamilyName, string>> = {
   etcd_debugging_mvcc_watcher_total: 'Total number of watchers.',
   etcd_disk_backend_commit_duration_seconds: 'The latency distributions of commit called by backend.',
   etcd_disk_wal_fsync_duration_seconds: 'The latency distributions of fsync called by WAL.',

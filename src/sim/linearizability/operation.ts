@@ -1,41 +1,51 @@
 /**
- * What one client did to one key, and what its answer says of that key's value. A register is a key that nobody deletes. Times
- * are of any clock that the clients share; operations that touch in one moment overlap.
+ * One client operation on one key, with what its response reveals about the value. A register is a key that is never
+ * deleted. Times come from any clock that the clients share; operations that touch at one instant are concurrent.
  */
 export interface Operation {
   readonly client: string
   readonly key: string
   readonly call: number
-  /** When the answer came; null: never. Then it was done or not, at any time since. */
+  /**
+   * Time of the response, or null if there was none. In that case the operation may take effect at any later time, or
+   * never.
+   */
   readonly end: number | null
-  /** In its client's words, with the answer. */
+  /** Human-readable description of the operation and its result. */
   readonly what: string
-  /** The value that it found, null for no key; absent when it did not look. */
+  /** The value read: null if the key did not exist, absent if the operation did not read. */
   readonly found?: string | null
-  /** A value that was not there. */
+  /** A value that the key did not have, as reported by a failed compare. */
   readonly missed?: string | null
-  /** The value that it wrote; null: it deleted the key. */
+  /** The value written, or null for a delete. */
   readonly wrote?: string | null
-  /** What it put behind the value that was there. */
+  /** Text appended to the existing value. */
   readonly added?: string
-  /** Writes since the key was created, this one included. */
+  /** The key's version: the number of writes since it was created, including this one. */
   readonly version?: number
 }
 
-/** A key at one moment. `version` stays 0 in a history that tells none. */
+/** The state of a key at one point. `version` stays 0 if the history has no versions. */
 export interface KeyState {
   readonly value: string | null
   readonly version: number
 }
 
-export const NO_KEY: KeyState = { value: null, version: 0 }
+export const ABSENT_KEY: KeyState = { value: null, version: 0 }
 
 export function isWrite({ wrote, added }: Operation): boolean {
   return wrote !== undefined || added !== undefined
 }
 
-/** The key behind the operation, the same object when it is as it was; null when it would have been answered otherwise. */
-export function after(state: KeyState, operation: Operation, countsVersions: boolean): KeyState | null {
+/**
+ * Returns the key's state after an operation (the same object if unchanged), or null if the operation's response is
+ * impossible in this state.
+ */
+export function applyOperation(
+  state: KeyState,
+  operation: Operation,
+  countsVersions: boolean,
+): KeyState | null {
   const { found, missed, wrote, added, version } = operation
   if (found !== undefined && found !== state.value) return null
   if (missed !== undefined && missed === state.value) return null

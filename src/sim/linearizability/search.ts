@@ -1,65 +1,68 @@
 import { defined } from '../../base/assert.ts'
-import { after, isWrite, NO_KEY, type KeyState, type Operation } from './operation.ts'
-import { CallOrder } from './time-line.ts'
+import { applyOperation, isWrite, ABSENT_KEY, type KeyState, type Operation } from './operation.ts'
+import { CallOrder } from './call-order.ts'
 
-/** How much may still be tried: one for each operation that is held against a state. Never a clock: everywhere the same. */
-export interface Budget {
+/**
+ * Remaining search steps; each trial of an operation against a state costs one. Not time-based, so results are
+ * deterministic.
+ */
+export interface SearchBudget {
   left: number
 }
 
 export type SearchResult =
-  /** One after the other these give all the answers. */
+  /** `order` is a sequential order that produces all the observed responses. */
   | { readonly verdict: 'linearizable'; readonly order: readonly Operation[] }
   | { readonly verdict: 'illegal' }
   | { readonly verdict: 'unknown' }
 
-/** A moment of the search at which something is written next. `done`: how many operations came before. */
-interface Fork {
+/** A backtracking point at which the next write is chosen. `done` is the number of operations linearized before it. */
+interface ChoicePoint {
   readonly choices: readonly Choice[]
   readonly done: number
   tried: number
 }
 
 interface Choice {
-  readonly place: number
+  readonly index: number
   readonly next: KeyState
-  /** The state without it, where nobody knows whether it was done at all. */
+  /** For an operation without a response, the state had it not taken effect. Otherwise null. */
   readonly without: KeyState | null
 }
 
 /**
- * An order of the operations of one key in which each gets the answer that it got, and nobody comes before something that had
- * ended when it began: the search of Wing and Gong, with Lowe's memory of what was tried (Testing for linearizability, 2017).
+ * Searches for a linearization of one key's operations: an order that respects real time and gives each operation its
+ * observed response. Uses the Wing and Gong algorithm with Lowe's memoization (Testing for linearizability, 2017).
  */
-export function search(
+export function findLinearization(
   operations: readonly Operation[],
   countsVersions: boolean,
-  budget: Budget,
+  budget: SearchBudget,
 ): SearchResult {
-  const line = new CallOrder(operations)
+  const timeline = new CallOrder(operations)
   const step = (state: KeyState, operation: Operation): KeyState | null => {
     budget.left--
-    return after(state, operation, countsVersions)
+    return applyOperation(state, operation, countsVersions)
   }
   const tried = new Map<string, bigint[]>()
-  const forks: Fork[] = []
-  let state = NO_KEY
+  const forks: ChoicePoint[] = []
+  let state = ABSENT_KEY
   let without: KeyState | null = null
   for (;;) {
     if (budget.left <= 0) return { verdict: 'unknown' }
-    const count = line.done.length
-    line.takeAll((operation) => !isWrite(operation) && step(state, operation) === state)
-    if (line.done.length > count) without = null
-    if (line.isEmpty) return { verdict: 'linearizable', order: line.order() }
-    const key = `${line.openKey()} ${state.version}${state.value === null ? '' : `=${state.value}`}`
-    const { used } = line
+    const count = timeline.done.length
+    timeline.takeAll((operation) => !isWrite(operation) && step(state, operation) === state)
+    if (timeline.done.length > count) without = null
+    if (timeline.isEmpty) return { verdict: 'linearizable', order: timeline.order() }
+    const key = `${timeline.openKey()} ${state.version}${state.value === null ? '' : `=${state.value}`}`
+    const { used } = timeline
     const before = tried.get(key) ?? []
-    // Who has used fewer of the operations without an answer can do all that the others can.
+    // A visited state that used a subset of these unanswered operations subsumes this one.
     if (!before.some((fewer) => (fewer & used) === fewer)) {
       tried.set(key, [...before, used])
       forks.push({
-        choices: choicesAt(line, state, without, countsVersions, step),
-        done: line.done.length,
+        choices: choicesAt(timeline, state, without, countsVersions, step),
+        done: timeline.done.length,
         tried: 0,
       })
     }
@@ -69,19 +72,20 @@ export function search(
       fork = forks.at(-1)
     }
     if (fork === undefined) return { verdict: 'illegal' }
-    line.undoTo(fork.done)
+    timeline.undoTo(fork.done)
     const choice = defined(fork.choices[fork.tried++], 'a fork has a choice left')
-    line.take(choice.place)
+    timeline.take(choice.index)
     ;({ next: state, without } = choice)
   }
 }
 
 /**
- * What may be written next; first what was answered. An operation without an answer is left out when it makes no difference: when
- * another of its kind waits longer, or when the next one (`without`: the state as if the last had not been) hides it.
+ * Returns the candidates for the next write, completed operations first. Skips an operation without a response if it
+ * makes no difference: an equivalent one was called earlier, or the next write masks it (`without` is the state without
+ * the last write).
  */
 function choicesAt(
-  line: CallOrder,
+  timeline: CallOrder,
   state: KeyState,
   without: KeyState | null,
   countsVersions: boolean,
@@ -90,24 +94,24 @@ function choicesAt(
   const answered: Choice[] = []
   const unanswered: Choice[] = []
   const kinds = new Set<string>()
-  const { toCome } = line
-  for (const place of line.open()) {
-    const operation = line.at(place)
+  const { remaining } = timeline
+  for (const index of timeline.open()) {
+    const operation = timeline.at(index)
     if (operation.end === null) {
-      const isIdle = !countsVersions && toCome.isIdle(operation)
-      if (isIdle && !toCome.isAvoided(state.value)) continue
-      const kind = isIdle && operation.found === undefined ? 'idle' : line.kindOf(place)
+      const isUnobserved = !countsVersions && remaining.isUnobserved(operation)
+      if (isUnobserved && !remaining.isAvoided(state.value)) continue
+      const kind = isUnobserved && operation.found === undefined ? 'idle' : timeline.kindOf(index)
       if (kinds.has(kind)) continue
       kinds.add(kind)
     }
     const next = step(state, operation)
     if (next === null || (next === state && operation.end === null)) continue
-    if (next.value !== state.value && toCome.isLost(state.value, operation)) continue
-    if (next.value !== state.value && !line.leadsOn(next.value, place)) continue
+    if (next.value !== state.value && remaining.wouldLoseValue(state.value, operation)) continue
+    if (next.value !== state.value && !timeline.canSatisfyNextRead(next.value, index)) continue
     const hidden = without === null ? null : step(without, operation)
     if (hidden !== null && hidden.value === next.value && hidden.version === next.version) continue
-    if (operation.end === null) unanswered.push({ place, next, without: state })
-    else answered.push({ place, next, without: null })
+    if (operation.end === null) unanswered.push({ index, next, without: state })
+    else answered.push({ index, next, without: null })
   }
   return [...answered, ...unanswered]
 }

@@ -1,58 +1,61 @@
 import { isWrite, type Operation } from './operation.ts'
 
-/** What each operation cannot be judged without. */
-export interface Sources {
+/** For each operation, the writes it may have observed, which a counterexample must include along with it. */
+export interface WriteSources {
   /**
-   * Every write that may have been the last before it, if it tells of one. When none may have been, the latest of the value that it
-   * found, and one that replaced it.
+   * For each operation that reads, every write that may have immediately preceded it. If there is none, the latest
+   * write of the value it read and one that overwrote it.
    */
-  readonly of: ReadonlyMap<Operation, readonly Operation[]>
-  /** Answers that found a value that no write can have left there. */
+  readonly byOperation: ReadonlyMap<Operation, readonly Operation[]>
+  /** Operations that read a value that no write could have left at that time. */
   readonly impossible: ReadonlySet<Operation>
 }
 
-/** Operations are in order of their calls. */
-export function sourcesOf(operations: readonly Operation[]): Sources {
-  const of = new Map<Operation, readonly Operation[]>()
+/** Computes which writes each operation may have observed. `operations` must be in call order. */
+export function findWriteSources(operations: readonly Operation[]): WriteSources {
+  const byOperation = new Map<Operation, readonly Operation[]>()
   const impossible = new Set<Operation>()
-  /** Writes that no other has surely replaced yet. */
-  let standing: Operation[] = []
+  /** Writes that are not yet known to be overwritten. */
+  let liveWrites: Operation[] = []
   let open: Operation[] = []
   for (const operation of operations) {
     const { call, found } = operation
     const ended = open.filter(({ end }) => end !== null && end < call)
     open = open.filter(({ end }) => end === null || end >= call)
     for (const other of ended.filter(isWrite))
-      standing = standing.filter(({ end }) => end === null || end >= other.call)
-    const own = standing.filter((write) => mayMeet(operation, write))
-    of.set(operation, own)
+      liveWrites = liveWrites.filter(({ end }) => end === null || end >= other.call)
+    const own = liveWrites.filter((write) => mayObserve(operation, write))
+    byOperation.set(operation, own)
     if (own.length === 0 && found !== undefined && found !== null) impossible.add(operation)
     if (isWrite(operation)) {
       for (const other of open) {
-        if (!mayMeet(other, operation)) continue
-        of.set(other, [...(of.get(other) ?? []), operation])
+        if (!mayObserve(other, operation)) continue
+        byOperation.set(other, [...(byOperation.get(other) ?? []), operation])
         impossible.delete(other)
       }
-      standing.push(operation)
+      liveWrites.push(operation)
     }
     open.push(operation)
   }
-  for (const one of impossible) of.set(one, replacedBefore(one, operations))
-  return { of, impossible }
+  for (const one of impossible) byOperation.set(one, replacedBefore(one, operations))
+  return { byOperation, impossible }
 }
 
-/** The last write that left what the operation found, and the first that surely replaced it before that; none when nobody wrote it. */
+/**
+ * Returns the last write of the value that an operation read, and the first write that definitely overwrote it earlier.
+ * Empty if the value was never written.
+ */
 function replacedBefore(operation: Operation, operations: readonly Operation[]): readonly Operation[] {
   const before = operations.filter(
     (other) => isWrite(other) && other.end !== null && other.end < operation.call,
   )
-  const old = before.findLast((write) => mayMeet(operation, write))
+  const old = before.findLast((write) => mayObserve(operation, write))
   const by = before.find(({ call }) => old !== undefined && old.end !== null && old.end < call)
   return [old, by].filter((write) => write !== undefined)
 }
 
-/** What the operation tells does not rule out that the write came right before it. */
-function mayMeet({ found, missed, added }: Operation, write: Operation): boolean {
+/** Returns true if the operation's response is consistent with this write immediately preceding it. */
+function mayObserve({ found, missed, added }: Operation, write: Operation): boolean {
   if (found !== undefined)
     return write.added === undefined ? write.wrote === found : (found ?? '').endsWith(write.added)
   if (missed !== undefined) return write.added !== undefined || write.wrote !== missed

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { play, runFor, told } from '../../../tests/support/play.ts'
+import { playScript, runFor, eventsOfKind } from '../../../tests/support/play.ts'
 
 describe('the periodic corruption check', () => {
   const CHECKED = `set release=3.7
@@ -14,8 +14,8 @@ etcdctl put a 2
 etcdctl put a 3
 wait 1s`
 
-  test('of a stuck leader raises no alarm, though the others have written and compacted since', () => {
-    const { sim, out } = play(`${CHECKED}
+  test('on a stalled leader raises no alarm, even though the others have since written and compacted', () => {
+    const { sim, out } = playScript(`${CHECKED}
 slow-disk n1 20s
 etcdctl put z z --endpoints=127.0.0.1:2379 &
 wait 5s
@@ -24,16 +24,16 @@ etcdctl compact 3 --endpoints=127.0.0.1:22379
 slow-disk n1 0ms
 wait 25s`)
     expect(out).toContain('compacted revision 3\n')
-    expect(told(sim, 'alarm')).toEqual([])
+    expect(eventsOfKind(sim, 'alarm')).toEqual([])
     expect(sim.member('n1').server?.corruptionCheck).toBeNull()
   })
 
-  test('raises the alarm for a follower whose revision is beyond the leader’s', () => {
-    const { sim } = play(`${CHECKED}\nwait 4s`)
-    expect(told(sim, 'alarm')).toEqual([])
+  test('raises an alarm for a follower whose revision is ahead of the leader’s', () => {
+    const { sim } = playScript(`${CHECKED}\nwait 4s`)
+    expect(eventsOfKind(sim, 'alarm')).toEqual([])
     sim.member('n2').server!.kv.rev += 1
     runFor(sim, 4_000_000)
-    expect(told(sim, 'alarm')).toMatchObject([{ subject: 'n2', raised: true }])
+    expect(eventsOfKind(sim, 'alarm')).toMatchObject([{ subject: 'n2', raised: true }])
   })
 })
 
@@ -43,14 +43,14 @@ set quotaBytes=150000
 wait until healthy
 ${`etcdctl put big ${'x'.repeat(12_000)}\n`.repeat(14)}wait 1s`
 
-  test('are each unhealthy by three alarms', () => {
-    const { out } = play(`${FULL}\netcdctl endpoint health`)
+  test('are each reported unhealthy with three alarms', () => {
+    const { out } = playScript(`${FULL}\netcdctl endpoint health`)
     expect(out.at(-1)?.match(/Active Alarm\(s\): (NOSPACE ){3}\n/g)).toHaveLength(3)
   })
 
-  test('take a put after delete, compact, alarm disarm and defrag', () => {
-    const revision = play(FULL).sim.member('n1').server!.kv.rev + 1
-    const { out } = play(`${FULL}
+  test('accept a put after delete, compact, alarm disarm and defrag', () => {
+    const revision = playScript(FULL).sim.member('n1').server!.kv.rev + 1
+    const { out } = playScript(`${FULL}
 etcdctl put small 1
 etcdctl del big
 etcdctl compact ${revision}

@@ -15,24 +15,24 @@ etcdctl user grant-role alice r
 etcdctl auth enable
 `
 
-/** What each line after the setup printed, and its exit code. */
+/** Runs a script after the auth setup. Returns each etcdctl line's output followed by its exit code. */
 function play(script: string, release: ReleaseName, config = {}): readonly string[] {
   const lines = parseLabScript(SETUP + script)
   if (!lines.ok) throw new Error(lines.error)
   const runner = new LabRunner(Simulation.create(1, { ...defaultConfig(3, release), fsyncMs: 1, ...config }))
   return runner
     .runScript(lines.value)
-    .filter((_, place) => lines.value[place]?.action.kind === 'etcdctl')
+    .filter((_, i) => lines.value[i]?.action.kind === 'etcdctl')
     .slice(SETUP.split('\n').length - 2)
     .map(({ stdout, stderr, exit }) => `${stdout}${stderr}${exit}`)
 }
 
 test.each(['3.4', '3.7'] as const)(
-  '%s: who may do what survives the power, and reaches a member whose log begins behind it',
+  '%s: permissions survive a power failure and reach a member through a snapshot',
   (release) => {
     const small = { snapshotCount: 10, snapshotCatchUpEntries: 2 }
     const puts = 'etcdctl --user=alice:pw put app/1 1\n'.repeat(12)
-    const said = play(
+    const outputs = play(
       `crash n3
 ${puts}crash n1
 crash n2
@@ -46,7 +46,7 @@ etcdctl --endpoints=127.0.0.1:32379 get b`,
       release,
       small,
     )
-    expect(said.slice(-3)).toEqual([
+    expect(outputs.slice(-3)).toEqual([
       'app/1\n1\n0',
       'Error: etcdserver: permission denied\n1',
       'Error: etcdserver: user name is empty\n1',
@@ -54,18 +54,18 @@ etcdctl --endpoints=127.0.0.1:32379 get b`,
   },
 )
 
-test('a lease runs out though nobody may revoke it', () => {
-  const said = play(
+test('a lease expires even though no user is allowed to revoke it', () => {
+  const outputs = play(
     `etcdctl --user=root:rt lease grant 2
 etcdctl --user=root:rt put other 1 --lease=$lease
 wait 6s
 etcdctl --user=root:rt get other`,
     '3.7',
   )
-  expect(said.slice(1)).toEqual(['OK\n0', '0'])
+  expect(outputs.slice(1)).toEqual(['OK\n0', '0'])
 })
 
-test('every use of --user is an entry of the log, and one more before a stream', () => {
+test('each use of --user appends an authenticate entry, and a stream appends one more', () => {
   const lines = parseLabScript(`${SETUP}etcdctl --user=root:rt get a
 etcdctl --user=root:rt watch a &
 wait 1s`)
@@ -87,12 +87,15 @@ wait 1s`)
   ])
 })
 
-test.each(['3.4', '3.7'] as const)('%s: a member that was never asked took no time to answer', (release) => {
-  const [line = ''] = play(
-    'etcdctl --endpoints=127.0.0.1:2379 --user=root:no endpoint health -w json',
-    release,
-  )
-  const error = 'etcdserver: authentication failed, invalid user ID or password'
-  const endpoint = '127.0.0.1:2379'
-  expect(JSON.parse(line.split('\n')[0] ?? '')).toEqual([{ endpoint, health: false, took: '', error }])
-})
+test.each(['3.4', '3.7'] as const)(
+  '%s: endpoint health reports no duration when authentication fails first',
+  (release) => {
+    const [line = ''] = play(
+      'etcdctl --endpoints=127.0.0.1:2379 --user=root:no endpoint health -w json',
+      release,
+    )
+    const error = 'etcdserver: authentication failed, invalid user ID or password'
+    const endpoint = '127.0.0.1:2379'
+    expect(JSON.parse(line.split('\n')[0] ?? '')).toEqual([{ endpoint, health: false, took: '', error }])
+  },
+)

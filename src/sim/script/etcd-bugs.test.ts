@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { expect, it, test } from 'vitest'
 
-import { BUGS } from '../../model/releases/bugs.ts'
+import { ETCD_BUGS } from '../../model/releases/bugs.ts'
 import type { Release } from '../../model/releases/releases.ts'
 import { CHECKERS } from '../cluster/checkers/index.ts'
-import { play } from '../../../tests/support/play.ts'
+import { playScript } from '../../../tests/support/play.ts'
 
-/** Stories that were played on real servers of both releases, and ended there as they do here. */
+/** Scripts that were also run on real servers of both releases, with the same results as here. */
 const STORIES: readonly (readonly [
-  bug: keyof typeof BUGS,
+  bug: keyof typeof ETCD_BUGS,
   story: string,
   having: Release,
   mended: Release,
@@ -22,19 +22,19 @@ const STORIES: readonly (readonly [
   ['leads-unasked', 'old-leader-revokes', '3.5.12', '3.5.13'],
 ]
 
-function played(story: string, release: Release): ReturnType<typeof play> {
+function played(story: string, release: Release): ReturnType<typeof playScript> {
   const script = readFileSync(new URL(`../../../tests/fixtures/bugs/${story}.lab`, import.meta.url), 'utf8')
-  return play(script.replace(/^set release=.*$/m, `set release=${release}`))
+  return playScript(script.replace(/^set release=.*$/m, `set release=${release}`))
 }
 
-it.each(STORIES)('%s: %s breaks a promise on etcd %s, and none on %s', (bug, story, before, after) => {
-  expect(played(story, before).rules).toContain(BUGS[bug].breaks)
+it.each(STORIES)('%s: %s violates an invariant on etcd %s, and none on %s', (bug, story, before, after) => {
+  expect(played(story, before).rules).toContain(ETCD_BUGS[bug].violates)
   expect(played(story, after).rules).toEqual([])
 })
 
-test('a delete at the revision of a compaction is told to who watches from there, where the release keeps it', () => {
-  const heard = (release: Release): string | undefined =>
-    play(`set release=${release}
+test('a watch from the compaction revision receives a delete at that revision, in releases that keep it', () => {
+  const watchOutput = (release: Release): string | undefined =>
+    playScript(`set release=${release}
 set members=1
 wait until leader
 etcdctl put color red
@@ -43,12 +43,12 @@ etcdctl compact 3
 wait 200ms
 etcdctl watch color --rev=3 &
 wait 300ms`).results.at(-2)?.stdout
-  expect([heard('3.5.15'), heard('3.5.16')]).toEqual(['', 'DELETE\ncolor\n\n'])
+  expect([watchOutput('3.5.15'), watchOutput('3.5.16')]).toEqual(['', 'DELETE\ncolor\n\n'])
 })
 
-test('asked for its alarms, etcd 3.5.4 takes a snapshot from which it cannot start', () => {
-  const last = (release: Release): ReturnType<typeof play> =>
-    play(`set release=${release}
+test('after alarm list requests, etcd 3.5.4 takes a snapshot that it cannot restart from', () => {
+  const last = (release: Release): ReturnType<typeof playScript> =>
+    playScript(`set release=${release}
 set members=1
 set snapshotCount=2
 wait until leader
@@ -60,11 +60,13 @@ etcdctl alarm list
 crash n1
 restart n1
 wait 2s`)
-  expect(last('3.5.4').rules).toEqual([BUGS['leaves-index-behind'].breaks])
+  expect(last('3.5.4').rules).toEqual([ETCD_BUGS['leaves-index-behind'].violates])
   expect(last('3.5.5').rules).toEqual([])
 })
 
-it('names the promise that each bug breaks as its checker does', () => {
+it('each bug names its violated invariant by the checker’s name', () => {
   const names = CHECKERS.map(({ name }) => name)
-  expect(Object.values(BUGS).filter(({ breaks }) => breaks !== null && !names.includes(breaks))).toEqual([])
+  expect(
+    Object.values(ETCD_BUGS).filter(({ violates }) => violates !== null && !names.includes(violates)),
+  ).toEqual([])
 })

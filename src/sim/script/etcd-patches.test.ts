@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 
-import { utf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../base/bytes.ts'
 import type { ClientRequest, TxnOp } from '../../model/input/client-request.ts'
-import { type BugName, factsOf, type Release } from '../../model/releases/releases.ts'
+import { type BugName, getReleaseBehavior, type Release } from '../../model/releases/releases.ts'
 import { BoltDb } from '../../etcd/backend/bolt-db.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import { play, type Played, runFor, told } from '../../../tests/support/play.ts'
+import { playScript, type ScriptResult, runFor, eventsOfKind } from '../../../tests/support/play.ts'
 
-function played(release: Release, script: string): Played {
+function played(release: Release, script: string): ScriptResult {
   const settings = script.startsWith('set ') ? script : `wait until leader\n${script}`
-  return play(`set release=${release}\nset members=1\n${settings}`)
+  return playScript(`set release=${release}\nset members=1\n${settings}`)
 }
 
 const N1 = '--endpoints=127.0.0.1:2379'
@@ -18,7 +18,7 @@ const N2 = '--endpoints=127.0.0.1:22379'
 const LEARNER = `etcdctl member add n2 --learner --peer-urls=http://127.0.0.1:22380
 start n2
 wait 1s`
-/** `w` may write `secret` and read `a`. */
+/** Sets up user `w`, who may write `secret` and read `a`. */
 const USERS = `etcdctl put secret 1
 etcdctl lease grant 600
 etcdctl put held 1 --lease=$lease
@@ -42,7 +42,7 @@ type Case = readonly [
   after: RegExp,
 ]
 
-/** What the script's last line says. */
+/** For each bug, the expected output of the script's last line before and after the fix. */
 const CASES: readonly Case[] = [
   [
     'watches-below-zero',
@@ -157,13 +157,13 @@ start n1 --force-new-cluster\nwait 3s\netcdctl member list`,
   ],
 ]
 
-it.each(CASES)('%s: etcd %s has it, and %s has not', (bug, having, mended, script, before, after) => {
-  expect([having, mended].map((release) => factsOf(release).has(bug))).toEqual([true, false])
-  expect(played(having, script).out.at(-1)).toMatch(before)
-  expect(played(mended, script).out.at(-1)).toMatch(after)
+it.each(CASES)('%s: present in etcd %s, fixed in %s', (bug, affected, fixed, script, before, after) => {
+  expect([affected, fixed].map((release) => getReleaseBehavior(release).has(bug))).toEqual([true, false])
+  expect(played(affected, script).out.at(-1)).toMatch(before)
+  expect(played(fixed, script).out.at(-1)).toMatch(after)
 })
 
-describe('what only a program can ask', () => {
+describe('requests that etcdctl cannot send', () => {
   const put: TxnOp = { verb: 'put', key: 'other', value: 'x' }
   const inner = (...success: readonly TxnOp[]): TxnOp & ClientRequest => ({
     verb: 'txn',
@@ -172,8 +172,8 @@ describe('what only a program can ask', () => {
     failure: [],
   })
 
-  /** How it ends, when `w` asks where there are users. */
-  function asked(release: Release, script: string, request: ClientRequest): string {
+  /** Sends a request, as user `w` if auth is enabled, and returns the outcome as JSON. */
+  function outcomeOf(release: Release, script: string, request: ClientRequest): string {
     const { sim } = played(release, script)
     const token = [...(sim.member('n1').server?.api.tokens ?? [])].find(([, user]) => user === 'w')?.[0]
     sim.apply({ kind: 'client', client: 'c2', to: ['n1'], request, ...(token !== undefined && { token }) })
@@ -182,17 +182,17 @@ describe('what only a program can ask', () => {
   }
   const known = `${USERS}\netcdctl --user=w:w get a`
 
-  it('a put of an inner transaction counts towards the quota from 3.7.1 on', () => {
-    expect(asked('3.7.0', FULL, inner(inner(put)))).not.toMatch(/space exceeded/)
-    expect(asked('3.7.1', FULL, inner(inner(put)))).toMatch(/space exceeded/)
+  it('a put in a nested transaction counts toward the quota since 3.7.1', () => {
+    expect(outcomeOf('3.7.0', FULL, inner(inner(put)))).not.toMatch(/space exceeded/)
+    expect(outcomeOf('3.7.1', FULL, inner(inner(put)))).toMatch(/space exceeded/)
   })
 
-  it('an inner transaction needs permission from 3.6.9 on', () => {
-    expect(asked('3.6.8', known, inner(inner(put)))).toMatch(/succeeded/)
-    expect(asked('3.6.9', known, inner(inner(put)))).toMatch(/permission denied/)
+  it('a nested transaction needs permission since 3.6.9', () => {
+    expect(outcomeOf('3.6.8', known, inner(inner(put)))).toMatch(/succeeded/)
+    expect(outcomeOf('3.6.9', known, inner(inner(put)))).toMatch(/permission denied/)
   })
 
-  it('a watch from a key on needs permission for all behind it from 3.7.1 on', () => {
+  it('a from-key watch needs permission for the whole range since 3.7.1', () => {
     const watch = {
       verb: 'watch',
       key: 'a',
@@ -202,29 +202,29 @@ describe('what only a program can ask', () => {
       filters: [],
       progressNotify: false,
     } as const
-    expect(asked('3.7.0', known, watch)).not.toMatch(/permission denied/)
-    expect(asked('3.7.1', known, watch)).toMatch(/permission denied/)
+    expect(outcomeOf('3.7.0', known, watch)).not.toMatch(/permission denied/)
+    expect(outcomeOf('3.7.1', known, watch)).toMatch(/permission denied/)
   })
 })
 
-it('a watch that is behind is told of no progress from 3.5.8 on', () => {
-  const heard = (release: Release): string | undefined =>
+it('an unsynced watch gets no progress notification since 3.5.8', () => {
+  const watchOutput = (release: Release): string | undefined =>
     played(
       release,
       `set jitterMs=0\nwait until leader\netcdctl put a 1\nprintf 'watch a --rev=1\\nprogress\\n' | etcdctl watch -i`,
     ).out.at(-1)
-  expect(heard('3.5.7')).toMatch(/^progress notify: 2/)
-  expect(heard('3.5.8')).not.toMatch(/progress notify/)
+  expect(watchOutput('3.5.7')).toMatch(/^progress notify: 2/)
+  expect(watchOutput('3.5.8')).not.toMatch(/progress notify/)
 })
 
-it('the promotion of a stranger gets no entry from 3.5.7 on', () => {
-  const refused = (release: Release): number | undefined =>
-    told(played(release, 'etcdctl member promote 1234').sim, 'member-refused')[0]?.index
-  expect(refused('3.5.6')).toBeGreaterThan(0)
-  expect(refused('3.5.7')).toBe(0)
+it('promoting an unknown member appends no entry since 3.5.7', () => {
+  const rejectedAtIndex = (release: Release): number | undefined =>
+    eventsOfKind(played(release, 'etcdctl member promote 1234').sim, 'member-refused')[0]?.index
+  expect(rejectedAtIndex('3.5.6')).toBeGreaterThan(0)
+  expect(rejectedAtIndex('3.5.7')).toBe(0)
 })
 
-it('a crash right behind a defragmentation applies a write again up to 3.5.5', () => {
+it('a crash right after defragmentation applies a write twice, up to 3.5.5', () => {
   const script = `set members=3\nset latencyMs=1\nset jitterMs=0\ncampaign n1\nwait 1s\netcdctl put a 1\nwait 20ms
 etcdctl defrag ${N2}\ncrash n2\nrestart n2\nwait 2s\netcdctl get a -w fields ${N2}`
   const [before, after] = [played('3.5.5', script), played('3.5.6', script)]
@@ -234,7 +234,7 @@ etcdctl defrag ${N2}\ncrash n2\nrestart n2\nwait 2s\netcdctl get a -w fields ${N
   expect(after.rules).toEqual([])
 })
 
-describe('a promotion that 3.5.19 did not write into the db', () => {
+describe('a promotion that 3.5.19 did not persist to the db', () => {
   const isLearnerOn = (first: Release, then: Release, settings = ''): boolean | undefined =>
     played(
       first,
@@ -245,27 +245,27 @@ wait 1s\nstop n2\nstop n1\nstart n1 --release ${then}\nstart n2 --release ${then
       ?.match(/, n2, .*, (true|false)/)?.[1]
       ?.startsWith('t')
 
-  it('is forgotten by 3.7', () => {
+  it('is lost by 3.7', () => {
     expect([isLearnerOn('3.5.19', '3.7.4'), isLearnerOn('3.5.20', '3.7.4')]).toEqual([true, false])
   })
 
-  it('is found by 3.6, in the log or in the snapshot', () => {
+  it('is recovered by 3.6 from the log or the snapshot', () => {
     expect(isLearnerOn('3.5.19', '3.6.17')).toBe(false)
     expect(isLearnerOn('3.5.19', '3.6.17', 'set snapshotCount=1\n')).toBe(false)
   })
 })
 
-it('a member that only the db knows goes from 3.5.26 on', () => {
+it('a member that exists only in the db is removed since 3.5.26', () => {
   const rows = (release: Release): number => {
     const { sim } = played(release, 'wait 1s\nstop n1')
     const dbOf = (): BoltDb => {
       const bytes = sim.member('n1').disk.read(DB_PATH)
       const file = openBolt(bytes)
       if (!file.ok) throw new Error(file.error)
-      return BoltDb.opened(bytes, file.value)
+      return BoltDb.open(bytes, file.value)
     }
     const change = dbOf().begin()
-    change.put('members', 'abc', utf8('{"id":2748,"peerURLs":["http://gone:2380"]}'))
+    change.put('members', 'abc', encodeUtf8('{"id":2748,"peerURLs":["http://gone:2380"]}'))
     sim.member('n1').disk.replace(DB_PATH, change.commit())
     sim.apply({ kind: 'restart', member: 'n1' })
     runFor(sim, 3_000_000)
@@ -276,7 +276,7 @@ it('a member that only the db knows goes from 3.5.26 on', () => {
 
 it('a learner that is listed as a voter after an update lets the last real voter be removed', () => {
   const broken = (release: string): readonly string[] =>
-    play(`set release=${release}
+    playScript(`set release=${release}
 set members=1
 wait 7s
 etcdctl member add n2 --learner --peer-urls=http://127.0.0.1:22380
@@ -285,7 +285,7 @@ wait 7s
 etcdctl member update $n2 --peer-urls=http://127.0.0.1:22380 ${N1}
 wait 1s
 etcdctl member remove $n1 ${N1}
-wait 1s`).broken
+wait 1s`).violations
   expect(broken('3.6.11')).toContain('n1 died: panic: removed all voters')
   expect(broken('3.6.12')).toEqual([])
 })

@@ -1,73 +1,73 @@
 import { assertNever } from '../../base/assert.ts'
-import { hostPort } from '../../etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
 import {
   DEADLINE_EXCEEDED,
-  Interrupted,
+  InterruptedError,
   type RpcCall,
   type CommandShell,
-  type Effect,
-  type Heard,
-  type Program,
-  type Reply,
-  type Resumed,
+  type CommandEffect,
+  type CommandEvent,
+  type RunningCommand,
+  type RpcReply,
+  type EffectResult,
 } from '../../etcd/etcdctl/program.ts'
-import { programOf } from '../../etcd/etcdctl/program-of.ts'
+import { runCommandLine } from '../../etcd/etcdctl/run-command-line.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { SimRequest } from '../cluster/client.ts'
 import { newestRelease } from '../cluster/newest-release.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { clientFiles } from './client-files.ts'
+import { createClientFiles } from './client-files.ts'
 
 const DEFAULT_TIMEOUT: SimMicros = 5_000_000
-/** As a shell tells of a command that Ctrl-C ended. */
+/** The exit code that a shell reports for a command ended by Ctrl-C. */
 export const EXIT_CTRL_C = 130
 
-/** Something that stood in the terminal: printed, or typed to the command (`in`). */
-export interface TerminalPiece {
+/** A chunk of terminal text: stdout, stderr, or input typed to the command (`in`). */
+export interface TerminalChunk {
   readonly pos: Pos
   readonly to: 'out' | 'err' | 'in'
   readonly text: string
 }
 
-/** From then on a request was with that member. */
-export interface RequestAsked {
+/** Records that a request was sent to member `to` at position `pos`. */
+export interface RequestRoute {
   readonly pos: Pos
   readonly request: number
   readonly to: Name
 }
 
-/** A command line under way, or ended. */
-export interface Job {
+/** A running or finished etcdctl command. */
+export interface EtcdctlJob {
   readonly stdout: string
   readonly stderr: string
-  /** null while it runs. */
+  /** Exit code, or null while the command is running. */
   readonly exit: number | null
-  /** It waits for more answers of a stream, and may do so for ever. */
+  /** True while it waits on a stream, which may never end. */
   readonly streaming: boolean
-  /** It waits for a line of stdin. */
+  /** True while it waits for a line of stdin. */
   readonly reads: boolean
-  /** What is typed now is not shown. */
+  /** True while input is not echoed, as at a password prompt. */
   readonly unseen: boolean
-  readonly pieces: readonly TerminalPiece[]
+  readonly pieces: readonly TerminalChunk[]
   /** Numbers of the client requests that it sent, in order. */
   readonly requests: readonly number[]
-  /** Whom they went to; again when one turned to somebody else. */
-  readonly asked: readonly RequestAsked[]
+  /** The members that its requests went to, with another entry for each failover. */
+  readonly asked: readonly RequestRoute[]
 }
 
-export interface JobOptions {
+export interface EtcdctlJobOptions {
   readonly client: Name
   readonly stdin: string | null
-  /** What follows the last line of stdin: its end, at once or only when the job is told (`endInput`). */
+  /** If true, stdin stays open after its last line until `endInput` is called. */
   readonly stdinStaysOpen: boolean
-  /** `host:port` when the line names none. */
+  /** Default endpoints (`host:port`), used if the command line names none. */
   readonly endpoints: readonly string[]
-  /** What runs, where it is not etcdctl or etcdutl without an environment. */
-  readonly program?: (argv: readonly string[], shell: CommandShell) => Program
+  /** The program to run. Defaults to etcdctl or etcdutl with an empty environment. */
+  readonly program?: (argv: readonly string[], shell: CommandShell) => RunningCommand
 }
 
-/** A request that was sent, or one that nobody could take: it only has its end. */
+/** Result of sending an RPC: a request number, a timeout because no member has that endpoint, or a rejection. */
 type Sent = { readonly request: number } | { readonly silentUntil: SimMicros } | { readonly refused: string }
 
 type Waiting =
@@ -75,14 +75,14 @@ type Waiting =
       readonly kind: 'replies'
       readonly since: SimMicros
       readonly sent: readonly Sent[]
-      readonly got: (Reply | null)[]
+      readonly got: (RpcReply | null)[]
     }
   | { readonly kind: 'listen'; readonly stdin: boolean; readonly until: SimMicros }
   | { readonly kind: 'sleep'; readonly until: SimMicros }
 
-interface RunningJob extends Job {
+interface RunningJob extends EtcdctlJob {
   readonly client: Name
-  readonly program: Program
+  readonly program: RunningCommand
   waiting: Waiting | null
   stdout: string
   stderr: string
@@ -90,32 +90,32 @@ interface RunningJob extends Job {
   streaming: boolean
   reads: boolean
   unseen: boolean
-  readonly pieces: TerminalPiece[]
+  readonly pieces: TerminalChunk[]
   readonly requests: number[]
-  readonly asked: RequestAsked[]
-  /** Answers taken so far, by stream. */
+  readonly asked: RequestRoute[]
+  /** Number of responses consumed so far, per stream. */
   readonly streams: Map<number, number>
   lines: string[]
   inputOpen: boolean
 }
 
 /**
- * etcdctl command lines on a simulation: what they ask becomes Inputs, what comes back resumes them. Stands outside the
- * simulation; `settle` must be called after each of its steps.
+ * Runs etcdctl commands against a simulation: their RPCs become inputs, and the responses resume them. It is not part
+ * of the simulation, so `settle` must be called after every step.
  */
 export class EtcdctlJobs {
   private readonly jobs = new Map<number, RunningJob>()
 
-  /** `apply` makes an Input now, or says why it makes no sense. */
+  /** `apply` applies an input now, or returns the reason it is invalid. */
   constructor(
     private readonly sim: Simulation,
     private readonly apply: (input: Input) => string | null,
   ) {}
 
-  /** Starts a line, `argv` with the tool's name, under a number of the caller's; it may end at once. */
-  start(place: number, argv: readonly string[], options: JobOptions): void {
+  /** Starts a command under a caller-chosen ID. `argv` includes the tool's name. The command may finish immediately. */
+  start(jobId: number, argv: readonly string[], options: EtcdctlJobOptions): void {
     const { client, stdin } = options
-    const tell = (to: 'out' | 'err', text: string): void => {
+    const print = (to: 'out' | 'err', text: string): void => {
       if (to === 'out') job.stdout += text
       else job.stderr += text
       job.pieces.push({ pos: this.sim.pos, to, text })
@@ -123,16 +123,16 @@ export class EtcdctlJobs {
     const release = newestRelease(this.sim)
     const shell = {
       release,
-      out: (text: string) => tell('out', text),
-      err: (text: string) => tell('err', text),
-      files: clientFiles(this.sim, client, this.apply),
+      out: (text: string) => print('out', text),
+      err: (text: string) => print('err', text),
+      files: createClientFiles(this.sim, client, this.apply),
       endpoints: options.endpoints,
     }
     const job: RunningJob = {
       stdout: '',
       stderr: '',
       client,
-      program: (options.program ?? programOf)(argv, shell),
+      program: (options.program ?? runCommandLine)(argv, shell),
       waiting: null,
       exit: null,
       streaming: false,
@@ -142,35 +142,35 @@ export class EtcdctlJobs {
       requests: [],
       asked: [],
       streams: new Map(),
-      lines: linesOf(stdin ?? ''),
+      lines: splitLines(stdin ?? ''),
       inputOpen: options.stdinStaysOpen,
     }
-    this.jobs.set(place, job)
+    this.jobs.set(jobId, job)
     this.resume(job, null)
     this.settle()
   }
 
-  job(place: number): Job | undefined {
-    return this.jobs.get(place)
+  job(jobId: number): EtcdctlJob | undefined {
+    return this.jobs.get(jobId)
   }
 
-  /** Takes what a job has printed; an ended one is forgotten. */
-  take(place: number): Job | undefined {
-    const job = this.jobs.get(place)
-    if (job !== undefined && job.exit !== null) this.jobs.delete(place)
+  /** Returns a job with its output so far, and removes it if it has finished. */
+  take(jobId: number): EtcdctlJob | undefined {
+    const job = this.jobs.get(jobId)
+    if (job !== undefined && job.exit !== null) this.jobs.delete(jobId)
     return job
   }
 
-  get places(): readonly number[] {
+  get jobIds(): readonly number[] {
     return [...this.jobs.keys()]
   }
 
-  /** Those of a client; of all for null. */
-  placesOf(client: Name | null): readonly number[] {
-    return [...this.jobs].flatMap(([place, job]) => (client === null || job.client === client ? [place] : []))
+  /** Returns the IDs of a client's jobs, or of all jobs if `client` is null. */
+  jobIdsOf(client: Name | null): readonly number[] {
+    return [...this.jobs].flatMap(([jobId, job]) => (client === null || job.client === client ? [jobId] : []))
   }
 
-  /** When the next job goes on without anything happening. */
+  /** Returns the earliest time at which a job's sleep or timeout ends, or null. */
   nextDue(): SimMicros | null {
     let due = Infinity
     for (const { waiting } of this.jobs.values()) {
@@ -186,51 +186,51 @@ export class EtcdctlJobs {
   settle(): void {
     for (const job of this.jobs.values()) {
       for (;;) {
-        const resumed = job.exit === null ? this.ready(job) : null
+        const resumed = job.exit === null ? this.pollWait(job) : null
         if (resumed === null) break
         this.resume(job, resumed)
       }
     }
   }
 
-  /** More of stdin: whole lines, or what came before the end. */
-  giveInput(place: number, text: string): void {
-    const job = this.jobs.get(place)
+  /** Appends text to a job's stdin: whole lines, or a final partial one. */
+  writeStdin(jobId: number, text: string): void {
+    const job = this.jobs.get(jobId)
     if (job === undefined) return
     if (!job.unseen) job.pieces.push({ pos: this.sim.pos, to: 'in', text })
-    job.lines.push(...linesOf(text))
+    job.lines.push(...splitLines(text))
     this.settle()
   }
 
-  /** No more lines of stdin will come. */
-  endInput(place: number): void {
-    const job = this.jobs.get(place)
+  /** Closes a job's stdin. */
+  endInput(jobId: number): void {
+    const job = this.jobs.get(jobId)
     if (job === undefined) return
     job.inputOpen = false
     this.settle()
   }
 
-  /** Ctrl-C. */
-  interrupt(place: number): void {
-    const job = this.jobs.get(place)
+  /** Interrupts a job, like Ctrl-C. */
+  interrupt(jobId: number): void {
+    const job = this.jobs.get(jobId)
     if (job?.exit !== null) return
     const waiting = job.waiting?.kind === 'replies' ? job.waiting.sent : []
-    for (const sent of waiting) if ('request' in sent) this.end(job.client, sent.request)
+    for (const sent of waiting) if ('request' in sent) this.cancelRequest(job.client, sent.request)
     try {
-      this.goOn(job, job.program.throw(new Interrupted()))
+      this.advance(job, job.program.throw(new InterruptedError()))
     } catch (error) {
-      if (!(error instanceof Interrupted)) throw error
+      if (!(error instanceof InterruptedError)) throw error
       this.finish(job, EXIT_CTRL_C)
     }
   }
 
-  private resume(job: RunningJob, resumed: Resumed | null): void {
-    this.goOn(job, resumed === null ? job.program.next() : job.program.next(resumed))
+  private resume(job: RunningJob, resumed: EffectResult | null): void {
+    this.advance(job, resumed === null ? job.program.next() : job.program.next(resumed))
   }
 
-  private goOn(job: RunningJob, next: IteratorResult<Effect, number>): void {
+  private advance(job: RunningJob, next: IteratorResult<CommandEffect, number>): void {
     if (next.done === true) return this.finish(job, next.value)
-    this.carryOut(job, next.value)
+    this.runEffect(job, next.value)
   }
 
   private finish(job: RunningJob, exit: number): void {
@@ -238,16 +238,17 @@ export class EtcdctlJobs {
     job.waiting = null
     job.streaming = false
     job.reads = false
-    for (const stream of job.streams.keys()) this.end(job.client, stream)
+    for (const stream of job.streams.keys()) this.cancelRequest(job.client, stream)
   }
 
-  private end(client: Name, request: number): void {
+  private cancelRequest(client: Name, request: number): void {
     if (this.find(client, request)?.state === 'waiting') this.apply({ kind: 'interrupt', client, request })
   }
 
-  private carryOut(job: RunningJob, effect: Effect): void {
+  private runEffect(job: RunningJob, effect: CommandEffect): void {
     job.reads = false
-    // Who holds a lease for a lock asks other things meanwhile, and then waits for their answers.
+    // A job can hold a stream open, such as a lock's keep-alive, while it waits for other calls. That does not count as
+    // streaming.
     job.streaming = effect.kind === 'listen' && job.streams.size > 0
     switch (effect.kind) {
       case 'call': {
@@ -266,10 +267,10 @@ export class EtcdctlJobs {
         job.waiting = {
           kind: 'listen',
           stdin: effect.stdin,
-          until: effect.patience === null ? Infinity : this.sim.pos.at + effect.patience,
+          until: effect.timeout === null ? Infinity : this.sim.pos.at + effect.timeout,
         }
         job.reads = effect.stdin
-        job.unseen = effect.unseen === true
+        job.unseen = effect.noEcho === true
         return
       case 'connect':
         return this.resume(job, { kind: 'done' })
@@ -278,7 +279,7 @@ export class EtcdctlJobs {
         return
       case 'close':
         job.streams.delete(effect.stream)
-        this.end(job.client, effect.stream)
+        this.cancelRequest(job.client, effect.stream)
         return this.resume(job, { kind: 'done' })
       default:
         return assertNever(effect)
@@ -289,23 +290,25 @@ export class EtcdctlJobs {
     const to = endpoints.flatMap((endpoint) => this.memberAt(endpoint) ?? [])
     if (to.length === 0) return { silentUntil: this.sim.pos.at + timeoutMicros }
     const timeout = timeoutMicros === DEFAULT_TIMEOUT ? {} : { timeoutMicros }
-    const shown = token === '' ? {} : { token }
-    const refused = this.apply({ kind: 'client', client: job.client, request, to, ...timeout, ...shown })
+    const auth = token === '' ? {} : { token }
+    const refused = this.apply({ kind: 'client', client: job.client, request, to, ...timeout, ...auth })
     if (refused !== null) return { refused }
     const number = Math.max(...this.requests(job.client).map((one) => one.request))
     job.requests.push(number)
-    this.follow(job, number)
+    this.trackRequest(job, number)
     return { request: number }
   }
 
   private memberAt(endpoint: string): Name | undefined {
-    const wanted = hostPort(endpoint)
-    // Who speaks TLS is not understood where no TLS is spoken.
+    const wanted = normalizeHostPort(endpoint)
+    // An https endpoint cannot connect to a member that serves plain HTTP.
     const secure = endpoint.trim().startsWith('https:')
-    const behind = this.sim.members.filter(({ identity }) =>
-      identity.clientURLs.some((url) => hostPort(url) === wanted && (!secure || url.startsWith('https:'))),
+    const matching = this.sim.members.filter(({ identity }) =>
+      identity.clientURLs.some(
+        (url) => normalizeHostPort(url) === wanted && (!secure || url.startsWith('https:')),
+      ),
     )
-    return behind.at(-1)?.name
+    return matching.at(-1)?.name
   }
 
   private requests(client: Name): readonly SimRequest[] {
@@ -316,8 +319,8 @@ export class EtcdctlJobs {
     return this.requests(client).find((one) => one.request === request)
   }
 
-  /** A request of the job's as it is now; whom it asks is noted. */
-  private follow(job: RunningJob, number: number): SimRequest | undefined {
+  /** Returns the current state of a job's request, and records its member if that has changed. */
+  private trackRequest(job: RunningJob, number: number): SimRequest | undefined {
     const request = this.find(job.client, number)
     const last = job.asked.findLast((one) => one.request === number)
     if (request !== undefined && request.to !== last?.to)
@@ -325,27 +328,27 @@ export class EtcdctlJobs {
     return request
   }
 
-  private ready(job: RunningJob): Resumed | null {
+  private pollWait(job: RunningJob): EffectResult | null {
     const { waiting } = job
     if (waiting === null) return null
     if (waiting.kind === 'sleep') return this.sim.pos.at < waiting.until ? null : { kind: 'done' }
     if (waiting.kind === 'listen') {
-      const heard = this.heard(job, waiting.stdin)
-      if (heard !== null) return { kind: 'heard', heard }
-      return this.sim.pos.at < waiting.until ? null : { kind: 'heard', heard: { kind: 'silence' } }
+      const event = this.heard(job, waiting.stdin)
+      if (event !== null) return { kind: 'heard', event }
+      return this.sim.pos.at < waiting.until ? null : { kind: 'heard', event: { kind: 'silence' } }
     }
     for (const [i, sent] of waiting.sent.entries()) waiting.got[i] ??= this.replyTo(job, sent, waiting.since)
     const replies = waiting.got.filter((reply) => reply !== null)
     return replies.length < waiting.got.length ? null : { kind: 'replies', replies }
   }
 
-  private replyTo(job: RunningJob, sent: Sent, since: SimMicros): Reply | null {
+  private replyTo(job: RunningJob, sent: Sent, since: SimMicros): RpcReply | null {
     const now = this.sim.pos.at
     if ('refused' in sent) return { ok: false, error: sent.refused, tookMicros: 0 }
     if ('silentUntil' in sent) {
       return now < sent.silentUntil ? null : { ok: false, error: DEADLINE_EXCEEDED, tookMicros: now - since }
     }
-    const request = this.follow(job, sent.request)
+    const request = this.trackRequest(job, sent.request)
     if (request?.state === 'waiting') return null
     const tookMicros = (request?.doneAt ?? now) - since
     const response = request?.response ?? null
@@ -353,15 +356,15 @@ export class EtcdctlJobs {
     return { ok: false, error: request?.error ?? DEADLINE_EXCEEDED, tookMicros }
   }
 
-  private heard(job: RunningJob, stdin: boolean): Heard | null {
+  private heard(job: RunningJob, stdin: boolean): CommandEvent | null {
     if (stdin) {
       const text = job.lines.shift()
       if (text !== undefined) return { kind: 'line', text }
       if (!job.inputOpen) return { kind: 'line', text: null }
     }
     for (const [stream, taken] of job.streams) {
-      const request = this.follow(job, stream)
-      const { count = 0, last = [] } = request?.heard ?? {}
+      const request = this.trackRequest(job, stream)
+      const { count = 0, last = [] } = request?.received ?? {}
       const response = last.at(taken - count)
       if (taken < count && response !== undefined) {
         job.streams.set(stream, taken + 1)
@@ -379,6 +382,6 @@ export class EtcdctlJobs {
   }
 }
 
-function linesOf(text: string): string[] {
+function splitLines(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 }

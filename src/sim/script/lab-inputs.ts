@@ -1,27 +1,30 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { defaultConfig } from '../../model/recording/config.ts'
-import type { NameOf } from '../../model/input/input-fields.ts'
-import { renamed } from '../../model/input/input-line.ts'
+import type { MemberResolver } from '../../model/input/input-fields.ts'
+import { resolveInputMembers } from '../../model/input/input-line.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import type { LabAction } from '../../model/script/lab-script.ts'
-import type { ActionRefusal } from '../../model/recording/refusal.ts'
+import type { ActionError } from '../../model/recording/user-error.ts'
 import { applyAssignment } from '../../model/recording/settings.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /**
- * The Inputs of a line, its `leader` and `follower` resolved now; none for a wait. An etcdctl line has its Input
- * from the runner, which knows the command.
+ * Converts a lab-script action to inputs, resolving `leader` and `follower` now. Returns none for waits and for etcdctl
+ * lines, which the runner handles.
  */
-export function inputsOf(action: LabAction, sim: Simulation): Result<readonly Input[]> {
-  if (action.kind === 'set') return setting(action.assignment, sim)
-  return action.kind === 'input' ? named(action.input, sim) : ok([])
+export function labActionToInputs(action: LabAction, sim: Simulation): Result<readonly Input[]> {
+  if (action.kind === 'set') return settingToInputs(action.assignment, sim)
+  return action.kind === 'input' ? resolveNames(action.input, sim) : ok([])
 }
 
-/** Names for whoever it is when the line runs. */
-const WHOEVER: readonly Name[] = ['leader', 'follower']
+/** Member aliases that are resolved when the line runs. */
+const ROLE_ALIASES: readonly Name[] = ['leader', 'follower']
 
-/** Lines that end trouble and find none, or hand on what is there already: they say so and do nothing. */
-const DONE_ALREADY: Readonly<Partial<Record<Input['kind'], ActionRefusal['why']>>> = {
+/**
+ * Per input kind, the rejection that means the requested state already holds. Such a line prints a message and
+ * succeeds.
+ */
+const ALREADY_SATISFIED: Readonly<Partial<Record<Input['kind'], ActionError['why']>>> = {
   restart: 'running-already',
   resume: 'not-paused',
   heal: 'network-whole',
@@ -30,45 +33,46 @@ const DONE_ALREADY: Readonly<Partial<Record<Input['kind'], ActionRefusal['why']>
   transfer: 'leads-already',
 }
 
-/** Whether an Input is refused because it is as it asks for. */
-export function isDoneAlready({ kind }: Input, { why }: ActionRefusal): boolean {
-  return DONE_ALREADY[kind] === why
+/** Returns true if an input was rejected only because the state it asks for already holds. */
+export function isAlreadySatisfied({ kind }: Input, { why }: ActionError): boolean {
+  return ALREADY_SATISFIED[kind] === why
 }
 
-/** With the members' names of now. */
-function named(input: Input, sim: Simulation): Result<readonly Input[]> {
+/** Resolves the member references in an input to current member names. */
+function resolveNames(input: Input, sim: Simulation): Result<readonly Input[]> {
   let problem: string | null = null
-  const nameOf: NameOf = (ref, mayBeNew = false) => {
-    const isNew = mayBeNew && !WHOEVER.includes(ref) && !sim.members.some(({ name }) => name === ref)
-    const name = isNew ? ok(ref) : resolve(ref, sim)
+  const nameOf: MemberResolver = (ref, mayBeNew = false) => {
+    const isNew = mayBeNew && !ROLE_ALIASES.includes(ref) && !sim.members.some(({ name }) => name === ref)
+    const name = isNew ? ok(ref) : resolveMemberRef(ref, sim)
     if (!name.ok) problem ??= name.error
     return name.ok ? name.value : ref
   }
-  const resolved = renamed(input, nameOf)
-  return problem === null ? ok([resolved]) : refuse(problem)
+  const resolved = resolveInputMembers(input, nameOf)
+  return problem === null ? ok([resolved]) : err(problem)
 }
 
-/** A member's name; `leader` and `follower` are those of now. */
-export function resolve(ref: Name, sim: Simulation): Result<Name> {
+/** Resolves a member name, or the alias `leader` or `follower`, to a member's name. */
+export function resolveMemberRef(ref: Name, sim: Simulation): Result<Name> {
   const leader = sim.leader()
-  if (ref === 'leader') return leader === null ? refuse('there is no leader now') : ok(leader.name)
+  if (ref === 'leader') return leader === null ? err('there is no leader now') : ok(leader.name)
   if (ref === 'follower') {
     const follower = sim.members.find(
       (member) => member.status === 'running' && member.server?.node.status().role === 'follower',
     )
-    return follower === undefined ? refuse('there is no follower now') : ok(follower.name)
+    return follower === undefined ? err('there is no follower now') : ok(follower.name)
   }
   if (sim.members.some(({ name }) => name === ref)) return ok(ref)
-  return refuse(
-    `there is no member "${ref}": the members are ${sim.members.map(({ name }) => name).join(', ')}`,
-  )
+  return err(`there is no member "${ref}": the members are ${sim.members.map(({ name }) => name).join(', ')}`)
 }
 
-/** What can be set while the cluster runs; the rest belongs before the first line that lets time pass. */
-function setting(assignment: string, sim: Simulation): Result<readonly Input[]> {
+/**
+ * Converts a `set` line to inputs. Settings that cannot change at runtime must come before the first line that advances
+ * time.
+ */
+function settingToInputs(assignment: string, sim: Simulation): Result<readonly Input[]> {
   const config = applyAssignment(sim.config, assignment)
   if (!config.ok) return config
-  // A line that opens the script has made the cluster what it is.
+  // A leading `set` line is already part of the cluster's config.
   if (JSON.stringify(config.value) === JSON.stringify(sim.config)) return ok([])
   const key = assignment.split('=')[0] ?? ''
   const { lossPermille, jitterMs, fsyncMs, latencyMs } = config.value
@@ -90,7 +94,7 @@ function setting(assignment: string, sim: Simulation): Result<readonly Input[]> 
       )
     default:
       return Object.hasOwn(defaultConfig(1), key) || key === 'etcd-defaults'
-        ? refuse(`${key} can only be set before the cluster starts: put the line first, or use --set`)
-        : refuse(`${key} cannot be set`)
+        ? err(`${key} can only be set before the cluster starts: put the line first, or use --set`)
+        : err(`${key} cannot be set`)
   }
 }

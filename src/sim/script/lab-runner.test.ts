@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { stateOf } from '../../../tests/state-of.ts'
+import { snapshotState } from '../../../tests/state-snapshot.ts'
 
 import { defaultConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
-import { recordingJson } from '../../model/recording/recording-json.ts'
+import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
@@ -31,7 +31,7 @@ function run(
 const outcomes = (results: readonly LineResult[]): unknown[] =>
   results.map(({ stdout, stderr, exit }) => [stdout, stderr, exit])
 
-test('etcdctl lines end in virtual time and print what etcdctl prints', () => {
+test('etcdctl lines finish in simulated time and print etcdctl’s output', () => {
   const { results } = run(`
     wait until leader
     etcdctl get k
@@ -55,7 +55,7 @@ test('etcdctl lines end in virtual time and print what etcdctl prints', () => {
   ])
 })
 
-test('a member that is asked to remove itself answers, and goes a second later: nothing overtakes the commit', () => {
+test('a member asked to remove itself responds, then stops a second later', () => {
   for (let seed = 1; seed <= 12; seed++) {
     const { results, runner } = run(
       'wait until healthy\netcdctl --endpoints=http://127.0.0.1:2379 member remove $n1\nwait 2s',
@@ -67,7 +67,7 @@ test('a member that is asked to remove itself answers, and goes a second later: 
   }
 })
 
-test('a run by script is a recording: played again it ends in the same state', () => {
+test('a scripted run is a recording that replays to the same state', () => {
   const { runner, recording } = run(`
     wait until leader
     etcdctl put a 1
@@ -88,7 +88,7 @@ test('a run by script is a recording: played again it ends in the same state', (
   const player = Player.start(recording)
   player.runTo(runner.pos)
   expect(player.sim.hash()).toBe(runner.sim.hash())
-  expect(stateOf(player.sim)).toEqual(stateOf(runner.sim))
+  expect(snapshotState(player.sim)).toEqual(snapshotState(runner.sim))
 })
 
 test('leader and follower are resolved when the line runs', () => {
@@ -100,7 +100,7 @@ test('leader and follower are resolved when the line runs', () => {
   expect(results.slice(4).filter(({ stdout }) => stdout.endsWith('is running already\n'))).toHaveLength(2)
 })
 
-test('without a quorum a write times out after 5 s, and a wait gives up after 60', () => {
+test('without a quorum a write times out after 5 s, and a wait after 60 s', () => {
   const { runner, results } = run(
     'wait until leader\ncrash n1\ncrash n2\nwait 3s\netcdctl put k v\nwait until leader',
   )
@@ -112,7 +112,7 @@ test('without a quorum a write times out after 5 s, and a wait gives up after 60
   expect(runner.pos.at).toBeGreaterThan(65_000_000)
 })
 
-test('a line with & does not wait; wait until committed does', () => {
+test('a line with & runs in the background, and wait until committed waits for it', () => {
   const { runner, results } = run('wait until leader\netcdctl put k v &\nwait until committed\netcdctl get k')
   expect(outcomes(results).slice(1)).toEqual([
     ['OK\n', '', 0],
@@ -122,13 +122,13 @@ test('a line with & does not wait; wait until committed does', () => {
   expect(runner.sim.members.map(({ server }) => server?.kv.rev)).toContain(2)
 })
 
-test('wait until healthy means everybody applied all and has been connected for 5 s', () => {
+test('wait until healthy requires all members to have applied everything and been connected for 5 s', () => {
   const { runner, results } = run('wait until healthy\ncrash n3\nrestart n3\nwait until healthy')
   expect(results.every(({ exit }) => exit === 0)).toBe(true)
   expect(runner.pos.at).toBeGreaterThan(10_000_000)
 })
 
-test('what makes no sense is said, recorded nowhere, and does not stop the script', () => {
+test('an invalid line prints an error, is not recorded and does not stop the script', () => {
   const { runner, results } = run(
     'crash n9\npartition n1 | n2\nset electionMs=2000\nset lossPermille=20\netcdctl get $n7\netcdctl --endpoints=10.9.9.9:1 get k',
   )
@@ -139,13 +139,13 @@ test('what makes no sense is said, recorded nowhere, and does not stop the scrip
   expect(runner.inputs.map(({ input }) => input)).toEqual([{ kind: 'loss', permille: 20 }])
 })
 
-test('a set line that says what the cluster is already changes nothing', () => {
+test('a set line that matches the current config changes nothing', () => {
   const { runner, results } = run('set electionMs=1000\nset snapshotCount=10000')
   expect(results.map(({ exit }) => exit)).toEqual([0, 0])
   expect(runner.inputs).toEqual([])
 })
 
-test('a member that cannot start says why', () => {
+test('a member that fails to start prints its error', () => {
   const { results } = run(
     'wait until leader\netcdctl put a 1\nwait 1s\nflip-byte n1 wal 300\ncrash n1\nrestart n1\nwipe n1\nrestart n1',
   )
@@ -155,17 +155,17 @@ test('a member that cannot start says why', () => {
   )
 })
 
-test('a member that is paused is not said to run', () => {
+test('a paused member is reported as paused, not as running', () => {
   const { results } = run('wait until leader\npause n1\nrestart n1\nwipe n1')
   expect(results.slice(2).map(({ stderr }) => stderr)).toEqual(['n1 is paused\n', 'n1 is paused\n'])
 })
 
-test('$n1 stands for the member’s hex id', () => {
+test('$n1 expands to the member’s hex ID', () => {
   const { results } = run('wait until leader\netcdctl put id $n1\netcdctl get id --print-value-only')
   expect(results[2]?.stdout).toMatch(/^[0-9a-f]{14,16}\n$/)
 })
 
-test('--endpoints asks that member, whoever leads', () => {
+test('--endpoints targets that member regardless of the leader', () => {
   const { runner } = run('wait until leader\netcdctl --endpoints=http://127.0.0.1:32379 put k v')
   expect(runner.inputs[0]?.input).toMatchObject({ kind: 'client', to: ['n3'] })
 })
@@ -187,17 +187,17 @@ wait 1s`)
   expect(results[7]?.stdout).toBe('OK\n')
 })
 
-test('an empty key is refused by the member that is asked', () => {
+test('an empty key is rejected by the server', () => {
   const { results } = run('wait until leader\netcdctl put "" v\netcdctl get ""\netcdctl get "" --prefix')
-  const refusal = 'Error: etcdserver: key is not provided\n'
+  const error = 'Error: etcdserver: key is not provided\n'
   expect(results.slice(1).map(({ stderr, exit }) => [stderr, exit])).toEqual([
-    [refusal, 1],
-    [refusal, 1],
+    [error, 1],
+    [error, 1],
     ['', 0],
   ])
 })
 
-test('a transaction is piped into etcdctl, and a watch goes on beside the script until it ends', () => {
+test('a transaction can be piped into etcdctl, and a background watch runs until it is interrupted', () => {
   const { results } = run(String.raw`wait until leader
 etcdctl watch k --prefix --prev-kv &
 etcdctl put k1 a
@@ -213,7 +213,7 @@ etcdctl put k1 unseen`)
   expect(results[8]).toMatchObject({ stdout: 'OK\n', exit: 0 })
 })
 
-test('a format that there is not is told after a file that there is not, but by 3.4', () => {
+test('a missing file is reported before an unknown output format, except on 3.4', () => {
   const line = (release: ReleaseName, text: string): unknown => {
     const lines = parseLabScript(text)
     const sim = Simulation.create(1, defaultConfig(1, release))
@@ -225,7 +225,7 @@ test('a format that there is not is told after a file that there is not, but by 
   )
 })
 
-test('what etcdctl lines did is a recording, and played again it is the same run', () => {
+test('etcdctl lines produce a recording that replays identically', () => {
   const { runner, recording } = run(String.raw`wait until leader
 etcdctl lease grant 2
 etcdctl watch a --prefix &
@@ -238,15 +238,15 @@ etcdctl snapshot status s.db
 etcdctl snapshot restore s.db --data-dir d
 etcdctl member list
 wait 4s`)
-  const parsed = parseRecording(JSON.parse(JSON.stringify(recordingJson(recording))))
+  const parsed = parseRecording(JSON.parse(JSON.stringify(recordingToJson(recording))))
   if (!parsed.ok) throw new Error(parsed.error)
   const player = Player.start(parsed.value)
   player.runTo(runner.pos)
   expect(player.sim.hash()).toBe(runner.sim.hash())
-  expect(stateOf(player.sim)).toEqual(stateOf(runner.sim))
+  expect(snapshotState(player.sim)).toEqual(snapshotState(runner.sim))
 })
 
-test('a second client asks and waits beside the first, and can be interrupted alone', () => {
+test('a second client runs alongside the first and can be interrupted separately', () => {
   const { results, runner } = run(String.raw`wait until leader
 as c2 etcdctl watch lock &
 etcdctl watch lock &
@@ -262,7 +262,7 @@ wait 100ms`)
   expect(runner.sim.members[0]?.server?.api.lessor.all[0]?.keys.size).toBe(0)
 })
 
-test('a line that makes no sense where it stands is refused with its number; one that finds its work done is not', () => {
+test('an invalid line is rejected with its line number, while an already satisfied one succeeds', () => {
   const { results } = run(
     'wait until leader\nstart n1\nrestart n1\nheal\ntransfer leader\netcdctl put k $lease',
   )
@@ -276,16 +276,16 @@ test('a line that makes no sense where it stands is refused with its number; one
   ])
 })
 
-test('stop waits for the end of the process, also of a leader that hands over first', () => {
+test('stop waits for the process to exit, including a leader that transfers leadership first', () => {
   const { results, runner } = run('wait until leader\nwait 1s\nstop leader\nwait until leader')
   const [stopped] = runner.sim.members.filter(({ status }) => status === 'down')
   expect(results[2]).toMatchObject({ exit: 0, stderr: '' })
-  expect(stopped?.kept?.entries.length).toBeGreaterThan(0)
+  expect(stopped?.diskState?.entries.length).toBeGreaterThan(0)
   const after = run('wait until healthy\nstop leader\nwipe n1\nwipe n2\nwipe n3').results
   expect(after.filter(({ line, exit }) => line.startsWith('wipe') && exit === 0)).toHaveLength(1)
 })
 
-test('who was removed is not waited for', () => {
+test('wait until healthy ignores removed members', () => {
   const { results, runner } = run(
     'wait until healthy\ntransfer n1\nwait 1s\ncrash n3\netcdctl member remove $n3\nwait until healthy',
   )

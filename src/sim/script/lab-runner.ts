@@ -1,139 +1,139 @@
 import type { Input } from '../../model/input/input.ts'
 import type { LabLine } from '../../model/script/lab-script.ts'
-import { comparePos, endOf, type Pos, type SimMicros } from '../../model/position.ts'
-import { printMicros } from '../../model/position-text.ts'
+import { comparePos, endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { formatSimTime } from '../../model/position-text.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
-import { openingOf } from '../../model/script/script-opening.ts'
+import { parseScriptHeader } from '../../model/script/script-header.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { EXIT_ERROR, LabLines, WAIT_MOST, type StartedLine } from './lab-lines.ts'
-import { refusesInWords } from './refuses-in-words.ts'
+import { EXIT_ERROR, LabLineExecutor, MAX_WAIT_MICROS, type StartedLine } from './lab-line-executor.ts'
+import { inputErrorMessage } from './input-error-message.ts'
 
-/** As a shell's `timeout`. */
-export const EXIT_NOT_ENDED = 124
-const END_OF_TIME = endOf(Infinity)
+/** Exit code of a line that did not finish in time, as with the `timeout` command. */
+export const EXIT_TIMED_OUT = 124
+const END_OF_TIME = endOfInstant(Infinity)
 
 export interface LineResult {
   readonly line: string
   readonly stdout: string
   readonly stderr: string
   readonly exit: number
-  /** `line 4: …`: it makes no sense where it stands, a mistake of whoever wrote the script. */
+  /** Set if the line is invalid at this point, which is a mistake in the script: `line 4: …`. */
   readonly refused?: string
 }
 
 /**
- * Runs lab lines one after the other on a simulation that it steps itself, in virtual time only.
- * Every Input it makes is in `inputs`, with the position that a recording gives it.
+ * Runs lab-script lines in sequence, stepping the simulation itself in simulated time. Records every input it applies
+ * in `inputs`, with its position.
  */
 export class LabRunner {
   readonly inputs: RecordedInput[] = []
-  private readonly lines: LabLines
+  private readonly lines: LabLineExecutor
   private isStopped = false
 
   /**
-   * `sim` is stepped in place: hand over a clone to keep the original. `each` sees it after every step; `until`
-   * stops everything there: what is open then stays open in the run, as if nobody had looked on.
+   * `sim` is mutated, so pass a clone to keep the original. `each` is called after every step. The run stops at
+   * `until`, leaving pending requests untouched.
    */
   constructor(
     readonly sim: Simulation,
     private readonly each: (sim: Simulation) => void = () => undefined,
     private readonly until: Pos = END_OF_TIME,
   ) {
-    this.lines = new LabLines(sim, (input) => this.attempt(input))
+    this.lines = new LabLineExecutor(sim, (input) => this.attempt(input))
   }
 
   get pos(): Pos {
     return this.sim.pos
   }
 
-  /** `until` was reached: nothing more is started. */
+  /** True once `until` is reached, after which no more lines start. */
   get stopped(): boolean {
     return this.isStopped || comparePos(this.sim.pos, this.until) >= 0
   }
 
   /**
-   * Runs a script to its end, or to the run's; one result a line that was reached. The lines that open it (`openingOf`) have made the
-   * cluster. `ended` is told where each line has ended.
+   * Runs a script until it or the run ends, and returns one result per line reached. Leading `set` lines already
+   * reflected in the config are skipped. `ended` is called with each line's end position.
    */
   runScript(
     script: readonly LabLine[],
     ended: (line: number, at: Pos) => void = () => undefined,
   ): readonly LineResult[] {
-    // The members boot in the first instant.
+    // The members boot at time 0.
     this.runWhile(() => this.sim.nextAt() === 0, Infinity)
-    const done = this.madeBy(script)
+    const done = this.countSetupLines(script)
     for (const [i, line] of script.entries()) {
       if (this.stopped) break
       this.runLine(i < done ? { ...line, action: { kind: 'nothing' } } : line)
-      ended(line.no, this.pos)
+      ended(line.lineNumber, this.pos)
     }
     this.finish()
     return this.results()
   }
 
-  /** How many lines made this cluster: as a whole they change nothing more, whatever each would do alone. */
-  private madeBy(script: readonly LabLine[]): number {
+  /** Counts the leading lines that configured this cluster. Together they change nothing, even if one alone would. */
+  private countSetupLines(script: readonly LabLine[]): number {
     const { config } = this.sim
-    const opening = openingOf(script.map(({ text }) => text).join('\n'), config)
+    const opening = parseScriptHeader(script.map(({ text }) => text).join('\n'), config)
     return opening.ok && JSON.stringify(opening.value.config) === JSON.stringify(config)
       ? opening.value.lines
       : 0
   }
 
-  /** Runs one line to its end; a line with `&` only to its start. Its exit code is also in `results`. */
+  /** Runs a line to completion, or only starts it if it ends with `&`. The result also appears in `results`. */
   runLine(line: LabLine): LineResult {
-    const place = this.lines.start(line)
+    const lineId = this.lines.start(line)
     const { action } = line
-    if (action.kind === 'etcdctl' && action.background) return resultOf(this.lines.line(place))
-    const isOpen = (): boolean => this.lines.isOpen(place)
-    // A wait knows itself when it has lasted long enough.
-    const deadline = action.kind === 'etcdctl' ? this.sim.pos.at + WAIT_MOST : Infinity
-    if (!this.runWhile(isOpen, deadline)) this.giveUp(place)
-    return resultOf(this.lines.line(place))
+    if (action.kind === 'etcdctl' && action.background) return toLineResult(this.lines.line(lineId))
+    const isOpen = (): boolean => this.lines.isOpen(lineId)
+    // Wait lines enforce their own deadline.
+    const deadline = action.kind === 'etcdctl' ? this.sim.pos.at + MAX_WAIT_MICROS : Infinity
+    if (!this.runWhile(isOpen, deadline)) this.abortLine(lineId)
+    return toLineResult(this.lines.line(lineId))
   }
 
-  /** Runs on until that is true, at most until `deadline`; false when it was not even then. */
+  /** Steps until `reached` returns true. Returns false if it has not by `deadline`. */
   runUntil(reached: () => boolean, deadline: SimMicros): boolean {
     return this.runWhile(() => !reached(), deadline)
   }
 
-  /** Runs on up to and with that step, as the player of a recording does. Never back. */
+  /** Steps up to and including `pos`, as `Player` does. Never moves backward. */
   runTo(pos: Pos): void {
     this.runWhile(() => comparePos(this.nextPos(), pos) <= 0, pos.at)
     this.sim.advanceTo(pos.at)
   }
 
-  /** Does one thing now, and waits for nothing; says why it makes no sense, else null. */
+  /** Applies one input now without waiting. Returns the error message if it is invalid, or else null. */
   act(input: Input): string | null {
-    const refusal = this.attempt(input)
+    const error = this.attempt(input)
     this.lines.settle()
-    return refusal
+    return error
   }
 
-  /** Runs on until no `&` line is open; those that listen to a stream are ended with the script. */
+  /** Steps until all background (`&`) lines have finished. Lines that listen to a stream are interrupted. */
   finish(): void {
-    this.runWhile(() => this.lines.isBusy(), this.sim.pos.at + WAIT_MOST)
+    this.runWhile(() => this.lines.isBusy(), this.sim.pos.at + MAX_WAIT_MICROS)
     if (this.stopped) return
-    for (const [place, { endedAt, streaming }] of this.lines.all.entries()) {
+    for (const [lineId, { endedAt, streaming }] of this.lines.all.entries()) {
       if (endedAt !== null) continue
-      if (streaming) this.lines.interrupt(place)
-      else this.lines.giveUp(place, notEnded(), EXIT_NOT_ENDED)
+      if (streaming) this.lines.interrupt(lineId)
+      else this.lines.abort(lineId, timedOutMessage(), EXIT_TIMED_OUT)
     }
   }
 
-  /** One result a line, in order. */
+  /** Returns one result per line, in order. */
   results(): readonly LineResult[] {
-    return this.lines.all.map(resultOf)
+    return this.lines.all.map(toLineResult)
   }
 
-  private giveUp(place: number): void {
-    const { line } = this.lines.line(place)
+  private abortLine(lineId: number): void {
+    const { line } = this.lines.line(lineId)
     if (!this.stopped) {
-      this.lines.interrupt(place)
-      return this.lines.giveUp(place, notEnded(), EXIT_NOT_ENDED)
+      this.lines.interrupt(lineId)
+      return this.lines.abort(lineId, timedOutMessage(), EXIT_TIMED_OUT)
     }
-    if (line.action.kind === 'wait') return this.lines.giveUp(place, '', 0)
-    this.lines.giveUp(place, STOPPED_EARLY, line.action.kind === 'etcdctl' ? EXIT_NOT_ENDED : EXIT_ERROR)
+    if (line.action.kind === 'wait') return this.lines.abort(lineId, '', 0)
+    this.lines.abort(lineId, STOPPED_EARLY, line.action.kind === 'etcdctl' ? EXIT_TIMED_OUT : EXIT_ERROR)
   }
 
   private attempt(input: Input): string | null {
@@ -142,17 +142,17 @@ export class LabRunner {
       this.isStopped = true
       return STOPPED_EARLY.trim()
     }
-    const refusal = refusesInWords(this.sim, input)
-    if (refusal !== null) return refusal
+    const error = inputErrorMessage(this.sim, input)
+    if (error !== null) return error
     this.inputs.push({ pos: this.sim.pos, input })
     this.sim.apply(input)
     this.each(this.sim)
     return null
   }
 
-  /** Steps while `goesOn()`; false when it still did at `deadline`, or at the run's end. */
-  private runWhile(goesOn: () => boolean, deadline: SimMicros): boolean {
-    while (goesOn()) {
+  /** Steps while `keepGoing()` is true. Returns false if it still is at `deadline` or at the end of the run. */
+  private runWhile(keepGoing: () => boolean, deadline: SimMicros): boolean {
+    while (keepGoing()) {
       const next = this.sim.nextAt()
       const due = Math.min(deadline, this.lines.nextDue() ?? Infinity)
       if (next === null || next > due) {
@@ -161,14 +161,14 @@ export class LabRunner {
         if (end > this.sim.pos.at) this.sim.advanceTo(end)
         this.lines.settle()
         this.isStopped ||= end < due
-        if (end === deadline || this.isStopped) return !goesOn()
+        if (end === deadline || this.isStopped) return !keepGoing()
         continue
       }
       if (this.isPast(this.nextPos())) {
         this.isStopped = true
         if (this.until.at > this.sim.pos.at) this.sim.advanceTo(this.until.at)
         this.lines.settle()
-        return !goesOn()
+        return !keepGoing()
       }
       this.sim.step()
       this.each(this.sim)
@@ -188,13 +188,13 @@ export class LabRunner {
   }
 }
 
-function resultOf({ line, stdout, stderr, exit, refused }: StartedLine): LineResult {
+function toLineResult({ line, stdout, stderr, exit, refused }: StartedLine): LineResult {
   const result = { line: line.text, stdout, stderr, exit }
-  return refused === null ? result : { ...result, refused: `line ${line.no}: ${refused}` }
+  return refused === null ? result : { ...result, refused: `line ${line.lineNumber}: ${refused}` }
 }
 
-function notEnded(): string {
-  return `the line had not ended after ${printMicros(WAIT_MOST)} of virtual time\n`
+function timedOutMessage(): string {
+  return `the line had not ended after ${formatSimTime(MAX_WAIT_MICROS)} of virtual time\n`
 }
 
 const STOPPED_EARLY = 'the run ended before the line did\n'

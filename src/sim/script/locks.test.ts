@@ -5,19 +5,19 @@ import { parseLabScript } from '../../model/script/lab-script.ts'
 import { Simulation } from '../cluster/simulation.ts'
 import { LabRunner } from './lab-runner.ts'
 
-/** What each line printed, and its exit code, once all have ended. */
+/** Runs a script and returns each etcdctl line's output followed by its exit code. */
 function play(script: string): readonly string[] {
   const lines = parseLabScript(script)
   if (!lines.ok) throw new Error(lines.error)
   const runner = new LabRunner(Simulation.create(1, { ...defaultConfig(3, '3.7'), fsyncMs: 1 }))
   return runner
     .runScript(lines.value)
-    .filter((_, place) => lines.value[place]?.action.kind === 'etcdctl')
+    .filter((_, i) => lines.value[i]?.action.kind === 'etcdctl')
     .map(({ stdout, stderr, exit }) => `${stdout.replace(/\/[0-9a-f]+/g, '/…')}${stderr}${exit}`)
 }
 
-test('a lock is held by one at a time: Ctrl-C hands it to the next in the queue, and one who waits can leave it', () => {
-  const said = play(`wait until leader
+test('a lock has one holder: Ctrl-C passes it to the next waiter, and a waiter can leave the queue', () => {
+  const outputs = play(`wait until leader
 etcdctl lock m -- sh -c 'echo $ETCD_LOCK_KEY'
 etcdctl lock m &
 wait 1s
@@ -33,11 +33,11 @@ as c4 etcdctl get m/ --prefix --keys-only
 interrupt
 wait 1s`)
   const canceled = 'Error: context canceled\n1'
-  expect(said).toEqual(['m/…\n0', 'm/…\n\n0', canceled, 'm/…\n\n0', 'm/…\n\nm/…\n\nm/…\n\n0', 'm/…\n\n0'])
+  expect(outputs).toEqual(['m/…\n0', 'm/…\n\n0', canceled, 'm/…\n\n0', 'm/…\n\nm/…\n\nm/…\n\n0', 'm/…\n\n0'])
 })
 
-test('an election is led by who came first; others see who it is, and who it is next', () => {
-  const said = play(`wait until leader
+test('the first candidate wins an election, and observers see each leader in turn', () => {
+  const outputs = play(`wait until leader
 as c1 etcdctl elect -l e &
 wait 1s
 as c2 etcdctl elect e two &
@@ -48,5 +48,5 @@ interrupt c2
 wait 1s
 interrupt
 wait 1s`)
-  expect(said).toEqual(['e/…\ntwo\ne/…\nthree\n0', 'e/…\ntwo\n0', 'e/…\nthree\n0'])
+  expect(outputs).toEqual(['e/…\ntwo\ne/…\nthree\n0', 'e/…\ntwo\n0', 'e/…\nthree\n0'])
 })

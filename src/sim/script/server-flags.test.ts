@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest'
-import { serverFlag, serverFlags } from '../../etcd/etcdctl/server-flags.ts'
+import { serverFlagType, listServerFlags } from '../../etcd/etcdctl/server-flags.ts'
 import { defaultConfig } from '../../model/recording/config.ts'
-import { MINORS, type ReleaseName } from '../../model/releases/releases.ts'
+import { MINOR_VERSIONS, type ReleaseName } from '../../model/releases/releases.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
-import { openingOf } from '../../model/script/script-opening.ts'
+import { parseScriptHeader } from '../../model/script/script-header.ts'
 import { Simulation } from '../cluster/simulation.ts'
 import { LabRunner } from './lab-runner.ts'
-import { serverStart } from './server-start.ts'
-import { play } from '../../../tests/support/play.ts'
+import { planServerStart } from './server-start.ts'
+import { playScript } from '../../../tests/support/play.ts'
 
-/** A flag of `etcd` does what it says, and here is what shows it; or it is refused in one sentence. */
+/** A test case that shows the effect of one `etcd` flag. Flags without one must be rejected with a message. */
 
-interface Shown {
+interface FlagCase {
   readonly release?: ReleaseName
   readonly members?: number
   readonly before?: string
-  /** How n1 starts, with the flag. */
+  /** The arguments that start n1, including the flag. */
   readonly line: string
   readonly after?: string
-  /** In what is said, written and done from there on; without the flag it does not stand there. */
+  /** Matches the observed output with the flag, and must not match without it. */
   readonly shows: RegExp
 }
 
@@ -31,7 +31,7 @@ const LEFT_ALONE = `etcd --name n1 --initial-cluster=n1=http://127.0.0.1:2380,n2
 wait 1s
 crash n1`
 
-const SHOWN: Readonly<Record<string, Shown>> = {
+const FLAG_CASES: Readonly<Record<string, FlagCase>> = {
   name: {
     line: '--name=blue --data-dir=n1.etcd --initial-cluster=blue=http://127.0.0.1:2380',
     after: 'etcdctl member list',
@@ -165,8 +165,8 @@ etcdctl put b 1`,
   },
 }
 
-/** All that can be seen from the start of n1 on. */
-function seen({ release = '3.7', members = 1, before = '', line, after = '' }: Shown): string {
+/** Returns everything observable from n1's start on: output, file counts and events. */
+function observe({ release = '3.7', members = 1, before = '', line, after = '' }: FlagCase): string {
   const script = `set members=${members}
 set release=${release}
 set autoStart=false
@@ -176,14 +176,14 @@ etcd ${line}
 wait 2s
 ${after}`
   const lines = parseLabScript(script)
-  const opening = openingOf(script, defaultConfig(members, release))
-  if (!lines.ok || !opening.ok) throw new Error(`the script can be read: ${lines.ok ? '' : lines.error}`)
+  const opening = parseScriptHeader(script, defaultConfig(members, release))
+  if (!lines.ok || !opening.ok) throw new Error(`invalid script: ${lines.ok ? '' : lines.error}`)
   const sim = Simulation.create(1, opening.value.config)
   const results = new LabRunner(sim).runScript(lines.value)
   const from = results.findIndex((one) => one.line === `etcd ${line}`)
   const member = sim.member('n1')
   const files = (end: string): number => member.disk.paths().filter((path) => path.endsWith(end)).length
-  const told = sim.trace.since(0).flatMap((event) => {
+  const events = sim.trace.since(0).flatMap((event) => {
     if (event.kind === 'snapshot-saved') return [`snapshot at ${event.index}`]
     return event.kind === 'campaign' ? [`campaigns: ${event.type}`] : []
   })
@@ -192,38 +192,40 @@ ${after}`
     `log from ${member.server?.node.storage.firstIndex() ?? 0}`,
     `${files('.snap')} snap files`,
     `${files('.wal')} wal files`,
-    ...told,
+    ...events,
   ].join('\n')
 }
 
-it.each(Object.entries(SHOWN))('--%s does what it says', (flag, shown) => {
-  expect(seen(shown)).toMatch(shown.shows)
-  const without = shown.line.replace(new RegExp(` ?--${flag}(=\\S+)?`), '')
-  expect(seen({ ...shown, line: without.trim() })).not.toMatch(shown.shows)
+it.each(Object.entries(FLAG_CASES))('--%s has its documented effect', (flag, flagCase) => {
+  expect(observe(flagCase)).toMatch(flagCase.shows)
+  const without = flagCase.line.replace(new RegExp(` ?--${flag}(=\\S+)?`), '')
+  expect(observe({ ...flagCase, line: without.trim() })).not.toMatch(flagCase.shows)
 })
 
-it.each(MINORS)('every other flag of etcd %s says in one sentence that it does nothing', (release) => {
+it.each(MINOR_VERSIONS)('every other flag of etcd %s is rejected as having no effect', (release) => {
   const sim = Simulation.create(1, { ...defaultConfig(1, release), autoStart: false })
   const present = (flag: string): string => flag.replace('experimental-', '')
-  const others = serverFlags(release).filter((flag) => !(flag in SHOWN) && !(present(flag) in SHOWN))
+  const others = listServerFlags(release).filter(
+    (flag) => !(flag in FLAG_CASES) && !(present(flag) in FLAG_CASES),
+  )
   const start = (flag: string, value: string) =>
-    serverStart(sim, 'you', ['--name=n1', `--${flag}=${value}`], new Map())
+    planServerStart(sim, 'you', ['--name=n1', `--${flag}=${value}`], new Map())
   expect(others.length).toBeGreaterThan(60)
   for (const flag of others) {
     const values =
-      serverFlag(flag, release) === 'truth'
+      serverFlagType(flag, release) === 'truth'
         ? ['true', 'false']
         : [flag === 'election-timeout' ? '1700' : '17']
-    const refused = values.flatMap((value) => {
+    const errors = values.flatMap((value) => {
       const started = start(flag, value)
       return started.does === 'refused' ? [started.why.split(':')[0]] : []
     })
-    expect(refused).toEqual([`--${flag} does nothing here`])
+    expect(errors).toEqual([`--${flag} does nothing here`])
   }
 })
 
-it('the alarm CORRUPT comes back while the damaged member stays, and ends when it is removed', () => {
-  const { out } = play(`set release=3.7
+it('the CORRUPT alarm returns while the corrupt member stays, and clears once it is removed', () => {
+  const { out } = playScript(`set release=3.7
 set autoStart=false
 ${['n1', 'n2', 'n3'].map((name) => `etcd --name ${name} --corrupt-check-time=3s`).join('\n')}
 ${WRITTEN}
@@ -249,12 +251,14 @@ it.each([
   ['--enable-pprof=T', /does nothing here/],
   ['--listen-peer-urls=http://127.0.0.1:9999', /nobody finds the member/],
   ['--feature-gates=InitialCorruptCheck=yes', /invalid value of InitialCorruptCheck=yes/],
-])('%s starts nobody', (flag, said) => {
-  expect(play(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(said)
+])('%s does not start a member', (flag, expected) => {
+  expect(playScript(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(
+    expected,
+  )
 })
 
-it('a machine takes the flags of the release that it runs, and truths as Go spells them', () => {
-  const { sim } = play(`set release=3.5
+it('a machine accepts the flags of the release it runs, and Go’s boolean spellings', () => {
+  const { sim } = playScript(`set release=3.5
 wait until leader
 upgrade n2 3.6
 wait 3s
@@ -266,8 +270,8 @@ etcd --name n2 --corrupt-check-time=3s --feature-gates=InitialCorruptCheck=True`
   })
 })
 
-it('with --unsafe-no-fsync a slow disk holds nobody up, and the next start without it writes for good', () => {
-  const { out } = play(`set members=1
+it('with --unsafe-no-fsync a slow disk causes no delay, and the next start without it writes durably', () => {
+  const { out } = playScript(`set members=1
 set autoStart=false
 etcd --name n1 --unsafe-no-fsync
 wait until leader

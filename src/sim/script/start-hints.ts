@@ -1,4 +1,4 @@
-/** What to look at when a server dies at its start, by etcd's own words; said below them. */
+/** Troubleshooting hints for startup errors, matched against etcd's message and printed below it. */
 const HINTS: readonly (readonly [is: RegExp, hint: string])[] = [
   [/couldn't find local name/, '--name has to be one of the names in --initial-cluster.'],
   [
@@ -15,8 +15,8 @@ const HINTS: readonly (readonly [is: RegExp, hint: string])[] = [
   ],
 ]
 
-/** A line of its own, or nothing. */
-export function startHint(text: string): string {
+/** Returns the hint for a startup error as a newline-terminated line, or '' if there is none. */
+export function startupErrorHint(text: string): string {
   const hint = HINTS.find(([is]) => is.test(text))?.[1]
   return hint === undefined ? '' : `${hint}\n`
 }

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest'
 
-import { Scrapes } from '../../model/metrics/scrapes.ts'
+import { MetricsScraper } from '../../model/metrics/metrics-scraper.ts'
 import { Membership } from '../../etcd/server/membership/membership.ts'
 import { raftFaults } from '../cluster/faults/raft.ts'
-import { play, told } from '../../../tests/support/play.ts'
+import { playScript, eventsOfKind } from '../../../tests/support/play.ts'
 
-/** What a member believes that is stuck while the others go on, as real servers were seen to (3.5.33, 3.7.1, 3.7.4). */
+/**
+ * Tests of a member that stalls while the others continue, matching behavior observed on real servers (3.5.33, 3.7.1,
+ * 3.7.4).
+ */
 
 const STUCK_LEADER = `set members=3
 set release=3.5
@@ -17,25 +20,25 @@ as c1 etcdctl put z z --endpoints=127.0.0.1:2379 &
 wait 5s
 `
 
-describe('a leader whose fsync takes longer than the next election', () => {
-  test('goes on saying that it leads, in its old term: there seem to be two leaders', () => {
-    const { out, sim } = play(`${STUCK_LEADER}etcdctl endpoint status`)
-    const said = (out.at(-1) ?? '').trim().split('\n')
-    const rows = said.map((row) => row.split(', ')).map((row) => ({ leads: row[4], term: Number(row[6]) }))
+describe('a leader whose fsync outlasts the next election', () => {
+  test('keeps reporting itself as leader in its old term, so two members appear to lead', () => {
+    const { out, sim } = playScript(`${STUCK_LEADER}etcdctl endpoint status`)
+    const lines = (out.at(-1) ?? '').trim().split('\n')
+    const rows = lines.map((row) => row.split(', ')).map((row) => ({ leads: row[4], term: Number(row[6]) }))
     const term = rows[0]?.term ?? 0
     expect(rows[0]?.leads).toBe('true')
     expect(rows.filter(({ leads }) => leads === 'true')).toHaveLength(2)
     expect(rows.slice(1).map((row) => row.term)).toEqual([term + 1, term + 1])
-    const scrapes = new Scrapes(sim.config)
+    const scrapes = new MetricsScraper(sim.config)
     for (const event of sim.trace.since(0)) scrapes.observe(event)
     const now = scrapes.read(sim.pos.at)
     expect(now.get('n1')).toMatchObject({ lead: 'n1' })
     expect(now.get('n1')?.committed).toBeLessThan(now.get('n2')?.committed ?? 0)
   })
 
-  test('takes no lease away that is kept alive elsewhere, since 3.5', () => {
+  test('does not revoke a lease that is kept alive elsewhere, since 3.5', () => {
     const held = (release: string): string | undefined =>
-      play(`set release=${release}
+      playScript(`set release=${release}
 wait until healthy
 transfer n1
 wait 1s
@@ -54,8 +57,8 @@ etcdctl get lock --endpoints=127.0.0.1:22379`).out.at(-1)
   })
 })
 
-test('a renewal that reaches a leader seconds late, when it leads no more, is handed to the next in time', () => {
-  const { out, broken } = play(`set release=3.7
+test('a keep-alive that reaches a former leader seconds late is forwarded to the new leader in time', () => {
+  const { out, violations } = playScript(`set release=3.7
 wait until healthy
 transfer n1
 wait 1s
@@ -68,12 +71,12 @@ latency n3 -> n1 4s
 wait 20s
 etcdctl get mine --print-value-only --endpoints=127.0.0.1:32379`)
   expect(out.at(-1)).toBe('yes\n')
-  // A pre-vote that was granted before the new leader was there counts, however late the answer comes.
-  expect(broken).toEqual([])
+  // A pre-vote granted before the new leader was elected still counts, however late it arrives.
+  expect(violations).toEqual([])
 })
 
-test('a member without a majority reports the term of the last entry that it applied, however often it stands', () => {
-  const { out, sim } = play(`set release=3.5
+test('a member without a quorum reports the term of its last applied entry, however often it campaigns', () => {
+  const { out, sim } = playScript(`set release=3.5
 set preVote=false
 wait until healthy
 pause n1
@@ -85,8 +88,8 @@ etcdctl --endpoints=127.0.0.1:22379 endpoint status -w json`)
   expect(out.at(-1)).toContain('"raftTerm":2,')
 })
 
-test('a lease is counted by the leader’s own clock, as its heartbeats are', () => {
-  const { out } = play(`wait until healthy
+test('a lease’s TTL runs on the leader’s clock, like its heartbeats', () => {
+  const { out } = playScript(`wait until healthy
 transfer n1
 wait 1s
 etcdctl lease grant 10
@@ -100,9 +103,9 @@ etcdctl lease timetolive $lease`)
 })
 
 test.each(['3.4', '3.7'])(
-  'on %s a leader beside a slow disk knows a lease that another has just granted',
+  'on %s a leader with a slow disk knows a lease just granted through another member',
   (release) => {
-    const { out } = play(`set release=${release}
+    const { out } = playScript(`set release=${release}
 set workload=20
 wait until leader
 transfer n1
@@ -122,7 +125,7 @@ test.each([
   ['3.4', 'lock lost on init'],
   ['3.5', 'mutex: session is expired'],
 ])(
-  'on %s a client that stood still until its lease was gone waits for its turn, and then hears: %s',
+  'on %s a client stalled past its lease waits for its turn at the lock, then fails with: %s',
   (release, error) => {
     const waits = `set release=${release}
 set members=1
@@ -136,14 +139,14 @@ wait 10s
 stall c2 off
 wait 2s
 `
-    const second = (script: string): string | undefined => play(script).results[5]?.stderr
+    const second = (script: string): string | undefined => playScript(script).results[5]?.stderr
     expect(second(waits)).not.toContain(error)
     expect(second(`${waits}interrupt c1\nwait 1s`)).toBe(`Error: ${error}\n`)
   },
 )
 
-test('who waits for a lock at a stuck leader renews no more once it has given its lease up', () => {
-  const { results } = play(`set release=3.6
+test('a client waiting for a lock on a stalled leader stops keep-alives once its session has expired', () => {
+  const { results } = playScript(`set release=3.6
 wait until healthy
 transfer n1
 wait 1s
@@ -159,18 +162,18 @@ wait 6s`)
   expect(results[6]).toMatchObject({ stdout: '', stderr: 'Error: mutex: session is expired\n' })
 })
 
-test('a leader hands over only to a voter of its own list of members, whatever the newest list says', () => {
-  const { sim } = play('wait until healthy\ntransfer n1\nwait 1s')
-  const refusal = () => raftFaults.transfer.refuses(sim.cluster, { kind: 'transfer', member: 'n2' })
-  expect(refusal()).toBeNull()
+test('a leader transfers leadership only to a voter in its own member list, even if that list is stale', () => {
+  const { sim } = playScript('wait until healthy\ntransfer n1\nwait 1s')
+  const validateTransfer = () => raftFaults.transfer.validate(sim.cluster, { kind: 'transfer', member: 'n2' })
+  expect(validateTransfer()).toBeNull()
   const server = sim.member('n1').server!
   const members = server.membership.members.map((one) => ({ ...one, isLearner: one.name === 'n2' }))
   server.membership = Membership.of(members, [])
-  expect(refusal()).toEqual({ why: 'no-vote', member: 'n2' })
+  expect(validateTransfer()).toEqual({ why: 'no-vote', member: 'n2' })
 })
 
-test('a stuck leader that raft has deposed calls no learner unready: it knows nothing of learners any more', () => {
-  const { out } = play(`set release=3.6
+test('a stalled, deposed leader does not report a learner as not ready, because it no longer tracks progress', () => {
+  const { out } = playScript(`set release=3.6
 wait until healthy
 transfer n1
 wait 1s
@@ -184,26 +187,28 @@ etcdctl member promote $n4 --endpoints=127.0.0.1:2379`)
   expect(out.at(-1)).toContain('context deadline exceeded')
 })
 
-test('a server gives a request five seconds and two election time-outs', () => {
+test('the server’s request timeout is five seconds plus two election timeouts', () => {
   // The 3.4 client reports the server's timeout. Newer ones retry until their own deadline.
-  const { sim } = play(`set release=3.4
+  const { sim } = playScript(`set release=3.4
 set electionMs=5000
 wait until leader
 transfer n1
 wait 1s
 partition n1 | n2 n3
 etcdctl put a 1 --endpoints=127.0.0.1:2379 --command-timeout=60s`)
-  const [sent, done] = [told(sim, 'client-sent').at(-1), told(sim, 'client-done').at(-1)]
+  const [sent, done] = [eventsOfKind(sim, 'client-sent').at(-1), eventsOfKind(sim, 'client-done').at(-1)]
   expect((done?.at ?? 0) - (sent?.at ?? 0)).toBe(15_000_000)
 })
 
-test('a connection is five seconds old by the clock of who asks, however that was set meanwhile', () => {
-  const { sim } = play('wait 3s\nclock n1 200%\nwait 100ms')
-  expect([sim.countsAfter('n1', 'n2'), sim.countsAfter('n2', 'n1')]).toEqual([4_000_000, 5_000_000])
+test('a connection’s five-second age is measured on the checking member’s clock, even if its speed changed', () => {
+  const { sim } = playScript('wait 3s\nclock n1 200%\nwait 100ms')
+  expect([sim.connectionHealthyAt('n1', 'n2'), sim.connectionHealthyAt('n2', 'n1')]).toEqual([
+    4_000_000, 5_000_000,
+  ])
 })
 
-test('a slow clock somewhere is no excuse for a lease that a stuck leader takes away', () => {
-  const { broken } = play(`set release=3.5.12
+test('a slow clock on another member does not excuse a stalled leader revoking a lease early', () => {
+  const { violations } = playScript(`set release=3.5.12
 wait until healthy
 transfer n1
 wait 1s
@@ -215,12 +220,12 @@ wait 3s
 as c2 etcdctl lease keep-alive $lease --endpoints=127.0.0.1:22379 &
 slow-disk n1 4ms
 wait 14s`)
-  expect(broken).toEqual([expect.stringContaining('was revoked')])
+  expect(violations).toEqual([expect.stringContaining('was revoked')])
 })
 
-describe('a member behind a wall', () => {
-  const ask = (release: string, line: string) =>
-    play(`set release=${release}
+describe('a partitioned member', () => {
+  const runIsolated = (release: string, line: string) =>
+    playScript(`set release=${release}
 wait until healthy
 transfer n1
 wait 6s
@@ -228,29 +233,29 @@ etcdctl lease grant 100
 partition n1 n2 | n3
 wait 12s
 etcdctl ${line} --endpoints=127.0.0.1:32379`)
-  const errorOf = (release: string, line: string) => ask(release, line).results.at(-1)?.stderr
+  const errorOf = (release: string, line: string) => runIsolated(release, line).results.at(-1)?.stderr
 
-  test.each(['3.4', '3.7'])('on %s refuses one renewal, for it knows no leader', (release) => {
+  test.each(['3.4', '3.7'])('on %s rejects a single keep-alive because it has no leader', (release) => {
     expect(errorOf(release, 'lease keep-alive --once $lease')).toContain('Error: etcdserver: no leader')
   })
 
-  test('has noticed on 3.5.37 that it is alone, and on 3.5.36 not', () => {
+  test('notices that it is isolated on 3.5.37, but not on 3.5.36', () => {
     const add = 'member add n4 --peer-urls=http://127.0.0.1:42380'
     expect(errorOf('3.5.37', add)).toContain('unhealthy cluster')
     expect(errorOf('3.5.36', add)).toContain('context deadline exceeded')
   })
 
-  test('counts a read that waits in vain as slow', () => {
-    const { sim } = ask('3.7', 'get a')
-    const scrapes = new Scrapes(sim.config)
+  test('counts a read that times out as slow', () => {
+    const { sim } = runIsolated('3.7', 'get a')
+    const scrapes = new MetricsScraper(sim.config)
     for (const event of sim.trace.since(0)) scrapes.observe(event)
     const now = scrapes.read(sim.pos.at)
     expect(['n1', 'n3'].map((name) => now.get(name)?.slowApplies)).toEqual([0, 1])
   })
 })
 
-test('a process that stands still ends no request, so a patient client’s write is done once', () => {
-  const { out, results } = play(`set release=3.7
+test('a paused server times out no request, so a write with a long timeout is applied once', () => {
+  const { out, results } = playScript(`set release=3.7
 pause n1
 wait 3s
 etcdctl put a 1 --command-timeout=30s --endpoints=127.0.0.1:2379 &

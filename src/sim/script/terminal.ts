@@ -2,100 +2,100 @@ import { ok, type Result } from '../../base/result.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import { isLabVerb, parseLabLine, type LabLine } from '../../model/script/lab-script.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import { END_OF_INPUT, INTERRUPT, TO_BACKGROUND } from '../../model/input/terminal-keys.ts'
+import { CTRL_D, CTRL_C, CTRL_Z } from '../../model/input/terminal-keys.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import type { RequestAsked, TerminalPiece } from './etcdctl-jobs.ts'
-import { LabLines, type Phase, type StartedLine } from './lab-lines.ts'
+import type { RequestRoute, TerminalChunk } from './etcdctl-jobs.ts'
+import { LabLineExecutor, type LinePhase, type StartedLine } from './lab-line-executor.ts'
 
 const EXIT_BAD_LINE = 2
 
-/** A line as the terminal shows it. */
+/** A command line as displayed in the terminal. */
 export interface TerminalLine {
   readonly text: string
   readonly typedAt: Pos
-  /** By a script of the page. */
+  /** True if a page script submitted the line, so it runs outside the foreground queue. */
   readonly apart: boolean
-  /** null while it waits for the line before it to end. */
+  /** Position at which the line started, or null while it is queued behind another. */
   readonly startedAt: Pos | null
   readonly endedAt: Pos | null
   readonly exit: number
-  readonly pieces: readonly TerminalPiece[]
+  readonly pieces: readonly TerminalChunk[]
   readonly requests: readonly number[]
-  readonly asked: readonly RequestAsked[]
-  /** What it did, from when; empty before its start. */
-  readonly phases: readonly Phase[]
-  /** It ends with `&`: nobody waits for its end. */
+  readonly asked: readonly RequestRoute[]
+  /** The states that the line has gone through. Empty until it starts. */
+  readonly phases: readonly LinePhase[]
+  /** True if the line ends with `&` and runs in the background. */
   readonly ampersand: boolean
-  /** Since when it does not keep others waiting; null while it does. */
-  readonly behindFrom: Pos | null
-  /** The line before read it as input: it is no line of its own from then on. */
+  /** Position from which the line runs in the background, or null while it blocks later lines. */
+  readonly backgroundSince: Pos | null
+  /** Position at which the foreground command consumed this line as stdin, or null if it did not. */
   readonly readAt: Pos | null
 }
 
-interface Typed {
+interface TypedEntry {
   readonly text: string
   readonly typedAt: Pos
   readonly apart: boolean
   readonly client: Name
-  /** Its place among the started ones; null before. */
-  place: number | null
-  /** A line that says no command: what is wrong with it, and where it was to start. */
-  refused: { readonly pos: Pos; readonly reason: string } | null
+  /** The line's ID in the executor, or null until it starts. */
+  lineId: number | null
+  /** For a line that failed to parse: the error and the position at which it would have started. */
+  parseError: { readonly pos: Pos; readonly reason: string } | null
   ampersand: boolean
-  behindFrom: Pos | null
+  backgroundSince: Pos | null
   readAt: Pos | null
 }
 
 /**
- * The reader's terminal: one line in front at a time. What is typed meanwhile is read by that line if it reads, else it waits and is
- * read by whoever reads next, the shell or a command. `settle` must be called after every step of the simulation.
+ * The user's terminal, with one foreground command at a time. Typed lines go to that command if it reads stdin;
+ * otherwise they queue for the next reader, the shell or a command. Call `settle` after every simulation step.
  */
 export class Terminal {
-  private readonly typed: Typed[] = []
-  private readonly lines: LabLines
-  private front: Typed | null = null
+  private readonly typed: TypedEntry[] = []
+  private readonly lines: LabLineExecutor
+  private foreground: TypedEntry | null = null
 
-  /** `attempt` makes an Input now, or says why not. `first`: the number of its first line. */
+  /** `attempt` applies an input now, or returns the reason it is invalid. `first` is the number of the first line. */
   constructor(
     private readonly sim: Simulation,
     attempt: (input: Input) => string | null,
     private readonly first = 0,
   ) {
-    this.lines = new LabLines(sim, attempt)
+    this.lines = new LabLineExecutor(sim, attempt)
   }
 
   get all(): readonly TerminalLine[] {
-    return this.typed.map((one) => this.shown(one))
+    return this.typed.map((one) => this.toTerminalLine(one))
   }
 
-  line(place: number): TerminalLine | undefined {
-    const one = this.typed[place]
-    return one === undefined ? undefined : this.shown(one)
+  line(index: number): TerminalLine | undefined {
+    const one = this.typed[index]
+    return one === undefined ? undefined : this.toTerminalLine(one)
   }
 
-  /** `client`: whose line it is. */
+  /** Submits a line or a control character on behalf of `client`. */
   type(text: string, client: Name, apart: boolean): void {
     const { pos } = this.sim
-    if (text.startsWith(INTERRUPT)) this.interrupt(text.slice(1))
-    else if (text === END_OF_INPUT) {
-      if (this.front !== null && this.started(this.front)?.reads === true) {
-        this.lines.endInput(this.front.place ?? 0)
+    if (text.startsWith(CTRL_C)) this.interrupt(text.slice(1))
+    else if (text === CTRL_D) {
+      if (this.foreground !== null && this.started(this.foreground)?.reads === true) {
+        this.lines.endInput(this.foreground.lineId ?? 0)
       }
-    } else if (text === TO_BACKGROUND) {
-      if (this.front !== null) this.front.behindFrom = pos
-      this.front = null
-    } else if (!apart && this.front !== null && this.isReading()) {
-      this.lines.giveInput(this.front.place ?? 0, `${text}\n`)
-    } else if (!isBlank(text) || this.front !== null) {
-      const one: Typed = {
+    } else if (text === CTRL_Z) {
+      if (this.foreground !== null) this.foreground.backgroundSince = pos
+      this.foreground = null
+    } else if (!apart && this.foreground !== null && this.isReading()) {
+      this.lines.writeStdin(this.foreground.lineId ?? 0, `${text}\n`)
+    } else if (!isBlank(text) || this.foreground !== null) {
+      const one: TypedEntry = {
         text,
         typedAt: pos,
         apart,
         client,
-        place: null,
-        refused: null,
+        lineId: null,
+        parseError: null,
         ampersand: false,
-        behindFrom: null,
+        backgroundSince: null,
         readAt: null,
       }
       this.typed.push(one)
@@ -106,98 +106,100 @@ export class Terminal {
 
   settle(): void {
     this.lines.settle()
-    while (this.goOn()) this.lines.settle()
+    while (this.advanceQueue()) this.lines.settle()
   }
 
-  /** When a wait is over without anything happening. */
+  /** Returns the earliest time at which a wait or timeout ends, or null. */
   nextDue(): SimMicros | null {
     return this.lines.nextDue()
   }
 
-  /** Nothing is open and nothing waits. */
+  /** Returns true if no line is running or queued. */
   isIdle(): boolean {
-    return this.typed.every((one) => one.readAt !== null || this.shown(one).endedAt !== null)
+    return this.typed.every((one) => one.readAt !== null || this.toTerminalLine(one).endedAt !== null)
   }
 
-  /** Something will go on by itself: not only streams, and lines that wait for the reader. */
+  /** Returns true if some line will progress by itself. Streams and lines waiting for user input do not count. */
   isBusy(): boolean {
-    const front = this.front === null ? null : this.started(this.front)
-    const stands = front !== null && (front?.streaming || front?.reads)
+    const foreground = this.foreground === null ? null : this.started(this.foreground)
+    const isBlocked = foreground !== null && (foreground?.streaming || foreground?.reads)
     return this.typed.some((one) => {
-      if (one.readAt !== null || one.refused !== null) return false
+      if (one.readAt !== null || one.parseError !== null) return false
       const started = this.started(one)
-      if (started === null) return !stands
+      if (started === null) return !isBlocked
       return started.endedAt === null && !started.streaming && !started.reads
     })
   }
 
   private isReading(): boolean {
-    return this.front !== null && this.started(this.front)?.reads === true && this.next() === undefined
-  }
-
-  private next(): Typed | undefined {
-    return this.typed.find(
-      ({ place, refused, readAt }) => place === null && refused === null && readAt === null,
+    return (
+      this.foreground !== null && this.started(this.foreground)?.reads === true && this.next() === undefined
     )
   }
 
-  /** Whoever reads takes the next line that waits; false when nobody does. */
-  private goOn(): boolean {
-    const { front } = this
-    const open = front === null ? null : this.started(front)
-    if (front !== null && open?.endedAt !== null) {
-      this.front = null
+  private next(): TypedEntry | undefined {
+    return this.typed.find(
+      ({ lineId: index, parseError, readAt }) => index === null && parseError === null && readAt === null,
+    )
+  }
+
+  /** Hands the next queued line to the shell or the foreground command. Returns false if nothing can proceed. */
+  private advanceQueue(): boolean {
+    const { foreground } = this
+    const open = foreground === null ? null : this.started(foreground)
+    if (foreground !== null && open?.endedAt !== null) {
+      this.foreground = null
       return true
     }
     const next = this.next()
     if (next === undefined) return false
     if (open === null) {
       if (isBlank(next.text)) next.readAt = this.sim.pos
-      else this.start(next, lenient(next.text))
+      else this.start(next, parseTerminalLine(next.text))
       return true
     }
     if (!open.reads) return false
     next.readAt = this.sim.pos
-    this.lines.giveInput(front?.place ?? 0, `${next.text}\n`)
+    this.lines.writeStdin(foreground?.lineId ?? 0, `${next.text}\n`)
     return true
   }
 
-  private start(one: Typed, line: Result<LabLine>): void {
+  private start(one: TypedEntry, line: Result<LabLine>): void {
     if (!line.ok) {
-      one.refused = { pos: this.sim.pos, reason: line.error }
+      one.parseError = { pos: this.sim.pos, reason: line.error }
       return
     }
     const { action } = line.value
     one.ampersand = action.kind === 'etcdctl' && action.background
-    const isBehind = one.apart || one.ampersand
-    if (isBehind) one.behindFrom = this.sim.pos
-    else this.front = one
-    one.place = this.lines.start(line.value, one.client, !isBehind)
+    const isBackground = one.apart || one.ampersand
+    if (isBackground) one.backgroundSince = this.sim.pos
+    else this.foreground = one
+    one.lineId = this.lines.start(line.value, one.client, !isBackground)
   }
 
   private interrupt(which: string): void {
     const one =
       which === ''
-        ? (this.front ?? this.typed.findLast((each) => this.isOpen(each)))
+        ? (this.foreground ?? this.typed.findLast((each) => this.isOpen(each)))
         : this.typed[Number(which) - this.first]
     if (one === undefined || !this.isOpen(one)) return
-    this.lines.interrupt(one.place ?? 0)
+    this.lines.interrupt(one.lineId ?? 0)
   }
 
-  private isOpen(one: Typed): boolean {
+  private isOpen(one: TypedEntry): boolean {
     return this.started(one)?.endedAt === null
   }
 
-  private started({ place }: Typed): StartedLine | null {
-    return place === null ? null : this.lines.line(place)
+  private started({ lineId: index }: TypedEntry): StartedLine | null {
+    return index === null ? null : this.lines.line(index)
   }
 
-  private shown(one: Typed): TerminalLine {
-    const { text, typedAt, apart, ampersand, behindFrom, readAt, refused } = one
-    const typed = { text, typedAt, apart, ampersand, behindFrom, readAt }
+  private toTerminalLine(one: TypedEntry): TerminalLine {
+    const { text, typedAt, apart, ampersand, backgroundSince, readAt, parseError } = one
+    const typed = { text, typedAt, apart, ampersand, backgroundSince, readAt }
     const none = { pieces: [], requests: [], asked: [], phases: [] }
-    if (refused !== null) {
-      const { pos, reason } = refused
+    if (parseError !== null) {
+      const { pos, reason } = parseError
       const pieces = [{ pos, to: 'err', text: `${reason}\n` } as const]
       return { ...typed, startedAt: pos, endedAt: pos, exit: EXIT_BAD_LINE, ...none, pieces }
     }
@@ -215,10 +217,10 @@ function isBlank(text: string): boolean {
   return text.trim() === ''
 }
 
-/** As a reader types it: the word etcdctl may be left out. */
-export function lenient(text: string): Result<LabLine> {
+/** Parses a line typed by the user, who may omit the leading `etcdctl`. */
+export function parseTerminalLine(text: string): Result<LabLine> {
   const verb = /^\s*([^\s|&]*)/.exec(text)?.[1] ?? ''
-  const isWhole = isLabVerb(verb) || verb.startsWith('#')
-  const line = parseLabLine(isWhole ? text : `etcdctl ${text}`, 1)
+  const isFullCommand = isLabVerb(verb) || verb.startsWith('#')
+  const line = parseLabLine(isFullCommand ? text : `etcdctl ${text}`, 1)
   return line.ok ? ok({ ...line.value, text }) : line
 }

@@ -1,18 +1,19 @@
 import type { Simulation } from '../cluster/simulation.ts'
 
-/** What `wait until leader` and `wait until healthy` wait for. */
-export function goalReached(what: 'leader' | 'healthy', sim: Simulation): boolean {
-  return what === 'leader' ? leaderIsFollowed(sim) : isHealthy(sim)
+/** Returns true if the condition of `wait until leader` or `wait until healthy` holds. */
+export function isWaitGoalReached(what: 'leader' | 'healthy', sim: Simulation): boolean {
+  return what === 'leader' ? hasStableLeader(sim) : isHealthy(sim)
 }
 
-/** Some running member leads in the highest term, and a quorum of voters follows it. */
-export function leaderIsFollowed(sim: Simulation): boolean {
+/** Returns true if a running member is leader in the highest term and a quorum of voters follows it. */
+export function hasStableLeader(sim: Simulation): boolean {
   const leader = sim.leader()
   if (leader?.server == null) return false
   const { term, quorum } = leader.server.node.status()
-  const members = sim.members.filter(({ standing }) => standing !== 'removed')
+  const members = sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed')
   const followers = members.filter((member) => {
-    if (member.standing !== 'voter' || member.status !== 'running' || member.server === null) return false
+    if (member.membershipStatus !== 'voter' || member.status !== 'running' || member.server === null)
+      return false
     const status = member.server.node.status()
     return status.term === term && status.lead === leader.id
   })
@@ -23,23 +24,26 @@ function termOf(member: Simulation['members'][number]): number {
   return member.status === 'running' && member.server !== null ? member.server.node.status().term : 0
 }
 
-/** Also every running member has applied the leader's commit, and all voters have been connected for 5 s. */
+/**
+ * Returns true if there is a stable leader, every running member has applied its commit index, and all voters have been
+ * connected for 5 s.
+ */
 function isHealthy(sim: Simulation): boolean {
-  if (!leaderIsFollowed(sim)) return false
+  if (!hasStableLeader(sim)) return false
   const commit = sim.leader()?.server?.node.status().committed ?? Infinity
   const behind = sim.members.some(
-    ({ standing, status, server }) =>
-      standing !== 'removed' && status === 'running' && server !== null && server.applied < commit,
+    ({ membershipStatus, status, server }) =>
+      membershipStatus !== 'removed' && status === 'running' && server !== null && server.applied < commit,
   )
   if (behind) return false
   const now = sim.pos.at
-  const voters = sim.members.filter(({ standing }) => standing === 'voter')
+  const voters = sim.members.filter(({ membershipStatus }) => membershipStatus === 'voter')
   return voters.every((from) =>
     voters.every((to) => {
       if (from === to) return true
-      // The members notice a new wall only after a while.
+      // Check the link itself, because members take a while to notice a new partition.
       if (sim.links.isCut(from.name, to.name)) return false
-      return now >= (sim.countsAfter(from.name, to.name) ?? Infinity)
+      return now >= (sim.connectionHealthyAt(from.name, to.name) ?? Infinity)
     }),
   )
 }

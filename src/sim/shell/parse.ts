@@ -1,26 +1,26 @@
 import {
-  NotHere,
-  Unfinished,
-  type Command,
-  type Part,
-  type Pipeline,
-  type Redirect,
-  type Script,
-  type Word,
+  UnsupportedShellError,
+  IncompleteInputError,
+  type ShellCommand,
+  type WordPart,
+  type ShellPipeline,
+  type ShellRedirect,
+  type ShellScript,
+  type ShellWord,
 } from './syntax.ts'
 
-/** Throws `Unfinished` and `NotHere`. */
-export function parse(text: string): Script {
+/** Parses a shell script. Throws `IncompleteInputError` and `UnsupportedShellError`. */
+export function parseShellScript(text: string): ShellScript {
   return new Parser(text).script(null)
 }
 
-/** Whether the next line belongs to it. */
-export function isUnfinished(text: string): boolean {
+/** Returns true if the text is an incomplete command that continues on the next line. */
+export function isIncompleteCommand(text: string): boolean {
   try {
-    parse(text)
+    parseShellScript(text)
     return false
   } catch (error) {
-    return error instanceof Unfinished
+    return error instanceof IncompleteInputError
   }
 }
 
@@ -30,25 +30,25 @@ const BLANKS = /(?:[ \t]|\\\n)*(?:#.*)?/y
 interface Heredoc {
   readonly end: string
   readonly isLiteral: boolean
-  readonly redirect: Redirect
+  readonly redirect: ShellRedirect
 }
 
 class Parser {
   private at = 0
-  /** Their texts begin with the next line. */
+  /** Pending here-documents, whose bodies start on the next line. */
   private readonly heredocs: Heredoc[] = []
 
   constructor(private readonly text: string) {}
 
-  /** Up to and with `end`; null: to the end of the text. */
-  script(end: RegExp | null): Script {
-    const pipelines: Pipeline[] = []
+  /** Parses pipelines up to and including `end`, or to the end of the text if it is null. */
+  script(end: RegExp | null): ShellScript {
+    const pipelines: ShellPipeline[] = []
     for (;;) {
       this.skipLines()
       if (end !== null && this.take(end) !== null) return pipelines
       if (this.at >= this.text.length) {
         const isOpen = end !== null || this.heredocs.length > 0 || pipelines.at(-1)?.then.length === 2
-        if (isOpen) throw new Unfinished()
+        if (isOpen) throw new IncompleteInputError()
         return pipelines
       }
       const commands = [this.command()]
@@ -60,8 +60,8 @@ class Parser {
     }
   }
 
-  private command(): Command {
-    if (this.at >= this.text.length) throw new Unfinished()
+  private command(): ShellCommand {
+    if (this.at >= this.text.length) throw new IncompleteInputError()
     const name = this.take(/for +(\w+) +in\b/y)?.[1]
     if (name !== undefined) {
       const { words } = this.simple()
@@ -72,34 +72,35 @@ class Parser {
     if (this.take(/while\b/y) !== null)
       return { kind: 'while', test: this.script(/do\b/y), ...this.loopBody() }
     const other = this.take(/(?:if|for|case|until|function)(?=\s)|[(){;|&]/y)
-    if (other !== null) throw new NotHere(other[0])
+    if (other !== null) throw new UnsupportedShellError(other[0])
     return this.simple()
   }
 
-  private loopBody(): { readonly body: Script; readonly redirects: readonly Redirect[] } {
+  private loopBody(): { readonly body: ShellScript; readonly redirects: readonly ShellRedirect[] } {
     const body = this.script(/done\b/y)
     return { body, redirects: this.simple().redirects }
   }
 
-  private simple(): Extract<Command, { kind: 'simple' }> {
-    const sets: [string, Word][] = []
-    const words: Word[] = []
-    const redirects: Redirect[] = []
+  private simple(): Extract<ShellCommand, { kind: 'simple' }> {
+    const assignments: [string, ShellWord][] = []
+    const words: ShellWord[] = []
+    const redirects: ShellRedirect[] = []
     for (;;) {
       this.take(BLANKS)
       const how = this.take(/<<<|<<-?|<|&>|[12]?>[>&]?/y)?.[0]
       const name = how === undefined && words.length === 0 ? this.take(/([A-Za-z_]\w*)=/y)?.[1] : undefined
       if (how !== undefined) redirects.push(this.redirect(how))
-      else if (name !== undefined) sets.push([name, this.parts(WORD_END, false)])
-      else if (WORD_END.test(this.text[this.at] ?? ' ')) return { kind: 'simple', sets, words, redirects }
+      else if (name !== undefined) assignments.push([name, this.parts(WORD_END, false)])
+      else if (WORD_END.test(this.text[this.at] ?? ' '))
+        return { kind: 'simple', assignments, words, redirects }
       else words.push(this.parts(WORD_END, false))
     }
   }
 
-  private redirect(how: string): Redirect {
+  private redirect(how: string): ShellRedirect {
     this.take(BLANKS)
     const word = this.parts(WORD_END, false)
-    if (word.length === 0) throw new NotHere(how)
+    if (word.length === 0) throw new UnsupportedShellError(how)
     if (how === '<<<') return { how: '<<', word: [...word, { kind: 'text', text: '\n', quoted: true }] }
     if (!how.startsWith('<<')) return { how: how.replace('1', ''), word }
     const redirect = { how: '<<', word: [] }
@@ -108,9 +109,9 @@ class Parser {
     return redirect
   }
 
-  /** Up to a character of `end`, which is left, or to the end of the text. */
-  private parts(end: RegExp | null, quoted: boolean): Word {
-    const parts: Part[] = []
+  /** Parses a word up to, but not including, a character matching `end`, or to the end of the text. */
+  private parts(end: RegExp | null, quoted: boolean): ShellWord {
+    const parts: WordPart[] = []
     const add = (text: string, isQuoted: boolean): void => {
       const last = parts.at(-1)
       if (last?.kind !== 'text' || last.quoted !== isQuoted)
@@ -118,46 +119,46 @@ class Parser {
       else parts[parts.length - 1] = { ...last, text: last.text + text }
     }
     while (this.at < this.text.length && end?.test(this.text.charAt(this.at)) !== true) {
-      const sign = this.text.charAt(this.at++)
-      if (sign === '\\') {
+      const char = this.text.charAt(this.at++)
+      if (char === '\\') {
         const next = this.text[this.at++]
-        if (next === undefined) throw new Unfinished()
-        // In a here-document, which has no `end`, a quote is a letter like any other.
+        if (next === undefined) throw new IncompleteInputError()
+        // In a here-document (`end` is null), a double quote is an ordinary character.
         const special = end === null ? '$`\\' : '$`"\\'
-        if (next !== '\n') add(quoted && !special.includes(next) ? sign + next : next, true)
-      } else if (sign === '`') {
-        parts.push({ kind: 'output', of: parse(this.need(/([^`]*)`/y)), quoted })
-      } else if (sign === '$') {
+        if (next !== '\n') add(quoted && !special.includes(next) ? char + next : next, true)
+      } else if (char === '`') {
+        parts.push({ kind: 'output', of: parseShellScript(this.expect(/([^`]*)`/y)), quoted })
+      } else if (char === '$') {
         parts.push(this.dollar(quoted))
-      } else if (sign === "'" && !quoted) {
-        add(this.need(/([^']*)'/y), true)
-      } else if (sign === '"' && !quoted) {
+      } else if (char === "'" && !quoted) {
+        add(this.expect(/([^']*)'/y), true)
+      } else if (char === '"' && !quoted) {
         add('', true)
         parts.push(...this.parts(/"/, true))
-        this.need(/"/y)
-      } else add(sign, quoted)
+        this.expect(/"/y)
+      } else add(char, quoted)
     }
     return parts
   }
 
-  private dollar(quoted: boolean): Part {
+  private dollar(quoted: boolean): WordPart {
     if (this.take(/\(\(/y) !== null) {
       const of = this.parts(/\)/, true)
-      if (this.take(/\)\)/y) === null) throw new NotHere('$((')
+      if (this.take(/\)\)/y) === null) throw new UnsupportedShellError('$((')
       return { kind: 'sum', of, quoted }
     }
     if (this.take(/\(/y) !== null) return { kind: 'output', of: this.script(/\)/y), quoted }
     const [, plain, braced] = this.take(/([A-Za-z_]\w*|[?\d])|\{(\w+)\}/y) ?? []
     const name = plain ?? braced
     if (name !== undefined) return { kind: 'variable', name, otherwise: [], quoted }
-    const lacking = this.take(/\{(\w+):?-/y)?.[1]
-    if (lacking !== undefined) {
+    const nameWithDefault = this.take(/\{(\w+):?-/y)?.[1]
+    if (nameWithDefault !== undefined) {
       const otherwise = this.parts(/\}/, quoted)
-      this.need(/\}/y)
-      return { kind: 'variable', name: lacking, otherwise, quoted }
+      this.expect(/\}/y)
+      return { kind: 'variable', name: nameWithDefault, otherwise, quoted }
     }
     const other = this.take(quoted ? /\{[^}\n]*\}?|[$!@#*]/y : /\{[^}\n]*\}?|['$!@#*]/y)
-    if (other !== null) throw new NotHere(`$${other[0]}`)
+    if (other !== null) throw new UnsupportedShellError(`$${other[0]}`)
     return { kind: 'text', text: '$', quoted }
   }
 
@@ -168,21 +169,21 @@ class Parser {
       this.take(BLANKS)
     }
     const odd = this.take(/\s/y)
-    if (odd !== null) throw new NotHere(JSON.stringify(odd[0]))
+    if (odd !== null) throw new UnsupportedShellError(JSON.stringify(odd[0]))
   }
 
   private readHeredoc({ end, isLiteral, redirect }: Heredoc): void {
     let text = ''
     for (;;) {
-      if (this.at >= this.text.length) throw new Unfinished()
-      const line = this.need(/([^\n]*)\n?/y)
+      if (this.at >= this.text.length) throw new IncompleteInputError()
+      const line = this.expect(/([^\n]*)\n?/y)
       if (line.trim() === end) break
       text += `${line}\n`
     }
     redirect.word = isLiteral ? [{ kind: 'text', text, quoted: true }] : new Parser(text).parts(null, true)
   }
 
-  /** `pattern` is sticky. */
+  /** Consumes and returns a match at the current position, or returns null. `pattern` must be sticky. */
   private take(pattern: RegExp): RegExpExecArray | null {
     pattern.lastIndex = this.at
     const match = pattern.exec(this.text)
@@ -190,10 +191,10 @@ class Parser {
     return match
   }
 
-  /** Its first group. */
-  private need(pattern: RegExp): string {
+  /** Consumes a required match and returns its first group. Throws `IncompleteInputError` if there is none. */
+  private expect(pattern: RegExp): string {
     const match = this.take(pattern)
-    if (match === null) throw new Unfinished()
+    if (match === null) throw new IncompleteInputError()
     return match[1] ?? ''
   }
 }

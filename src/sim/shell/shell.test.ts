@@ -1,37 +1,41 @@
 import { expect, test } from 'vitest'
 
 import { SHELL_SCRIPTS } from '../../../tests/support/shell-scripts.ts'
-import { isUnfinished, parse } from './parse.ts'
-import { Endless, Shell, ShellState } from './shell.ts'
-import { NotHere } from './syntax.ts'
+import { isIncompleteCommand, parseShellScript } from './parse.ts'
+import { ShellLimitError, Shell, ShellState } from './shell.ts'
+import { UnsupportedShellError } from './syntax.ts'
 
 function run(script: string): { out: string; lacks: string[] } {
-  const said = { out: '', lacks: [] as string[] }
+  const result = { out: '', lacks: [] as string[] }
   const shell = new Shell(new ShellState(), {
     program: () => null,
     spawn: (one) => void Array.from(one),
-    lacks: (what) => said.lacks.push(what),
+    reportUnsupported: (what) => result.lacks.push(what),
   })
   Array.from(
-    shell.run(parse(script), { stdin: null, out: (text) => (said.out += text), err: () => undefined }),
+    shell.run(parseShellScript(script), {
+      stdin: null,
+      out: (text) => (result.out += text),
+      err: () => undefined,
+    }),
   )
-  return said
+  return result
 }
 
-test.each(SHELL_SCRIPTS)('prints what bash prints: %s', (script, out) => {
+test.each(SHELL_SCRIPTS)('matches bash’s output: %s', (script, out) => {
   expect(run(script)).toEqual({ out, lacks: [] })
 })
 
-test('a program or a flag that is not here is named, and what it was to read is shown', () => {
+test('an unsupported program or flag is reported, and its input is passed through', () => {
   expect(run('echo a | jq . | base64 -d; echo b | grep -P b; docker ps')).toEqual({
     out: 'a\nb\n',
     lacks: ['jq', 'grep -P', 'docker'],
   })
 })
 
-test('a command that stays open goes through its filters as it prints, each line once', () => {
+test('a long-running command streams through its filters, printing each line once', () => {
   const through = (filters: string): string[] => {
-    const said: string[] = []
+    const result: string[] = []
     const shell = new Shell(new ShellState(), {
       program: ([name], _, { out }) =>
         name !== 'watch'
@@ -41,16 +45,16 @@ test('a command that stays open goes through its filters as it prints, each line
               return 0
             })(),
       spawn: () => undefined,
-      lacks: () => undefined,
+      reportUnsupported: () => undefined,
     })
     Array.from(
-      shell.run(parse(`watch | ${filters}`), {
+      shell.run(parseShellScript(`watch | ${filters}`), {
         stdin: null,
-        out: (text) => said.push(text),
+        out: (text) => result.push(text),
         err: () => undefined,
       }),
     )
-    return said.filter(Boolean)
+    return result.filter(Boolean)
   }
   expect(['grep a', 'head -1', 'grep -c a'].map(through)).toEqual([['a\n', 'a\n'], ['a\n'], ['2\n']])
 })
@@ -71,17 +75,17 @@ test.each([
   'echo a | jq .a > f',
   'V=$(echo a | grep -e a -e b)',
   "V=$(echo a | awk -F'[:,]' '{print $1}')",
-])('%s is refused, not guessed at', (script) => {
-  expect(() => run(script)).toThrow(NotHere)
+])('%s is rejected as unsupported', (script) => {
+  expect(() => run(script)).toThrow(UnsupportedShellError)
 })
 
-test('a loop without an end is ended', () => {
-  expect(() => run('while true; do true; done')).toThrow(Endless)
+test('an endless loop is aborted', () => {
+  expect(() => run('while true; do true; done')).toThrow(ShellLimitError)
 })
 
 test.each(['a \\', 'a "b', "a 'b", 'a |', 'a &&', 'a $(b', 'a <<EOF\nb', 'for i in 1; do a'])(
-  '%s goes on in the next line',
+  '%s continues on the next line',
   (text) => {
-    expect(isUnfinished(text)).toBe(true)
+    expect(isIncompleteCommand(text)).toBe(true)
   },
 )

@@ -1,74 +1,89 @@
-import { NotHere, type Command, type Redirect, type Script, type Word } from './syntax.ts'
+import {
+  UnsupportedShellError,
+  type ShellCommand,
+  type ShellRedirect,
+  type ShellScript,
+  type ShellWord,
+} from './syntax.ts'
 import { TEXT_PROGRAMS } from './text-programs.ts'
 
 /**
- * Why something that runs does not go on now. `busy`: it will by itself. `open`: it may wait for ever, as a watch does. `reads`, `secret`: for
- * a line of the reader's, shown or not. `listens`: it is open, and takes lines, too.
+ * Why a running command has yielded. `busy`: it will continue by itself. `open`: it may wait forever, like a watch.
+ * `reads`, `secret`: it needs a line of user input, echoed or hidden. `listens`: it is open and also accepts input.
  */
-export type Wait = 'busy' | 'open' | 'listens' | 'reads' | 'secret'
+export type WaitReason = 'busy' | 'open' | 'listens' | 'reads' | 'secret'
 
-/** Asked again and again until it returns its result: of a command, the exit code. */
-export type Running<T = number> = Generator<Wait, T, void>
+/** A shell coroutine, polled until it returns its result. For a command, that is the exit code. */
+export type ShellTask<T = number> = Generator<WaitReason, T, void>
 
-export interface Streams {
-  /** null: the terminal. */
+export interface ShellStreams {
+  /** Piped input, or null to read from the terminal. */
   readonly stdin: string | null
   readonly out: (text: string) => void
   readonly err: (text: string) => void
-  /** `out` goes into a variable or a file, and not to the reader. */
-  readonly isKept?: true
+  /** True if `out` is captured in a variable or a file instead of being displayed. */
+  readonly isCaptured?: true
 }
 
-/** What is around the shell. */
-export interface Machine {
-  /** null: there is no such program. */
-  program(argv: readonly string[], variables: ReadonlyMap<string, string>, streams: Streams): Running | null
-  /** Lets it run beside what follows. */
-  spawn(running: Running): void
-  /** Tells the reader of a program or a flag that is not here. `passed`: its input was handed on as it was. */
-  lacks(what: string, passed: boolean): void
+/** The environment that the shell runs in, which provides external programs. */
+export interface ShellHost {
+  /** Starts a program, or returns null if there is none with that name. */
+  program(
+    argv: readonly string[],
+    variables: ReadonlyMap<string, string>,
+    streams: ShellStreams,
+  ): ShellTask | null
+  /** Runs a command in the background. */
+  spawn(running: ShellTask): void
+  /**
+   * Notifies the user of an unsupported program or flag. `passed` is true if its input was passed through unchanged.
+   */
+  reportUnsupported(what: string, passed: boolean): void
 }
 
-/** What one line leaves for the next. */
+/** Variables and files that persist from one shell command to the next. */
 export class ShellState {
   readonly variables = new Map<string, string>()
   readonly exported = new Set<string>()
   readonly files = new Map<string, string>()
 }
 
-/** A loop went on for longer than a page should work. */
-export class Endless extends Error {}
+/** Thrown when a loop or generated output exceeds the limit for a documentation page. */
+export class ShellLimitError extends Error {}
 class Break extends Error {}
 
-const MOST_ROUNDS = { for: 1000, while: 100 }
+const MAX_ITERATIONS = { for: 1000, while: 100 }
 const EXIT_NOT_FOUND = 127
-/** A real shell sets them by itself. */
-const OWN_VARIABLES = /^(?:RANDOM|SECONDS|EPOCHSECONDS|HOSTNAME|BASHPID|UID)$/
-/** They print nothing before their input has ended. */
+/** Variables that a real shell sets automatically and this one does not support. */
+const AUTOMATIC_VARIABLES = /^(?:RANDOM|SECONDS|EPOCHSECONDS|HOSTNAME|BASHPID|UID)$/
+/** Programs that print nothing until their input has ended. */
 const READS_ALL = /^(?:tail|wc|base64|sort|etcdctl|curl)$/
 
-/** Runs scripts as bash would, as far as pages of documentation ask for it. Throws `NotHere` and `Endless`. */
+/** Runs the subset of bash that documentation pages use. Throws `UnsupportedShellError` and `ShellLimitError`. */
 export class Shell {
   constructor(
     private readonly state: ShellState,
-    private readonly machine: Machine,
+    private readonly host: ShellHost,
   ) {}
 
-  *run(script: Script, streams: Streams): Running {
+  *run(script: ShellScript, streams: ShellStreams): ShellTask {
     let [exit, before] = [0, ';']
     for (const { commands, then } of script) {
-      const isLeftOut = (before === '&&' && exit !== 0) || (before === '||' && exit === 0)
+      const isSkipped = (before === '&&' && exit !== 0) || (before === '||' && exit === 0)
       before = then
-      if (isLeftOut) continue
-      if (then === '&') this.machine.spawn(this.pipe(commands, streams))
+      if (isSkipped) continue
+      if (then === '&') this.host.spawn(this.pipe(commands, streams))
       else exit = yield* this.pipe(commands, streams)
       this.state.variables.set('?', String(exit))
     }
     return exit
   }
 
-  /** One after the other. Whenever a command that stays open waits, all that it has printed goes through the others, and what is new is shown. */
-  private *pipe([first, ...rest]: readonly Command[], streams: Streams): Running {
+  /**
+   * Runs a pipeline's commands in sequence. Whenever a long-running first command waits, its output so far is run
+   * through the rest and only the new part is printed.
+   */
+  private *pipe([first, ...rest]: readonly ShellCommand[], streams: ShellStreams): ShellTask {
     if (first === undefined) return 0
     if (rest.length === 0) return yield* this.command(first, streams)
     let [text, read, shown] = ['', 0, 0]
@@ -76,11 +91,11 @@ export class Shell {
     for (;;) {
       const { done, value } = running.next()
       if (done === true && value === EXIT_NOT_FOUND) {
-        // The others were written for what the missing one prints.
+        // Skip the remaining commands, which expect the output of the missing program.
         streams.out(text)
         return value
       }
-      if (done === true || (value !== 'busy' && text.length > read && rest.every(goesByLine))) {
+      if (done === true || (value !== 'busy' && text.length > read && rest.every(isLineFilter))) {
         let printed = 0
         const out = (more: string): void => {
           streams.out(more.slice(Math.max(0, shown - printed)))
@@ -95,7 +110,7 @@ export class Shell {
     }
   }
 
-  private *command(command: Command, outer: Streams): Running {
+  private *command(command: ShellCommand, outer: ShellStreams): ShellTask {
     if (command.kind === 'simple') return yield* this.simple(command, outer)
     let streams = outer
     for (const redirect of command.redirects) streams = yield* this.redirected(redirect, streams)
@@ -107,7 +122,7 @@ export class Shell {
           if ((yield* this.run(command.test, streams)) !== 0) return 0
         } else if (item === undefined) return 0
         else this.state.variables.set(command.name, item)
-        if (round === MOST_ROUNDS[command.kind]) throw new Endless()
+        if (round === MAX_ITERATIONS[command.kind]) throw new ShellLimitError()
         yield* this.run(command.body, streams)
       }
     } catch (error) {
@@ -116,36 +131,39 @@ export class Shell {
     }
   }
 
-  private *simple({ sets, words, redirects }: Extract<Command, { kind: 'simple' }>, outer: Streams): Running {
+  private *simple(
+    { assignments, words, redirects }: Extract<ShellCommand, { kind: 'simple' }>,
+    outer: ShellStreams,
+  ): ShellTask {
     const { variables, exported } = this.state
     const [head] = words[0] ?? []
     const argv = yield* this.fields(words, outer, head?.kind === 'text' && head.text === 'export')
     const own = argv.length === 0 ? variables : new Map([...variables].filter(([name]) => exported.has(name)))
-    for (const [name, value] of sets) own.set(name, yield* this.text(value, outer))
-    const hasAsked = sets.some(([, value]) => value.some(({ kind }) => kind === 'output'))
+    for (const [name, value] of assignments) own.set(name, yield* this.text(value, outer))
+    const hasSubstitution = assignments.some(([, value]) => value.some(({ kind }) => kind === 'output'))
     while (/^(sudo|env|time)$/.test(argv[0] ?? '') || (argv[0] ?? '').includes('=')) {
       const [name = '', ...value] = (argv.shift() ?? '').split('=')
       if (value.length > 0) own.set(name, value.join('='))
     }
     let streams = outer
     for (const redirect of redirects) streams = yield* this.redirected(redirect, streams)
-    if (argv.length === 0) return hasAsked ? Number(variables.get('?') ?? 0) : 0
+    if (argv.length === 0) return hasSubstitution ? Number(variables.get('?') ?? 0) : 0
     const [path = '', ...args] = argv
     const name = path.slice(path.lastIndexOf('/') + 1)
     try {
-      const running = this.machine.program([name, ...args], own, streams)
+      const running = this.host.program([name, ...args], own, streams)
       return running === null ? this.builtIn(name, args, streams) : yield* running
     } catch (error) {
-      // Nothing may go on with what it would not have printed.
-      if (!(error instanceof NotHere) || streams.isKept === true) throw error
-      // What a missing filter was to be given tells the reader more than nothing.
+      // Captured output would be wrong, so nothing may continue with it.
+      if (!(error instanceof UnsupportedShellError) || streams.isCaptured === true) throw error
+      // Showing a missing filter's input is more useful than showing nothing.
       streams.out(outer.stdin ?? '')
-      this.machine.lacks(error.message, outer.stdin !== null)
+      this.host.reportUnsupported(error.message, outer.stdin !== null)
       return EXIT_NOT_FOUND
     }
   }
 
-  private builtIn(name: string, args: readonly string[], streams: Streams): number {
+  private builtIn(name: string, args: readonly string[], streams: ShellStreams): number {
     const { variables, exported } = this.state
     if (name === 'break') throw new Break()
     if (name === 'true' || name === ':') return 0
@@ -164,13 +182,13 @@ export class Shell {
       return 0
     }
     const program = Object.hasOwn(TEXT_PROGRAMS, name) ? TEXT_PROGRAMS[name] : undefined
-    if (program === undefined) throw new NotHere(name)
+    if (program === undefined) throw new UnsupportedShellError(name)
     const text = program(args, streams.stdin ?? '')
     streams.out(text)
-    return name.endsWith('grep') && text === (args.some(isCounting) ? '0\n' : '') ? 1 : 0
+    return name.endsWith('grep') && text === (args.some(isCountFlag) ? '0\n' : '') ? 1 : 0
   }
 
-  private *redirected({ how, word }: Redirect, streams: Streams): Running<Streams> {
+  private *redirected({ how, word }: ShellRedirect, streams: ShellStreams): ShellTask<ShellStreams> {
     const { files } = this.state
     const text = yield* this.text(word, streams)
     if (how === '<<') return { ...streams, stdin: text }
@@ -183,31 +201,31 @@ export class Shell {
     }
     return {
       ...streams,
-      ...(!how.startsWith('2') && { out: write, isKept: true }),
+      ...(!how.startsWith('2') && { out: write, isCaptured: true }),
       ...(/^[2&]/.test(how) && { err: write }),
     }
   }
 
   private read(path: string): string {
     const text = this.state.files.get(path)
-    if (text === undefined) throw new NotHere(path)
+    if (text === undefined) throw new UnsupportedShellError(path)
     return text
   }
 
-  private *text(word: Word, streams: Streams): Running<string> {
+  private *text(word: ShellWord, streams: ShellStreams): ShellTask<string> {
     return (yield* this.fields([word], streams, true)).join('')
   }
 
-  /** The words as a program gets them. `whole`: what a variable stands for is not split at its blanks. */
-  private *fields(words: readonly Word[], streams: Streams, whole = false): Running<string[]> {
+  /** Expands words into a program's arguments. `noSplit` disables word splitting. */
+  private *fields(words: readonly ShellWord[], streams: ShellStreams, noSplit = false): ShellTask<string[]> {
     const fields: string[] = []
     for (const word of words) {
       let field: string | null = null
       for (const part of word) {
         const value = yield* this.valueOf(part, streams)
         const text =
-          part.kind === 'text' && !part.quoted && !whole ? unbraced(value, word.length === 1) : value
-        for (const [i, piece] of (whole || part.quoted ? [text] : text.split(/\s+/)).entries()) {
+          part.kind === 'text' && !part.quoted && !noSplit ? expandBraces(value, word.length === 1) : value
+        for (const [i, piece] of (noSplit || part.quoted ? [text] : text.split(/\s+/)).entries()) {
           if (i > 0 && field !== null) fields.push(field)
           if (i > 0) field = null
           if (piece !== '' || part.quoted) field = (field ?? '') + piece
@@ -218,46 +236,47 @@ export class Shell {
     return fields
   }
 
-  private *valueOf(part: Word[number], streams: Streams): Running<string> {
+  private *valueOf(part: ShellWord[number], streams: ShellStreams): ShellTask<string> {
     const { variables } = this.state
     if (part.kind === 'text') return part.text
     if (part.kind === 'variable') {
-      if (OWN_VARIABLES.test(part.name) && !variables.has(part.name)) throw new NotHere(`$${part.name}`)
+      if (AUTOMATIC_VARIABLES.test(part.name) && !variables.has(part.name))
+        throw new UnsupportedShellError(`$${part.name}`)
       return variables.get(part.name) || (yield* this.text(part.otherwise, streams))
     }
     if (part.kind === 'sum') {
       const text = yield* this.text(part.of, streams)
-      return String(sumOf(text.replace(/[A-Za-z_]\w*/g, (name) => variables.get(name) ?? '0')))
+      return String(evaluateArithmetic(text.replace(/[A-Za-z_]\w*/g, (name) => variables.get(name) ?? '0')))
     }
     let text = ''
-    yield* this.run(part.of, { ...streams, out: (more) => (text += more), isKept: true })
+    yield* this.run(part.of, { ...streams, out: (more) => (text += more), isCaptured: true })
     return text.replace(/\n+$/, '')
   }
 }
 
-function goesByLine(command: Command): boolean {
+function isLineFilter(command: ShellCommand): boolean {
   if (command.kind !== 'simple' || command.redirects.length > 0) return false
   const [name = '', ...args] = command.words.map(([part]) => (part?.kind === 'text' ? part.text : ''))
-  return !READS_ALL.test(name) && !(name.endsWith('grep') && args.some(isCounting))
+  return !READS_ALL.test(name) && !(name.endsWith('grep') && args.some(isCountFlag))
 }
 
-/** Of grep's flags. */
-function isCounting(word: string): boolean {
+/** Returns true if a grep argument includes the `-c` flag. */
+function isCountFlag(word: string): boolean {
   return /^-[A-Za-z]*c/.test(word)
 }
 
-/** `{1..3}` as a whole word is its numbers. What else bash makes of braces is not here. */
-function unbraced(text: string, isWord: boolean): string {
+/** Expands `{1..3}` when it is a whole word. Other brace expansions are unsupported. */
+function expandBraces(text: string, isWord: boolean): string {
   if (!/\{[^{}]*(?:,|\.\.)[^{}]*\}/.test(text)) return text
   const [, from = '', to = ''] = /^\{(0|[1-9]\d*)\.\.([1-9]\d*)\}$/.exec(text) ?? []
-  if (!isWord || from === '' || Number(from) > Number(to)) throw new NotHere(text)
+  if (!isWord || from === '' || Number(from) > Number(to)) throw new UnsupportedShellError(text)
   return TEXT_PROGRAMS.seq?.([from, to], '') ?? ''
 }
 
-/** Whole numbers with `+`, `-` and `*`. */
-function sumOf(written: string): bigint {
+/** Evaluates an integer expression with `+`, `-` and `*`. */
+function evaluateArithmetic(written: string): bigint {
   const text = written.replaceAll(' ', '')
-  if (!/^[+-]?\d+([-+*]\d+)*$/.test(text)) throw new NotHere(`$((${written}))`)
+  if (!/^[+-]?\d+([-+*]\d+)*$/.test(text)) throw new UnsupportedShellError(`$((${written}))`)
   const products = text
     .split(/(?=[-+])/)
     .map((term) => term.split('*').reduce((all, one) => all * BigInt(one), 1n))

@@ -1,40 +1,48 @@
-/** What a line of the shell is made of. `quoted`: it stays one word, whatever it stands for. */
-export type Part = { readonly quoted: boolean } & (
+/** One part of a shell word: literal text or an expansion. A `quoted` part is not subject to word splitting. */
+export type WordPart = { readonly quoted: boolean } & (
   | { readonly kind: 'text'; readonly text: string }
-  /** `otherwise`: of `${X:-otherwise}`. */
-  | { readonly kind: 'variable'; readonly name: string; readonly otherwise: Word }
-  | { readonly kind: 'output'; readonly of: Script }
-  | { readonly kind: 'sum'; readonly of: Word }
+  /** A variable expansion. `otherwise` is the default in `${X:-otherwise}`. */
+  | { readonly kind: 'variable'; readonly name: string; readonly otherwise: ShellWord }
+  | { readonly kind: 'output'; readonly of: ShellScript }
+  | { readonly kind: 'sum'; readonly of: ShellWord }
 )
 
-export type Word = readonly Part[]
+export type ShellWord = readonly WordPart[]
 
-/** `how`: `>`, `>>`, `2>`, `&>`, `2>&`, `<`; `<<` for a text that is given in the script itself. */
-export interface Redirect {
+/** A shell redirection. `how` is `>`, `>>`, `2>`, `&>`, `2>&` or `<`, or `<<` for a here-document or here-string. */
+export interface ShellRedirect {
   readonly how: string
-  word: Word
+  word: ShellWord
 }
 
-export type Command = { readonly redirects: readonly Redirect[] } & (
+export type ShellCommand = { readonly redirects: readonly ShellRedirect[] } & (
   | {
       readonly kind: 'simple'
-      readonly sets: readonly (readonly [name: string, value: Word])[]
-      readonly words: readonly Word[]
+      readonly assignments: readonly (readonly [name: string, value: ShellWord])[]
+      readonly words: readonly ShellWord[]
     }
-  | { readonly kind: 'for'; readonly name: string; readonly items: readonly Word[]; readonly body: Script }
-  | { readonly kind: 'while'; readonly test: Script; readonly body: Script }
+  | {
+      readonly kind: 'for'
+      readonly name: string
+      readonly items: readonly ShellWord[]
+      readonly body: ShellScript
+    }
+  | { readonly kind: 'while'; readonly test: ShellScript; readonly body: ShellScript }
 )
 
-/** `then`: what stands behind it: `;`, `&`, `&&` or `||`. */
-export interface Pipeline {
-  readonly commands: readonly Command[]
+/** A shell pipeline. `then` is the operator that follows it: `;`, `&`, `&&` or `||`. */
+export interface ShellPipeline {
+  readonly commands: readonly ShellCommand[]
   readonly then: string
 }
 
-export type Script = readonly Pipeline[]
+export type ShellScript = readonly ShellPipeline[]
 
-/** The text ends in the middle of something: more lines may finish it. */
-export class Unfinished extends Error {}
+/** Thrown when shell input ends in the middle of a construct that more lines could complete. */
+export class IncompleteInputError extends Error {}
 
-/** A real shell knows it, and this one does not. The message is what was written. */
-export class NotHere extends Error {}
+/**
+ * Thrown for syntax, a program or a flag that a real shell supports and this one does not. The message is the offending
+ * text.
+ */
+export class UnsupportedShellError extends Error {}

@@ -1,81 +1,87 @@
 import type { Simulation } from '../cluster/simulation.ts'
 
-/** What one story may cost, in all of its runs together: the same everywhere, so a story that plays here plays there. */
-export interface Costs {
-  /** Steps of the simulation and the events that they tell; a new cluster and a line of the script count as several. */
+/**
+ * Limits on the total work of all of a story's runs. Independent of the machine, so a story that plays on one plays on
+ * all.
+ */
+export interface WorkLimits {
+  /** Maximum simulation steps plus trace events. A new cluster and a script line each count as several. */
   readonly steps: number
-  /** On the disks of one run's members. */
+  /** Maximum bytes on the members' disks in one run. */
   readonly bytes: number
 }
 
-export const STORY_COSTS: Costs = { steps: 600_000, bytes: 50_000_000 }
+export const STORY_WORK_LIMITS: WorkLimits = { steps: 600_000, bytes: 50_000_000 }
 
-/** To prove a story, its runs are played several times. */
-const PROOFS = 8
+/** Budget multiplier for verifying a story, which plays its runs several times. */
+const VERIFICATION_FACTOR = 8
 
-/** Disks are looked at after so many steps. */
-const LOOK_EVERY = 20_000
-/** As many steps as it takes to make a member, and to read so many bytes: any line may make a member read all that it has. */
-const A_MEMBER = 500
-const BYTES_A_STEP = 4000
+/** Steps between two checks of disk usage. */
+const DISK_CHECK_INTERVAL = 20_000
+/**
+ * Cost model: steps charged per member created, and bytes read per step. Any line may make a member read its whole
+ * disk.
+ */
+const STEPS_PER_MEMBER = 500
+const BYTES_PER_STEP = 4000
 
-/** Thrown when a story's runs would cost more than they may. */
-export class BudgetSpent extends Error {}
+/** Thrown when a story's runs exceed their work budget. */
+export class BudgetExceededError extends Error {}
 
-/** Counts what a story's runs cost. */
-export class Budget {
+/** Tracks the work done by a story's runs and enforces its limits. */
+export class WorkBudget {
   private steps = 0
   private isOver = false
-  private looked = 0
-  /** The run that was stepped last, and how much it had told. */
+  private lastDiskCheck = 0
+  /** The most recently stepped simulation, and its trace length at that time. */
   private last: { readonly sim: Simulation; traced: number } | null = null
 
-  constructor(private readonly most: Costs = STORY_COSTS) {}
+  constructor(private readonly limits: WorkLimits = STORY_WORK_LIMITS) {}
 
-  /** What it may cost to prove the same story. */
-  static ofProof({ most: { steps, bytes } }: Budget): Budget {
-    return new Budget({ steps: steps * PROOFS, bytes })
+  /** Returns the larger budget for verifying the same story. */
+  static forVerification({ limits: { steps, bytes } }: WorkBudget): WorkBudget {
+    return new WorkBudget({ steps: steps * VERIFICATION_FACTOR, bytes })
   }
 
-  get isSpent(): boolean {
+  get isExceeded(): boolean {
     return this.isOver
   }
 
-  /** How much of it is used: 1 is all. */
+  /** Fraction of the step budget used so far. */
   get used(): number {
-    return this.steps / this.most.steps
+    return this.steps / this.limits.steps
   }
 
-  /** Before every line of a script that does something. `besides`: steps that it costs elsewhere. Throws `BudgetSpent`. */
-  spendLine(sim: Simulation, besides = 0): void {
-    this.steps += besides + Math.ceil(bytesOf(sim) / BYTES_A_STEP)
+  /** Charges for a script line, before it runs. `extraSteps` is work done elsewhere. Throws `BudgetExceededError`. */
+  spendLine(sim: Simulation, extraSteps = 0): void {
+    this.steps += extraSteps + Math.ceil(totalDiskBytes(sim) / BYTES_PER_STEP)
     this.spend(sim)
   }
 
-  /** After every step of any run. Throws `BudgetSpent`. */
+  /** Charges for one step of any run, after it. Throws `BudgetExceededError`. */
   spend(sim: Simulation): void {
     if (this.last?.sim !== sim) {
       this.last = { sim, traced: sim.trace.length }
-      this.steps += A_MEMBER * sim.members.length
+      this.steps += STEPS_PER_MEMBER * sim.members.length
     }
     this.steps += 1 + sim.trace.length - this.last.traced
     this.last.traced = sim.trace.length
-    if (this.steps > this.most.steps)
-      this.refuse(
+    if (this.steps > this.limits.steps)
+      this.exceed(
         'this takes more work than a story may: fewer members, fewer writes a second or less time will do',
       )
-    if (this.steps < this.looked + LOOK_EVERY) return
-    this.looked = this.steps
-    if (bytesOf(sim) > this.most.bytes)
-      this.refuse('this writes more to the disks than a story may: fewer or smaller values will do')
+    if (this.steps < this.lastDiskCheck + DISK_CHECK_INTERVAL) return
+    this.lastDiskCheck = this.steps
+    if (totalDiskBytes(sim) > this.limits.bytes)
+      this.exceed('this writes more to the disks than a story may: fewer or smaller values will do')
   }
 
-  private refuse(why: string): never {
+  private exceed(why: string): never {
     this.isOver = true
-    throw new BudgetSpent(why)
+    throw new BudgetExceededError(why)
   }
 }
 
-function bytesOf({ members }: Simulation): number {
+function totalDiskBytes({ members }: Simulation): number {
   return members.reduce((sum, { disk }) => sum + disk.list().reduce((all, file) => all + file.bytes, 0), 0)
 }

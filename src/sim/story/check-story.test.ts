@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
-import { proseText } from '../../model/story/page.ts'
+import { proseToText } from '../../model/story/page.ts'
 import { checkStory } from './check-story.ts'
 import { playStory } from './play-story.ts'
 
-/** Little, so that nobody waits for what takes too much. */
+/** Low limits, so that the over-budget cases fail quickly. */
 const COSTS = { steps: 100_000, bytes: 50_000_000 }
 
 const STORY = `# The leader dies
@@ -43,20 +43,20 @@ wait until the leader has color=red
 {leader} leads after {seconds without a leader} seconds.
 `
 
-function faultOf(...changes: readonly (readonly [string, string])[]): string {
+function errorAfter(...changes: readonly (readonly [string, string])[]): string {
   const text = changes.reduce((all, [from, to]) => {
     expect(all).toContain(from)
     return all.replace(from, to)
   }, STORY)
-  const { fault } = checkStory(text, { seed: 1, costs: COSTS })
+  const { fault } = checkStory(text, { seed: 1, limits: COSTS })
   return fault === null ? '' : `line ${fault.line}: ${fault.text}`
 }
 
-test('a story is told with the words of its run', () => {
-  const { title, fault, told } = checkStory(STORY, { seed: 1 })
+test('a story’s placeholders are filled in from its run', () => {
+  const { title, fault, captions } = checkStory(STORY, { seed: 1 })
   expect({ title, fault }).toEqual({ title: 'The leader dies', fault: null })
-  expect(told.map(({ line }) => line)).toEqual([10, 16, 27, 34])
-  expect(told.at(-1)?.facts).toMatchObject({
+  expect(captions.map(({ line }) => line)).toEqual([10, 16, 27, 34])
+  expect(captions.at(-1)?.values).toMatchObject({
     leader: { kind: 'member' },
     'seconds without a leader': { kind: 'number' },
   })
@@ -70,23 +70,23 @@ test.each([
     'line 3: this block has no end: a line with ``` is missing',
   ],
   [
-    'a mark',
+    'an unknown block marker',
     [['```lab\nwait', '```lab agian\nwait']],
     'line 30: "lab" may be followed by again, anew, beside, solution or near-miss, not by "agian"',
   ],
   [
-    'two questions at one stop',
+    'two questions in one step',
     [['\n```lab\nwait until the leader', '\nAnd?\n\n- [x] Yes\n\n```lab\nwait until the leader']],
     /a stop has one question/,
   ],
   ['no right answer', [['[x]', '[ ]']], 'line 20: no answer is right: mark one - [x]'],
   [
-    'a condition',
+    'an unknown condition',
     [['somebody leads', 'n2 is leading']],
     'line 24: no condition reads "n2 is leading". Do you mean "n2 leads"?',
   ],
   [
-    'a place',
+    'an unknown placeholder',
     [['{leader} leads.', '{laeder} leads.']],
     'line 27: there is no {laeder}. Do you mean {leader}?',
   ],
@@ -95,9 +95,9 @@ test.each([
     [['crash n1 ', 'set members=5\ncrash n1 ']],
     'line 13: "set" stands where a run begins: in its first block, under an answer, or behind "lab again"',
   ],
-  ['a refused line', [['crash n1 ', 'restart n2\ncrash n1 ']], 'line 13: n2 is running already'],
+  ['an invalid line', [['crash n1 ', 'restart n2\ncrash n1 ']], 'line 13: n2 is running already'],
   [
-    'true before',
+    'a wait that is already true',
     [['the leader has color=red', 'n1 is down']],
     'line 31: "n1 is down" has been true since line 13: nothing happened that this line waits for',
   ],
@@ -127,11 +127,11 @@ test.each([
     ],
     /^line \d+: this \w+ more .* than a story may/,
   ],
-] as const)('it is said what is wrong: %s', (_, changes, said) => {
-  expect(faultOf(...changes)).toEqual(typeof said === 'string' ? said : expect.stringMatching(said))
+] as const)('reports the error for: %s', (_, changes, text) => {
+  expect(errorAfter(...changes)).toEqual(typeof text === 'string' ? text : expect.stringMatching(text))
 })
 
-test('an exercise needs a goal that is false at first, and a solution that reaches it', () => {
+test('an exercise needs a goal that is initially false and a solution that reaches it', () => {
   const exercise = (goal: string, solution: string): string =>
     `# Make n2 lead\n\n\`\`\`lab\ncampaign n1\nwait until n1 leads and everybody is up\ngoal ${goal}\n\`\`\`\n\nMake n2 the leader.\n\n\`\`\`lab solution\n${solution}\n\`\`\`\n`
   const fault = (goal: string, solution: string): string | undefined =>
@@ -141,25 +141,25 @@ test('an exercise needs a goal that is false at first, and a solution that reach
   expect(fault('n1 leads', 'transfer n2')).toBe('"n1 leads" is true before anybody has done anything')
 })
 
-const BEGUN = '# A stranger\n\n~~~lab\nwait until everybody is up\n~~~\n\n'
+const PREAMBLE = '# A stranger\n\n~~~lab\nwait until everybody is up\n~~~\n\n'
 
 test.each([
   ['a megabyte of text', 'word '.repeat(210_000), 'letters at most'],
   ['quotes in quotes', `${'> '.repeat(40_000)}x`, 'too deep'],
   ['a condition without an end', `~~~lab\ncheck ${'not '.repeat(30_000)}n1 leads\n~~~`, 'letters at most'],
-  ['thousands of stops', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'stops and answers at most'],
+  ['thousands of steps', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'stops and answers at most'],
   ['thousands of clusters', '~~~lab anew\nset members=9\n~~~\n\n'.repeat(3000), 'more work'],
   ['thousands of starts', `~~~lab\n${'crash n1\nrestart n1\n'.repeat(5000)}~~~`, 'more work'],
-])('a stranger’s page with %s ends with one sentence', (_, rest, said) => {
-  const { fault } = checkStory(BEGUN + rest, { seed: 1, costs: { ...COSTS, steps: 15_000 } })
-  expect(fault?.text).toContain(said)
+])('an untrusted page with %s fails with a single error message', (_, rest, text) => {
+  const { fault } = checkStory(PREAMBLE + rest, { seed: 1, limits: { ...COSTS, steps: 15_000 } })
+  expect(fault?.text).toContain(text)
 })
 
-test('in a stranger’s page HTML is text, nothing is loaded, and a link leads nowhere', () => {
-  const said = 'See <img src=x onerror=alert(1)> ![a](https://example.org/a.png) [this](javascript:alert(1)).'
-  const played = playStory(BEGUN + said, { seed: 1, stranger: true })
-  const say = played.ok ? (played.value.stops[0]?.say ?? []) : []
-  expect(proseText(say)).toBe(
+test('in an untrusted page, HTML is plain text, images are not loaded and links are inert', () => {
+  const text = 'See <img src=x onerror=alert(1)> ![a](https://example.org/a.png) [this](javascript:alert(1)).'
+  const played = playStory(PREAMBLE + text, { seed: 1, untrusted: true })
+  const say = played.ok ? (played.value.steps[0]?.say ?? []) : []
+  expect(proseToText(say)).toBe(
     'See <img src=x onerror=alert(1)> ![a](https://example.org/a.png) this (javascript:alert(1)).',
   )
   expect(say.filter(({ href }) => href !== null)).toEqual([])

@@ -1,16 +1,19 @@
 import { BACKGROUND_CLIENT } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/input/input.ts'
-import type { Both, Difference, Holding, ClientHeard } from '../../model/story/beside.ts'
-import type { AskedRequest, GuideMoment } from '../../model/story/moment.ts'
+import type { RunPair, RunDifference, ValueHolders, ClientOutput } from '../../model/story/side-by-side.ts'
+import type { RequestAtMoment, RunMoment } from '../../model/story/moment.ts'
 
-/** What is otherwise in two runs of the same actions: the newest answer, what members hold, earlier answers, who is down; else who leads. */
-export function differencesOf(runs: Both<GuideMoment>): readonly Difference[] {
-  const [own, beside] = both(runs, requestsOf)
-  const told = own.flatMap((request, place): readonly Difference[] => {
+/**
+ * Lists how two runs of the same actions differ, in this order: the latest response, stored values, earlier responses,
+ * members that are down. Falls back to the leaders.
+ */
+export function findRunDifferences(runs: RunPair<RunMoment>): readonly RunDifference[] {
+  const [own, alternate] = mapBoth(runs, requestsOf)
+  const responseDiffs = own.flatMap((request, i): readonly RunDifference[] => {
     const { client, command } = request
-    const other = beside[place]
+    const other = alternate[i]
     if (other?.command !== command) return []
-    return [{ kind: 'told', client, command, is: both([request, other], toldOf) }]
+    return [{ kind: 'told', client, command, is: mapBoth([request, other], clientOutcome) }]
   })
   const up = runs[0].members
     .map(({ name }) => name)
@@ -18,50 +21,50 @@ export function differencesOf(runs: Both<GuideMoment>): readonly Difference[] {
   const written = new Set(
     own.flatMap(({ command }) => [...command.matchAll(/\bput ([^\s;]+)/g)].map(([, key = '']) => key)),
   )
-  const held = [...written].map((key): Difference => ({
+  const keyDiffs = [...written].map((key): RunDifference => ({
     kind: 'key',
     key,
-    is: both(runs, (m) => holdings(m, key, up)),
+    is: mapBoth(runs, (m) => groupByValue(m, key, up)),
   }))
-  const [newest, ...earlier] = told.filter(differs).toReversed()
-  const gone: Difference = { kind: 'down', is: both(runs, down) }
-  const found = [...(newest === undefined ? [] : [newest]), ...held, ...earlier, gone].filter(differs)
-  // Who is elected is often chance: it is told where nothing else tells the runs apart.
-  return found.length > 0 ? found : [{ kind: 'leads', is: both(runs, leaders) } as const].filter(differs)
+  const [newest, ...earlier] = responseDiffs.filter(differs).toReversed()
+  const gone: RunDifference = { kind: 'down', is: mapBoth(runs, downMembers) }
+  const found = [...(newest === undefined ? [] : [newest]), ...keyDiffs, ...earlier, gone].filter(differs)
+  // The leader often differs by chance, so report it only if nothing else does.
+  return found.length > 0 ? found : [{ kind: 'leads', is: mapBoth(runs, leaders) } as const].filter(differs)
 }
 
-function both<A, B>([own, beside]: Both<A>, of: (one: A) => B): Both<B> {
-  return [of(own), of(beside)]
+function mapBoth<A, B>([own, alternate]: RunPair<A>, of: (one: A) => B): RunPair<B> {
+  return [of(own), of(alternate)]
 }
 
-function differs({ is: [own, beside] }: Difference): boolean {
-  return JSON.stringify(own) !== JSON.stringify(beside)
+function differs({ is: [own, alternate] }: RunDifference): boolean {
+  return JSON.stringify(own) !== JSON.stringify(alternate)
 }
 
-function requestsOf(m: GuideMoment): readonly AskedRequest[] {
-  return m.asked('').filter(({ client }) => client !== BACKGROUND_CLIENT)
+function requestsOf(m: RunMoment): readonly RequestAtMoment[] {
+  return m.requests('').filter(({ client }) => client !== BACKGROUND_CLIENT)
 }
 
-function toldOf({ command, status, text, value, heard }: AskedRequest): ClientHeard {
+function clientOutcome({ command, status, text, value, watchOutput }: RequestAtMoment): ClientOutput {
   const listens = command.startsWith('watch ') && status === 'waiting'
-  if (listens) return { status, listens, words: heard.flatMap(changesIn) }
-  // A lease that is kept alive: its newest answer is what the client believes.
-  if (status === 'waiting') return { status: heard.length > 0 ? 'ok' : status, listens, words: [] }
+  if (listens) return { status, listens, lines: watchOutput.flatMap(changesIn) }
+  // For a keep-alive stream, the client goes by its latest response.
+  if (status === 'waiting') return { status: watchOutput.length > 0 ? 'ok' : status, listens, lines: [] }
   if (status === 'error')
-    return { status, listens, words: [text.replace(/^(Error: )?(etcdserver: )?/, '').trim()] }
-  if (status !== 'ok') return { status, listens, words: [] }
-  // Other answers name ids and revisions, which are nobody's concern.
-  return { status, listens, words: command.startsWith('get ') ? [value ?? ''] : [] }
+    return { status, listens, lines: [text.replace(/^(Error: )?(etcdserver: )?/, '').trim()] }
+  if (status !== 'ok') return { status, listens, lines: [] }
+  // Other responses contain only IDs and revisions, which are not worth comparing.
+  return { status, listens, lines: command.startsWith('get ') ? [value ?? ''] : [] }
 }
 
-/** A watch prints three lines for each change: what was done, the key, the value. */
+/** Extracts the values from watch output, which has three lines per event: type, key and value. */
 function changesIn(printed: string): readonly string[] {
   return [...printed.matchAll(/^(PUT|DELETE)\n.*\n?(.*)/gm)].map(([, verb, value = '']) =>
     verb === 'PUT' ? value : 'DELETE',
   )
 }
 
-function holdings(m: GuideMoment, key: string, up: readonly Name[]): readonly Holding[] {
+function groupByValue(m: RunMoment, key: string, up: readonly Name[]): readonly ValueHolders[] {
   const valueOf = (name: Name): string | null => m.member(name).key(key)?.value ?? null
   return [...new Set(up.map(valueOf))].map((value) => ({
     value,
@@ -69,10 +72,12 @@ function holdings(m: GuideMoment, key: string, up: readonly Name[]): readonly Ho
   }))
 }
 
-function down({ members }: GuideMoment): readonly Name[] {
-  return members.filter((one) => one.status === 'down' && one.standing !== 'removed').map(({ name }) => name)
+function downMembers({ members }: RunMoment): readonly Name[] {
+  return members
+    .filter((one) => one.status === 'down' && one.membership !== 'removed')
+    .map(({ name }) => name)
 }
 
-function leaders({ members }: GuideMoment): readonly { readonly name: Name; readonly term: number }[] {
+function leaders({ members }: RunMoment): readonly { readonly name: Name; readonly term: number }[] {
   return members.filter(({ leads }) => leads).map(({ name, term }) => ({ name, term }))
 }

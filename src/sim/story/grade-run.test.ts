@@ -1,20 +1,24 @@
 import { expect, test } from 'vitest'
 
-import { played } from '../../../tests/played.ts'
+import { playStoryOrThrow } from '../../../tests/play-story.ts'
 import { defined } from '../../base/assert.ts'
 import type { Input } from '../../model/input/input.ts'
-import { endOf } from '../../model/position.ts'
+import { endOfInstant } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { gradeRun } from './grade-run.ts'
 
 const SECOND = 1_000_000
 
-/** Grades a run of the page with these lines, in which things were done and typed so many seconds after it began. */
+/**
+ * Grades a run of a page with these lines. `done` lists the inputs and typed commands, with their times in seconds
+ * after the start.
+ */
 function graded(lines: string, done: readonly (readonly [number, Input | string])[]) {
   const text = `# A task\n\n~~~lab\ncampaign n1\nwait until everybody is up\n${lines}\n~~~\n\nDo it.\n`
-  const { runs, task } = played(text)
-  const start = defined(runs[0], 'a task has a run').recording
-  const at = (seconds: number) => endOf(defined(task, 'it is a task').begins.at + seconds * SECOND)
+  const { runs, task } = playStoryOrThrow(text)
+  const start = defined(runs[0], 'an assignment has a run').recording
+  const at = (seconds: number) =>
+    endOfInstant(defined(task, 'the page is an assignment').begins.at + seconds * SECOND)
   const run: Recording = {
     ...start,
     inputs: [
@@ -32,7 +36,7 @@ function graded(lines: string, done: readonly (readonly [number, Input | string]
 const crash = (member: string): Input => ({ kind: 'crash', member })
 const restart = (member: string): Input => ({ kind: 'restart', member })
 
-test('who acts before the task begins has not solved it, whatever its seed', () => {
+test('acting before the assignment begins does not count as solving it, with any seed', () => {
   const lines = 'wait 2s\ngoal n2 is down'
   expect(
     graded(lines, [
@@ -43,13 +47,13 @@ test('who acts before the task begins has not solved it, whatever its seed', () 
   expect(graded(lines, [[1, crash('n2')]]).solved).toBe(true)
 })
 
-test('under a cover only what a terminal can do counts', () => {
+test('when the cluster is hidden, only actions possible from a terminal count', () => {
   const lines = 'show only clients\ngoal n2 is down'
   expect(graded(lines, [[1, crash('n2')]])).toMatchObject({ solved: false, differs: ['cover'] })
   expect(graded(lines, [[1, { kind: 'stop', member: 'n2' }]]).solved).toBe(true)
 })
 
-test('what others do has to be in the run at its moment, unless it would do nothing, and is no action of the reader’s', () => {
+test('a scheduled action must appear in the run on time unless it is a no-op, and does not count as a user action', () => {
   const lines = 'crash n3\nafter 1s restart n3\ngoal n2 is down'
   expect(
     graded(lines, [
@@ -73,7 +77,7 @@ test('what others do has to be in the run at its moment, unless it would do noth
   expect(graded(lines, [[0.5, crash('n2')]]).solved).toBe(true)
 })
 
-test('a goal may be what etcdctl refuses without asking anybody', () => {
+test('a goal can be an error that etcdctl reports without sending a request', () => {
   const lines = 'goal "get" fails with "unknown flag"'
   expect(graded(lines, [[1, 'get a --nonsense']]).solved).toBe(true)
   expect(

@@ -1,15 +1,15 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
-import { isByHand } from '../../model/input/by-hand.ts'
-import { START, type Pos } from '../../model/position.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { isOperatorInput } from '../../model/input/operator-inputs.ts'
+import { START_POS, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { settingText } from '../../model/recording/settings.ts'
-import { Goals } from '../../model/story/goals.ts'
-import { faultText } from '../../model/story/page.ts'
-import { actsEarly, beginsWith, type Grade } from '../../model/story/story.ts'
-import { BudgetSpent } from './budget.ts'
-import { GoalWatch } from './goal-watch.ts'
-import { openStory, playOutline, playStory } from './play-story.ts'
+import { formatSetting } from '../../model/recording/settings.ts'
+import { GoalProgress } from '../../model/story/goals.ts'
+import { formatStoryError } from '../../model/story/page.ts'
+import { actsBeforeStart, recordingStartsWith, type Grade } from '../../model/story/story.ts'
+import { BudgetExceededError } from './budget.ts'
+import { GoalTracker } from './goal-tracker.ts'
+import { parseStory, playOutline, playStory } from './play-story.ts'
 
 /** Grades the run in a submitted link. If `run` is null, grades the untouched start of the exercise. */
 export function gradeAttempt(
@@ -18,9 +18,9 @@ export function gradeAttempt(
 ): Result<Grade> {
   if (run !== null) return gradeRun(text, run.recording, run.until)
   const played = playStory(text, { seed: 1 })
-  if (!played.ok) return refuse(faultText(played.error))
+  if (!played.ok) return err(formatStoryError(played.error))
   const [start] = played.value.runs
-  return start === undefined ? refuse('this story has no goal') : gradeRun(text, start.recording, START)
+  return start === undefined ? err('this story has no goal') : gradeRun(text, start.recording, START_POS)
 }
 
 /**
@@ -28,28 +28,33 @@ export function gradeAttempt(
  * error if the page is invalid or has no goal, or if the run exceeds the step budget.
  */
 export function gradeRun(text: string, recording: Recording, until: Pos): Result<Grade> {
-  const opened = openStory(text)
-  if (!opened.ok) return refuse(faultText(opened.error))
+  const opened = parseStory(text)
+  if (!opened.ok) return err(formatStoryError(opened.error))
   const { page, outline } = opened.value
   const { seed, config, inputs } = recording
-  const settings = Object.fromEntries(outline.free.map((key) => [key, settingText(config, key)]))
+  const settings = Object.fromEntries(outline.free.map((key) => [key, formatSetting(config, key)]))
   const played = playOutline(page, outline, { seed, settings })
-  if (!played.ok) return refuse(faultText(played.error.fault))
+  if (!played.ok) return err(formatStoryError(played.error.fault))
   const { task, runs, title } = played.value
   const start = runs[0]?.recording
-  if (task === null || start === undefined) return refuse('this story has no goal')
+  if (task === null || start === undefined) return err('this story has no goal')
   const differs = differences(config, start.config)
-  if (!beginsWith(recording, start)) differs.push('start')
+  if (!recordingStartsWith(recording, start)) differs.push('start')
   if (outline.seed !== null && seed !== outline.seed) differs.push('seed')
   const { goals, begins } = task
-  if (differs.length === 0 && actsEarly(recording, start, begins)) differs.push('start')
+  if (differs.length === 0 && actsBeforeStart(recording, start, begins)) differs.push('start')
   try {
-    const watch = differs.length > 0 ? null : new GoalWatch(recording, begins, new Goals(outline), outline)
+    const watch =
+      differs.length > 0 ? null : new GoalTracker(recording, begins, new GoalProgress(outline), outline)
     const solvedAt = watch?.solvedAt(until) ?? null
     const own = inputs
       .slice(0, solvedAt === null ? undefined : watch?.inputsDone)
-      .filter((_, place) => place >= start.inputs.length && watch?.others.done.has(place) !== true)
-    if (watch !== null && task.covered && !own.every(({ input }) => isByHand(input))) differs.push('cover')
+      .filter(
+        (_, index) =>
+          index >= start.inputs.length && watch?.scheduledActions.inputIndexes.has(index) !== true,
+      )
+    if (watch !== null && task.covered && !own.every(({ input }) => isOperatorInput(input)))
+      differs.push('cover')
     if (own.some(({ pos }) => pos.at > (watch?.missing?.pos.at ?? Infinity))) differs.push('after')
     const at = differs.length > 0 ? null : solvedAt
     const actions = own.length
@@ -67,7 +72,7 @@ export function gradeRun(text: string, recording: Recording, until: Pos): Result
       closest,
     })
   } catch (error) {
-    if (error instanceof BudgetSpent) return refuse('this run is too long to be judged')
+    if (error instanceof BudgetExceededError) return err('this run is too long to be judged')
     throw error
   }
 }

@@ -1,5 +1,5 @@
-import { settingsOf, type Outage, type OutageSettings } from '../../model/claims/outage.ts'
-import type { PlayedSaid } from '../../model/story/story.ts'
+import { outageSettingsToOverrides, type Outage, type OutageSettings } from '../../model/claims/outage.ts'
+import type { StoryCaption } from '../../model/story/story.ts'
 import { playStory } from './play-story.ts'
 
 const CRASH = `# A leader crashes
@@ -21,16 +21,19 @@ wait until somebody leads
 
 Another one leads in {term}.`
 
-/** Plays the crash of a leader on each of the seeds. Each round of the election is a term. Where another member led by then there is no outage to measure. */
-export function outages(
-  dials: OutageSettings,
+/**
+ * Crashes the leader once per seed and measures the time and the number of terms until there is a new one. Skips seeds
+ * in which n1 is not the leader at the crash.
+ */
+export function measureOutages(
+  settings: OutageSettings,
   { first, last }: { readonly first: number; readonly last: number },
 ): readonly Outage[] {
   const found: Outage[] = []
   for (let seed = first; seed <= last; seed++) {
-    const played = playStory(CRASH, { seed, seedsMore: 0, settings: settingsOf(dials) })
+    const played = playStory(CRASH, { seed, extraSeeds: 0, settings: outageSettingsToOverrides(settings) })
     if (!played.ok) continue
-    const [crashed, led] = played.value.stops
+    const [crashed, led] = played.value.steps
     const recording = played.value.runs[0]?.recording
     if (crashed === undefined || led === undefined || recording === undefined) continue
     const rounds = termOf(led) - termOf(crashed)
@@ -39,7 +42,7 @@ export function outages(
   return found
 }
 
-function termOf({ facts }: PlayedSaid): number {
-  const [fact] = Object.values(facts)
+function termOf({ values }: StoryCaption): number {
+  const [fact] = Object.values(values)
   return fact?.kind === 'term' ? fact.term : 0
 }

@@ -1,153 +1,165 @@
 import type { AlertName } from '../../model/metrics/alert-rules.ts'
-import { newMembersOf } from '../../model/input/input-parse.ts'
-import { inputText } from '../../model/input/input-text.ts'
-import { printMicros } from '../../model/position-text.ts'
+import { newMemberNames } from '../../model/input/input-parse.ts'
+import { describeInput } from '../../model/input/input-text.ts'
+import { formatSimTime } from '../../model/position-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { defaultConfig, type ClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { applyAssignment, applySetting, refusesConfig } from '../../model/recording/settings.ts'
-import { NEWEST, type Release } from '../../model/releases/releases.ts'
+import { applyAssignment, applySetting, validateConfig } from '../../model/recording/settings.ts'
+import { DEFAULT_RELEASE, type Release } from '../../model/releases/releases.ts'
 import type { LabAction, LabLine } from '../../model/script/lab-script.ts'
-import type { Beside } from '../../model/story/beside.ts'
-import type { Condition } from '../../model/story/condition.ts'
-import type { RunFact } from '../../model/story/fact.ts'
-import { Goals } from '../../model/story/goals.ts'
-import type { Lit } from '../../model/story/lit.ts'
-import type { StoryNow } from '../../model/story/now.ts'
-import { laterOf, type Outline, type Route, type SaidOutline, type Step } from '../../model/story/outline.ts'
-import { BrokenStory } from '../../model/story/page.ts'
-import { readRecorded, type RecordedLine } from '../../model/story/recorded-line.ts'
-import type { ParsedLine } from '../../model/story/script-line.ts'
+import type { SideBySideRun } from '../../model/story/side-by-side.ts'
+import type { StoryCondition } from '../../model/story/condition.ts'
+import type { CaptionValue } from '../../model/story/caption-value.ts'
+import { GoalProgress } from '../../model/story/goals.ts'
+import type { HighlightTarget } from '../../model/story/highlight-target.ts'
+import type { EvalContext } from '../../model/story/eval-context.ts'
+import {
+  scheduledActions,
+  type StoryOutline,
+  type StoryRoute,
+  type CaptionOutline,
+  type RouteItem,
+} from '../../model/story/outline.ts'
+import { StorySyntaxError } from '../../model/story/page.ts'
+import { readRecordedLineInput, type RecordedLine } from '../../model/story/recorded-line.ts'
+import type { ParsedStoryLine } from '../../model/story/script-line.ts'
 import type { PlayedLine } from '../../model/story/story.ts'
 import { LabRunner } from '../script/lab-runner.ts'
 import { Player } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { BudgetSpent, type Budget } from './budget.ts'
-import { differencesOf } from './differences.ts'
-import { litAt } from './lit-at.ts'
-import { playBeside } from './play-beside.ts'
-import { RunReader } from './run-reader.ts'
-import { Standing } from './standing.ts'
+import { BudgetExceededError, type WorkBudget } from './budget.ts'
+import { findRunDifferences } from './differences.ts'
+import { stepHighlights } from './step-highlights.ts'
+import { playComparisonRun } from './play-comparison.ts'
+import { RunObserver } from './run-observer.ts'
+import { CaptionValidity } from './caption-validity.ts'
 import { TypedLines } from './typed-lines.ts'
-import { untilItRings } from './until-it-rings.ts'
+import { runUntilAlert } from './run-until-alert.ts'
 
-/** What is not true within this time breaks a story. */
-const PATIENCE: SimMicros = 60_000_000
-/** So long after an attempt its goal may still come; an alert's cause takes longer to go away. */
-const AFTERWARDS: SimMicros = 3_000_000
-const AFTER_AN_ALERT: SimMicros = 45_000_000
+/** Time limit for a `wait until` condition, after which the story fails. */
+const WAIT_TIMEOUT: SimMicros = 60_000_000
+/**
+ * Time after an attempt within which its goal may still be reached. Longer with an alert, whose cause takes time to
+ * clear.
+ */
+const GOAL_GRACE: SimMicros = 3_000_000
+const ALERT_GOAL_GRACE: SimMicros = 45_000_000
 const EXIT_BAD_ARGUMENTS = 128
 
-export interface HowTold {
+export interface PlayRouteOptions {
   readonly seed: number
-  /** The etcd that the members run where the story names none; without it the newest. */
+  /** etcd release to use if the story sets none. Defaults to the newest. */
   readonly release?: Release
-  /** Settings on top of the story's own. */
+  /** Settings that override the story's own. */
   readonly settings?: Readonly<Record<string, string>>
-  readonly budget: Budget
-  /** Number of a line that is left out. */
-  readonly without?: number
-  /** Only to find out since which line this has been true. */
-  readonly follow?: Condition
-  /** Where what is said is written down, too. */
-  readonly told?: ToldMoments
+  readonly budget: WorkBudget
+  /** Number of a line to skip. */
+  readonly skipLine?: number
+  /** A condition to track, only to find the line since which it has been true. */
+  readonly trackCondition?: StoryCondition
+  /** An extra map that also receives each caption's state. */
+  readonly captions?: CaptionStates
 }
 
-/** What was said so far, by its place in the outline: of a story that breaks it is as much as was true. */
-export type ToldMoments = Map<number, ToldMoment>
+/**
+ * The state of each caption played so far, by index in the outline. If the story fails, it holds those before the
+ * error.
+ */
+export type CaptionStates = Map<number, CaptionState>
 
-export interface ToldMoment {
+export interface CaptionState {
   readonly pos: Pos
-  readonly facts: Readonly<Record<string, RunFact | null>>
-  readonly lit: readonly Lit[]
+  readonly values: Readonly<Record<string, CaptionValue | null>>
+  readonly highlights: readonly HighlightTarget[]
   readonly checks: readonly string[]
-  readonly beside: Beside | null
-  readonly fades: Pos | null
+  readonly beside: SideBySideRun | null
+  readonly previousExpiresAt: Pos | null
 }
 
 export interface PlayedRoute {
   readonly recording: Recording
   readonly lines: readonly PlayedLine[]
-  /** By their places in `outline.said`. */
-  readonly told: ReadonlyMap<number, ToldMoment>
-  /** Where a solution begins, and how many Inputs there are by then. */
+  /** The state of each caption, by its index in the outline. */
+  readonly captions: ReadonlyMap<number, CaptionState>
+  /** Position at which the route's own part, such as a solution, begins, and the number of inputs before it. */
   readonly begun: { readonly pos: Pos; readonly inputs: number }
-  /** The end of it; of a drill, when the alert rings. */
+  /** Position at which the route ends. For a drill, when the alert fires. */
   readonly ends: Pos
 }
 
-/** Plays a route from its beginning, and holds every condition against it. Throws `BrokenStory` at the first fault. */
+/** Plays one route through a story from the start and verifies every condition. Throws at the first error. */
 export function playRoute(
-  outline: Outline,
-  route: Route,
+  outline: StoryOutline,
+  route: StoryRoute,
   alert: AlertName | null,
-  how: HowTold,
+  options: PlayRouteOptions,
 ): PlayedRoute {
-  return new RoutePlay(outline, route, alert, how).play()
+  return new RoutePlayer(outline, route, alert, options).play()
 }
 
-interface Second {
+interface ComparisonConfig {
   readonly config: ClusterConfig
   readonly keys: readonly string[]
 }
 
-class RoutePlay {
-  private readonly steps: readonly Step[]
-  private readonly sets: readonly ParsedLine[]
+class RoutePlayer {
+  private readonly steps: readonly RouteItem[]
+  private readonly sets: readonly ParsedStoryLine[]
   private readonly sim: Simulation
   private readonly runner: LabRunner
-  private readonly reader: RunReader
+  private readonly reader: RunObserver
   private readonly recording: Recording
   private readonly typed = new TypedLines()
-  private readonly told = new Map<number, ToldMoment>()
+  private readonly captions = new Map<number, CaptionState>()
   private readonly lines: PlayedLine[] = []
-  private readonly goals: Goals
-  private now: StoryNow
+  private readonly goals: GoalProgress
+  private now: EvalContext
   private since = -1
-  /** What is played beside this run, once it has a `lab beside` of its own. */
-  private second: Second | null = null
-  /** What others will do while the reader works, the earliest first. */
-  private later: { readonly at: SimMicros; readonly line: LabLine }[] = []
-  /** The condition that the next `wait until` waits for, and whether it was false since the last one. */
-  private watched: { readonly condition: Condition; wasFalse: boolean } | null = null
+  /** Config of the comparison run, once the route has reached a `lab beside` block. */
+  private comparison: ComparisonConfig | null = null
+  /** Scheduled `after` actions that run while the user works, earliest first. */
+  private scheduled: { readonly at: SimMicros; readonly line: LabLine }[] = []
+  /** The condition of the next `wait until`, and whether it has been false since the previous one. */
+  private watched: { readonly condition: StoryCondition; wasFalse: boolean } | null = null
   private checks: string[] = []
-  /** The conditions among them, and how long what was said last holds. */
-  private asked: Condition[] = []
-  private standing: Standing | null = null
-  private stopPos: Pos
+  /** Conditions waited for or checked since the last caption. */
+  private conditions: StoryCondition[] = []
+  private validity: CaptionValidity | null = null
+  private stepPos: Pos
   private begun: PlayedRoute['begun']
-  /** Whom recorded lines may name: members, and those that were asked for. */
+  /** Member names that recorded lines may use: existing members and those requested to be added. */
   private readonly named = new Set<string>()
-  private isTelling: boolean
+  private hasBegun: boolean
   private current = 0
   private followed: { readonly since: number } | null = null
 
   constructor(
-    private readonly outline: Outline,
-    private readonly route: Route,
+    private readonly outline: StoryOutline,
+    private readonly route: StoryRoute,
     private readonly alert: AlertName | null,
-    private readonly how: HowTold,
+    private readonly options: PlayRouteOptions,
   ) {
-    this.steps = route.steps
+    this.steps = route.items
     this.sets = this.steps.flatMap((step) =>
-      step.kind === 'line' && step.action.does === 'set' ? [step] : [],
+      step.kind === 'line' && step.action.kind === 'set' ? [step] : [],
     )
-    const config = configOf(
-      this.sets.filter(({ line }) => line !== how.without),
-      how,
+    const config = buildConfig(
+      this.sets.filter(({ line }) => line !== options.skipLine),
+      options,
     )
-    this.recording = { version: RECORDING_VERSION, seed: how.seed, config, inputs: [] }
+    this.recording = { version: RECORDING_VERSION, seed: options.seed, config, inputs: [] }
     const { sim } = Player.start(this.recording)
     this.sim = sim
-    this.reader = new RunReader(sim)
-    this.runner = new LabRunner(sim, () => this.look())
-    this.goals = new Goals(outline)
-    this.isTelling = false
+    this.reader = new RunObserver(sim)
+    this.runner = new LabRunner(sim, () => this.afterStep())
+    this.goals = new GoalProgress(outline)
+    this.hasBegun = false
     this.now = this.read()
-    this.stopPos = sim.pos
+    this.stepPos = sim.pos
     this.begun = { pos: sim.pos, inputs: 0 }
     while (sim.nextAt() === 0) sim.step()
-    this.within(lineOf(outline, route.steps[route.from]), () => this.look())
+    this.within(lineOf(outline, route.items[route.from]), () => this.afterStep())
   }
 
   play(): PlayedRoute {
@@ -156,76 +168,82 @@ class RoutePlay {
     for (const [i, step] of steps.entries()) {
       if (i === route.from) this.within(lineOf(this.outline, step), () => this.begin())
       if (step.kind !== 'said') this.current = step.line
-      if (step.kind === 'said') this.within(this.current, () => this.say(step.said, i))
+      if (step.kind === 'said') this.within(this.current, () => this.recordCaption(step.said, i))
       else if (step.kind === 'beside') {
         if (i >= route.from) this.within(step.line, () => this.beside(step))
-      } else if (step.line !== this.how.without) this.within(step.line, () => this.line(step, i))
+      } else if (step.line !== this.options.skipLine) this.within(step.line, () => this.line(step, i))
     }
     this.within(lineOf(this.outline, steps.at(-1)), () => this.end())
-    const { recording, lines, told, runner, begun } = this
-    return { recording: { ...recording, inputs: runner.inputs }, lines, told, begun, ends: this.sim.pos }
+    const { recording, lines, captions, runner, begun } = this
+    return { recording: { ...recording, inputs: runner.inputs }, lines, captions, begun, ends: this.sim.pos }
   }
 
-  /** What comes now is told here for the first time. */
+  /** Marks the start of the part of the route that earlier routes have not played. */
   private begin(): void {
     const { role } = this.route
     if (role === 'solution' || role === 'near-miss') {
-      if (this.alert !== null) this.ring()
+      if (this.alert !== null) this.waitForAlert()
       const [goal] = this.outline.goals
-      if (goal?.action.does === 'goal' && goal.action.condition.test(this.now))
-        throw new BrokenStory(
+      if (goal?.action.kind === 'goal' && goal.action.condition.test(this.now))
+        throw new StorySyntaxError(
           goal.line,
           `${quoted(goal.action.condition.text)} is true before anybody has done anything`,
         )
-      this.goals.look(this.now)
-      this.later = laterOf(this.outline).map(({ after, line }) => ({ at: this.sim.pos.at + after, line }))
+      this.goals.update(this.now)
+      this.scheduled = scheduledActions(this.outline).map(({ after, line }) => ({
+        at: this.sim.pos.at + after,
+        line,
+      }))
     }
     this.begun = { pos: this.sim.pos, inputs: this.runner.inputs.length }
-    this.isTelling = true
+    this.hasBegun = true
   }
 
   private end(): void {
     const { role } = this.route
     const { sim, runner, goals, outline } = this
-    if (role === 'told' && this.alert !== null) this.ring()
+    if (role === 'told' && this.alert !== null) this.waitForAlert()
     if (role !== 'solution' && role !== 'near-miss') return runner.finish()
     runner.finish()
-    for (let next = this.later[0]; next !== undefined && !goals.areReached; next = this.later[0]) {
+    for (let next = this.scheduled[0]; next !== undefined && !goals.areReached; next = this.scheduled[0]) {
       runner.runUntil(() => goals.areReached, next.at)
-      this.later.shift()
+      this.scheduled.shift()
       runner.runLine(next.line)
     }
-    const end = sim.pos.at + (this.alert === null ? AFTERWARDS : AFTER_AN_ALERT)
+    const end = sim.pos.at + (this.alert === null ? GOAL_GRACE : ALERT_GOAL_GRACE)
     runner.runUntil(() => goals.areReached, end)
     const goal = outline.goals[goals.reached]
-    if (role === 'solution' && goal?.action.does === 'goal')
-      throw new BrokenStory(goal.line, `the solution does not reach ${quoted(goal.action.condition.text)}`)
+    if (role === 'solution' && goal?.action.kind === 'goal')
+      throw new StorySyntaxError(
+        goal.line,
+        `the solution does not reach ${quoted(goal.action.condition.text)}`,
+      )
     const [first] = this.steps.slice(this.route.from)
     if (role === 'near-miss' && goal === undefined)
-      throw new BrokenStory(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
+      throw new StorySyntaxError(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
   }
 
-  private ring(): void {
-    if (this.alert === null || untilItRings(this.sim, this.alert, () => this.look()) !== null) return
-    throw new BrokenStory(1, `the alert ${this.alert} does not ring`)
+  private waitForAlert(): void {
+    if (this.alert === null || runUntilAlert(this.sim, this.alert, () => this.afterStep()) !== null) return
+    throw new StorySyntaxError(1, `the alert ${this.alert} does not ring`)
   }
 
-  private line(step: Step & { readonly kind: 'line' }, i: number): void {
+  private line(step: RouteItem & { readonly kind: 'line' }, i: number): void {
     const { action, text, line } = step
-    while ((this.later[0]?.at ?? Infinity) <= this.sim.pos.at)
-      for (const due of this.later.splice(0, 1)) this.runner.runLine(due.line)
+    while ((this.scheduled[0]?.at ?? Infinity) <= this.sim.pos.at)
+      for (const due of this.scheduled.splice(0, 1)) this.runner.runLine(due.line)
     const from = this.sim.pos
     let printed = ''
-    switch (action.does) {
+    switch (action.kind) {
       case 'set':
         break
       case 'wait':
         this.wait(action.condition, line)
-        this.asked.push(action.condition)
+        this.conditions.push(action.condition)
         this.watchFrom(i + 1)
         break
       case 'check':
-        this.asked.push(action.condition)
+        this.conditions.push(action.condition)
         if (i >= this.route.from) this.check(action.condition, line)
         return
       case 'lab':
@@ -239,192 +257,207 @@ class RoutePlay {
     this.lines.push({ text, line, printed, from, to: this.sim.pos })
   }
 
-  private recorded({ pos, given }: RecordedLine, { text, line }: ParsedLine): void {
+  private recorded({ pos, rawInput }: RecordedLine, { text, line }: ParsedStoryLine): void {
     const { sim, runner, named } = this
     if (pos.at < sim.pos.at)
-      throw new BrokenStory(line, `this moment is over: the run is at ${printMicros(sim.pos.at)}`)
+      throw new StorySyntaxError(line, `this moment is over: the run is at ${formatSimTime(sim.pos.at)}`)
     runner.runTo(pos)
     const done = { text, line, printed: '', from: sim.pos }
-    if (given === null) return void this.lines.push({ ...done, to: sim.pos })
+    if (rawInput === null) return void this.lines.push({ ...done, to: sim.pos })
     for (const { name } of sim.members) named.add(name)
-    const input = readRecorded(given, [...named])
-    if (!input.ok) throw new BrokenStory(line, input.error)
-    for (const name of newMembersOf(input.value, [...named])) named.add(name)
-    this.how.budget.spendLine(sim)
-    const refusal = runner.act(input.value)
-    if (refusal !== null && this.how.without === undefined) throw new BrokenStory(line, refusal)
-    this.lines.push({ ...done, text: inputText(input.value), to: sim.pos })
+    const input = readRecordedLineInput(rawInput, [...named])
+    if (!input.ok) throw new StorySyntaxError(line, input.error)
+    for (const name of newMemberNames(input.value, [...named])) named.add(name)
+    this.options.budget.spendLine(sim)
+    const error = runner.act(input.value)
+    if (error !== null && this.options.skipLine === undefined) throw new StorySyntaxError(line, error)
+    this.lines.push({ ...done, text: describeInput(input.value), to: sim.pos })
   }
 
-  private wait(condition: Condition, line: number): void {
+  private wait(condition: StoryCondition, line: number): void {
     const { text, past } = condition
     if (condition.test(this.now) && this.watched?.wasFalse !== true)
-      throw new BrokenStory(
+      throw new StorySyntaxError(
         line,
         `${quoted(text)} has been true ${this.trueSince(condition)}: nothing happened that this line waits for`,
       )
     if (
-      !this.runner.runUntil(() => condition.test(this.now), this.sim.pos.at + PATIENCE) &&
+      !this.runner.runUntil(() => condition.test(this.now), this.sim.pos.at + WAIT_TIMEOUT) &&
       !condition.test(this.now)
     )
-      throw new BrokenStory(
+      throw new StorySyntaxError(
         line,
         past === null
-          ? `a minute went by, and ${quoted(text)} was never true: ${condition.instead(this.now)}`
+          ? `a minute went by, and ${quoted(text)} was never true: ${condition.describeActual(this.now)}`
           : `a minute went by, and ${past}`,
       )
     this.checks.push(text)
   }
 
-  private check(condition: Condition, line: number): void {
+  private check(condition: StoryCondition, line: number): void {
     const { text } = condition
     if (!condition.test(this.now))
-      throw new BrokenStory(line, `${quoted(text)} is not true here: ${condition.instead(this.now)}`)
+      throw new StorySyntaxError(
+        line,
+        `${quoted(text)} is not true here: ${condition.describeActual(this.now)}`,
+      )
     this.checks.push(text)
   }
 
-  /** Returns what the line has printed. */
+  /** Runs a lab-script line and returns its output. */
   private lab(parsed: LabLine, i: number): string {
-    const { runner, route, how } = this
+    const { runner, route, options } = this
     const next = this.steps[i + 1]
     const waited = next?.kind === 'line' && /^wait until /.test(next.text)
     const line = waited ? inBackground(parsed) : parsed
-    how.budget.spendLine(this.sim)
+    options.budget.spendLine(this.sim)
     const started = this.typed.start(line, this.sim.pos.at)
     const { refused, exit, stderr, stdout } = runner.runLine(line)
     started.end(exit, stdout, stderr)
-    this.look()
-    // Without the line that decides, others may make no sense: that proves nothing.
-    if (how.without !== undefined) return ''
-    if (refused !== undefined) throw new BrokenStory(parsed.no, refused.replace(/^line \d+: /, ''))
+    this.afterStep()
+    // With the `# decides` line skipped, other lines may become invalid, which proves nothing.
+    if (options.skipLine !== undefined) return ''
+    if (refused !== undefined)
+      throw new StorySyntaxError(parsed.lineNumber, refused.replace(/^line \d+: /, ''))
     const { kind } = line.action
     const isDone = kind === 'input' && exit === 0 && / already$/.test(stdout.trim())
     if (isDone && route.role !== 'solution' && route.role !== 'near-miss')
-      throw new BrokenStory(parsed.no, stdout.trim())
+      throw new StorySyntaxError(parsed.lineNumber, stdout.trim())
     if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind === 'wait-until'))
-      throw new BrokenStory(parsed.no, stderr.trim())
+      throw new StorySyntaxError(parsed.lineNumber, stderr.trim())
     if (kind === 'wait' || kind === 'wait-until') this.watchFrom(i + 1)
     return stdout + stderr
   }
 
-  private say(place: number, i: number): void {
-    const said = this.outline.said[place] as SaidOutline
-    const facts = Object.fromEntries([...said.places].map(([text, read]) => [text, read(this.now)]))
-    const empty = Object.keys(facts).find((text) => facts[text] === null)
+  private recordCaption(index: number, i: number): void {
+    const caption = this.outline.captions[index] as CaptionOutline
+    const values = Object.fromEntries([...caption.placeholders].map(([text, read]) => [text, read(this.now)]))
+    const empty = Object.keys(values).find((text) => values[text] === null)
     if (empty !== undefined && i >= this.route.from)
-      throw new BrokenStory(said.line, `{${empty}} says nothing here: the run has none yet`)
+      throw new StorySyntaxError(caption.line, `{${empty}} says nothing here: the run has none yet`)
     const { pos } = this.sim
-    const lit = litAt(this.now, said)
-    const fades = this.standing === null ? null : (this.standing.fades ?? pos)
-    const moment = { pos, facts, lit, checks: this.checks, beside: this.besideNow(), fades }
+    const highlights = stepHighlights(this.now, caption)
+    const expiresAt = this.validity === null ? null : (this.validity.expiresAt ?? pos)
+    const moment = {
+      pos,
+      values,
+      highlights,
+      checks: this.checks,
+      beside: this.compareRuns(),
+      previousExpiresAt: expiresAt,
+    }
     if (i >= this.route.from) {
-      this.told.set(place, moment)
-      this.how.told?.set(place, moment)
+      this.captions.set(index, moment)
+      this.options.captions?.set(index, moment)
     }
     this.checks = []
     this.since = this.sim.trace.length - 1
-    this.stopPos = pos
+    this.stepPos = pos
     this.now = this.read()
-    // What an answer says as things stand is said of the same moment, and the stop's own sentence stays the one before.
-    if (this.outline.stops.some((stop) => stop.said === place) || said.last !== null) {
-      const places = said.say.flatMap(({ kind, text }) =>
-        kind === 'place' ? (said.places.get(text) ?? []) : [],
+    // An answer's feedback without lines of its own refers to the same moment, so the step's caption stays the one
+    // being tracked.
+    if (this.outline.steps.some((stop) => stop.caption === index) || caption.last !== null) {
+      const places = caption.say.flatMap(({ kind, text }) =>
+        kind === 'place' ? (caption.placeholders.get(text) ?? []) : [],
       )
-      this.standing = new Standing(this.sim, this.now, this.asked, places)
+      this.validity = new CaptionValidity(this.sim, this.now, this.conditions, places)
     }
-    this.asked = []
+    this.conditions = []
     this.watchFrom(i + 1)
   }
 
-  /** The run beside as it stands now. */
-  private secondNow({ config }: Second): { readonly recording: Recording; readonly now: StoryNow } {
+  /** Plays the comparison run up to the current position. */
+  private playComparison({ config }: ComparisonConfig): {
+    readonly recording: Recording
+    readonly now: EvalContext
+  } {
     const recording = { ...this.recording, config, inputs: [...this.runner.inputs] }
-    const how = { until: this.sim.pos, since: this.stopPos, like: this.now, budget: this.how.budget }
-    return { recording, now: playBeside(recording, how) }
+    const options = { until: this.sim.pos, since: this.stepPos, like: this.now, budget: this.options.budget }
+    return { recording, now: playComparisonRun(recording, options) }
   }
 
-  private besideNow(): Beside | null {
-    if (this.second === null) return null
-    const { recording, now } = this.secondNow(this.second)
-    const [own, other] = [this.now.m, now.m]
+  private compareRuns(): SideBySideRun | null {
+    if (this.comparison === null) return null
+    const { recording, now } = this.playComparison(this.comparison)
+    const [own, other] = [this.now.moment, now.moment]
     return {
       recording,
-      keys: this.second.keys,
-      differences: differencesOf([own, other]),
-      broken: [own.broken.length > 0, other.broken.length > 0],
+      keys: this.comparison.keys,
+      differences: findRunDifferences([own, other]),
+      violated: [own.violations.length > 0, other.violations.length > 0],
     }
   }
 
-  private beside(step: Step & { readonly kind: 'beside' }): void {
-    const own = step.lines.filter(({ action }) => action.does === 'set')
-    const isOwn = (set: ParsedLine): boolean => own.some((one) => keyOf(one) === keyOf(set))
-    const config = configOf(
+  private beside(step: RouteItem & { readonly kind: 'beside' }): void {
+    const own = step.lines.filter(({ action }) => action.kind === 'set')
+    const isOwn = (set: ParsedStoryLine): boolean => own.some((one) => keyOf(one) === keyOf(set))
+    const config = buildConfig(
       [...this.sets.filter((set) => !isOwn(set)), ...own.filter((set) => !/=$/.test(set.text))],
-      this.how,
+      this.options,
     )
-    this.second = { config, keys: own.map(keyOf) }
-    const { now } = this.secondNow(this.second)
+    this.comparison = { config, keys: own.map(keyOf) }
+    const { now } = this.playComparison(this.comparison)
     for (const { action, line } of step.lines) {
-      if (action.does === 'set') continue
-      if (action.does !== 'check')
-        throw new BrokenStory(line, 'a block beside the run has only lines with "set" and "check"')
+      if (action.kind === 'set') continue
+      if (action.kind !== 'check')
+        throw new StorySyntaxError(line, 'a block beside the run has only lines with "set" and "check"')
       const { text } = action.condition
       if (!action.condition.test(now))
-        throw new BrokenStory(
+        throw new StorySyntaxError(
           line,
-          `${quoted(text)} is not true in the run beside: ${action.condition.instead(now)}`,
+          `${quoted(text)} is not true in the run beside: ${action.condition.describeActual(now)}`,
         )
       this.checks.push(`beside: ${text}`)
     }
   }
 
-  /** From here on it is noticed whether what the next `wait until` waits for was false. */
+  /** Starts tracking whether the next `wait until` condition is ever false. */
   private watchFrom(i: number): void {
     this.watched = null
     for (const step of this.steps.slice(i)) {
       if (step.kind !== 'line') return
-      if (step.action.does !== 'wait' || step.line === this.how.without) continue
+      if (step.action.kind !== 'wait' || step.line === this.options.skipLine) continue
       const { condition } = step.action
       this.watched = { condition, wasFalse: !condition.test(this.now) }
       return
     }
   }
 
-  /** After every step. */
-  private look(): void {
-    this.how.budget.spend(this.sim)
+  /** Updates the budget, the context and the tracked conditions. Called after every simulation step. */
+  private afterStep(): void {
+    this.options.budget.spend(this.sim)
     this.now = this.read()
-    this.standing?.look(this.sim, this.now)
+    this.validity?.update(this.sim, this.now)
     const { watched } = this
     if (watched !== null && !watched.wasFalse) watched.wasFalse = !watched.condition.test(this.now)
-    if (this.isTelling) this.goals.look(this.now)
-    const { follow } = this.how
-    if (follow !== undefined)
-      this.followed = follow.test(this.now) ? (this.followed ?? { since: this.current }) : null
+    if (this.hasBegun) this.goals.update(this.now)
+    const { trackCondition } = this.options
+    if (trackCondition !== undefined)
+      this.followed = trackCondition.test(this.now) ? (this.followed ?? { since: this.current }) : null
   }
 
-  private read(): StoryNow {
+  private read(): EvalContext {
     const { typed, since, reader } = this
-    const m = reader.read(this.sim)
+    const moment = reader.read(this.sim)
     return {
-      m,
+      moment,
       since,
       leaderless: reader.leaderless,
-      began: (line) => typed.began(line),
+      began: (line) => typed.startedAt(line),
       typed: (command) => typed.newest(command),
     }
   }
 
-  /** `since line 4`: plays the route once more to see when it came true. */
-  private trueSince(condition: Condition): string {
-    const { outline, route, alert, how } = this
-    if (how.follow !== undefined) return ''
-    const again = new RoutePlay(outline, route, alert, { ...how, follow: condition })
+  /** Replays the route to find when a condition became true, and returns a phrase such as `since line 4`. */
+  private trueSince(condition: StoryCondition): string {
+    const { outline, route, alert, options } = this
+    if (options.trackCondition !== undefined) return ''
+    const again = new RoutePlayer(outline, route, alert, { ...options, trackCondition: condition })
     try {
       again.play()
     } catch (error) {
-      // It breaks where this one has broken.
-      if (!(error instanceof BrokenStory)) throw error
+      // Expected: the replay fails at the same point as this run.
+      if (!(error instanceof StorySyntaxError)) throw error
     }
     const line = again.followed?.since ?? 0
     return line === 0 ? 'from the beginning' : `since line ${line}`
@@ -434,35 +467,38 @@ class RoutePlay {
     try {
       act()
     } catch (error) {
-      throw error instanceof BudgetSpent ? new BrokenStory(line, error.message) : error
+      throw error instanceof BudgetExceededError ? new StorySyntaxError(line, error.message) : error
     }
   }
 }
 
-/** The cluster that the `set` lines ask for. */
-function configOf(sets: readonly ParsedLine[], { release = NEWEST, settings = {} }: HowTold): ClusterConfig {
+/** Builds the cluster config from the `set` lines. */
+function buildConfig(
+  sets: readonly ParsedStoryLine[],
+  { release = DEFAULT_RELEASE, settings = {} }: PlayRouteOptions,
+): ClusterConfig {
   let config = defaultConfig(3, release)
   for (const { action, line } of sets) {
-    if (action.does !== 'set') continue
+    if (action.kind !== 'set') continue
     const made = applyAssignment(config, action.assignment)
-    if (!made.ok) throw new BrokenStory(line, made.error)
+    if (!made.ok) throw new StorySyntaxError(line, made.error)
     config = made.value
   }
   for (const [key, value] of Object.entries(settings)) {
     const made = applySetting(config, key, value)
-    if (!made.ok) throw new BrokenStory(1, made.error)
+    if (!made.ok) throw new StorySyntaxError(1, made.error)
     config = made.value
   }
-  const refusal = refusesConfig(config)
-  if (refusal !== null) throw new BrokenStory(sets.at(-1)?.line ?? 1, refusal)
+  const error = validateConfig(config)
+  if (error !== null) throw new StorySyntaxError(sets.at(-1)?.line ?? 1, error)
   return config
 }
 
-function lineOf({ said }: Outline, step: Step | undefined): number {
-  return (step?.kind === 'said' ? said[step.said] : step)?.line ?? 1
+function lineOf({ captions }: StoryOutline, step: RouteItem | undefined): number {
+  return (step?.kind === 'said' ? captions[step.said] : step)?.line ?? 1
 }
 
-function keyOf({ text }: ParsedLine): string {
+function keyOf({ text }: ParsedStoryLine): string {
   return text.replace(/^set\s+/, '').split('=')[0] ?? ''
 }
 
@@ -472,7 +508,7 @@ function inBackground(line: LabLine): LabLine {
   return { ...line, action }
 }
 
-/** A condition may have quotes of its own. */
+/** Quotes a condition, with curly quotes if it contains straight ones. */
 function quoted(text: string): string {
   return text.includes('"') ? `“${text}”` : `"${text}"`
 }

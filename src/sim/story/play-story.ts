@@ -1,119 +1,147 @@
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import { ALERT_RULES, type AlertName } from '../../model/metrics/alert-rules.ts'
 import type { Release } from '../../model/releases/releases.ts'
-import { goalsOf, partsOf } from '../../model/story/goals.ts'
-import { linksAsText } from '../../model/story/links-as-text.ts'
-import { outlineOf, type Branch, type Outline, type SaidOutline } from '../../model/story/outline.ts'
-import { BrokenStory, type Page, type StoryFault } from '../../model/story/page.ts'
-import { readPage } from '../../model/story/read-page.ts'
-import type { PlayedBranch, PlayedSaid, PlayedStory, StoryTask } from '../../model/story/story.ts'
-import { Budget, type Costs } from './budget.ts'
-import { playRoute, type HowTold, type PlayedRoute, type ToldMoments, type ToldMoment } from './play-route.ts'
+import { goalConditions, goalParts } from '../../model/story/goals.ts'
+import { disablePageLinks } from '../../model/story/links-as-text.ts'
+import {
+  buildOutline,
+  type BranchOutline,
+  type StoryOutline,
+  type CaptionOutline,
+} from '../../model/story/outline.ts'
+import { StorySyntaxError, type StoryPage, type StoryErrorInfo } from '../../model/story/page.ts'
+import { parseStoryPage } from '../../model/story/parse-page.ts'
+import type { StoryBranch, StoryCaption, PlayedStory, StoryExercise } from '../../model/story/story.ts'
+import { WorkBudget, type WorkLimits } from './budget.ts'
+import {
+  playRoute,
+  type PlayRouteOptions,
+  type PlayedRoute,
+  type CaptionStates,
+  type CaptionState,
+} from './play-route.ts'
 
-export interface HowPlayed {
-  /** The first that is tried; where its run takes another course the next ones are. A page that names its seed gets that one. */
+export interface PlayStoryOptions {
+  /**
+   * First seed to try. Later ones are tried if its run does not match the story. A seed set by the page takes
+   * precedence.
+   */
   readonly seed: number
-  /** So many behind it; five without. */
-  readonly seedsMore?: number
+  /** Number of additional seeds to try. Defaults to 5. */
+  readonly extraSeeds?: number
   readonly release?: Release
-  /** Settings on top of the story's own. */
+  /** Settings that override the story's own. */
   readonly settings?: Readonly<Record<string, string>>
-  /** Nobody knows who wrote it: its links become text. */
-  readonly stranger?: boolean
-  readonly costs?: Costs
-  /** Also holds the story against itself: solutions and near misses are played, and lines that decide are left out once. */
-  readonly proves?: boolean
+  /** True for a page from an unknown author. Its links are turned into plain text. */
+  readonly untrusted?: boolean
+  readonly limits?: WorkLimits
+  /** Also verifies the story: plays its solutions and near misses, and a variant without each `# decides` line. */
+  readonly verify?: boolean
 }
 
-/** So many seeds behind the first are tried where a story takes another course. */
-export const SEEDS_MORE = 5
+/** Default number of additional seeds to try when a run does not match its story. */
+export const DEFAULT_EXTRA_SEEDS = 5
 
-/** A page and what it tells, before anything is played. */
-export interface OpenedStory {
-  readonly page: Page
-  readonly outline: Outline
+/** A parsed story page and its outline, before anything is played. */
+export interface ParsedStory {
+  readonly page: StoryPage
+  readonly outline: StoryOutline
 }
 
-/** A story that broke: its first fault, and what was true until then. */
-export interface Broken {
-  readonly fault: StoryFault
-  readonly told: readonly PlayedSaid[]
+/** A failed story: its first error and the captions played before it. */
+export interface StoryFailure {
+  readonly fault: StoryErrorInfo
+  readonly captions: readonly StoryCaption[]
 }
 
-/** Plays a story from its text, ready to be shown. Refuses with the first fault. */
-export function playStory(text: string, how: HowPlayed): Result<PlayedStory, StoryFault> {
-  const opened = openStory(text, how.stranger)
+/** Parses and plays a story, ready for display. Returns the first error if it fails. */
+export function playStory(text: string, options: PlayStoryOptions): Result<PlayedStory, StoryErrorInfo> {
+  const opened = parseStory(text, options.untrusted)
   if (!opened.ok) return opened
-  const played = playOutline(opened.value.page, opened.value.outline, how)
-  return played.ok ? played : refuse(played.error.fault)
+  const played = playOutline(opened.value.page, opened.value.outline, options)
+  return played.ok ? played : err(played.error.fault)
 }
 
-export function openStory(text: string, stranger = false): Result<OpenedStory, StoryFault> {
-  const read = readPage(text)
+export function parseStory(text: string, untrusted = false): Result<ParsedStory, StoryErrorInfo> {
+  const read = parseStoryPage(text)
   if (!read.ok) return read
-  const page = stranger ? linksAsText(read.value) : read.value
+  const page = untrusted ? disablePageLinks(read.value) : read.value
   try {
-    return ok({ page, outline: outlineOf(page) })
+    return ok({ page, outline: buildOutline(page) })
   } catch (error) {
-    if (error instanceof BrokenStory) return refuse(error.fault)
+    if (error instanceof StorySyntaxError) return err(error.info)
     throw error
   }
 }
 
-/** When no seed tells the story, what it says is not true, or it makes no sense: the first seed tells why. */
-export function playOutline(page: Page, outline: Outline, how: HowPlayed): Result<PlayedStory, Broken> {
-  let first: Broken | null = null
+/** Plays a parsed story, trying seeds until one matches. If none does, returns the error of the first seed. */
+export function playOutline(
+  page: StoryPage,
+  outline: StoryOutline,
+  options: PlayStoryOptions,
+): Result<PlayedStory, StoryFailure> {
+  let first: StoryFailure | null = null
   let used = 0
-  const last = outline.seed ?? how.seed + (how.seedsMore ?? SEEDS_MORE)
-  for (let seed = outline.seed ?? how.seed; seed <= last; seed++) {
-    const told: ToldMoments = new Map()
-    const budget = new Budget(how.costs)
+  const last = outline.seed ?? options.seed + (options.extraSeeds ?? DEFAULT_EXTRA_SEEDS)
+  for (let seed = outline.seed ?? options.seed; seed <= last; seed++) {
+    const captions: CaptionStates = new Map()
+    const budget = new WorkBudget(options.limits)
     try {
-      return ok(playOnce(page, outline, { ...how, seed }, { budget, told }))
+      return ok(playOnce(page, outline, { ...options, seed }, { budget, captions }))
     } catch (error) {
-      if (!(error instanceof BrokenStory)) throw error
+      if (!(error instanceof StorySyntaxError)) throw error
       first ??= {
-        fault: error.fault,
-        told: [...told].map(([place, moment]) => saidOf(outline, place, moment, 0)),
+        fault: error.info,
+        captions: [...captions].map(([index, moment]) => toPlayedCaption(outline, index, moment, 0)),
       }
-      // All seeds together may cost little more than one.
+      // All seeds together may use little more than one budget.
       used += budget.used
-      if (budget.isSpent || used > 1) break
+      if (budget.isExceeded || used > 1) break
     }
   }
-  return refuse(first ?? { fault: { line: 1, text: 'nothing is told' }, told: [] })
+  return err(first ?? { fault: { line: 1, text: 'nothing is told' }, captions: [] })
 }
 
-function saidOf({ said }: Outline, place: number, moment: ToldMoment, run: number): PlayedSaid {
-  const { line, say, note, more, shown } = said[place] as SaidOutline
-  return { line, run, say, note, more, shown, ...moment }
+function toPlayedCaption(
+  { captions: outlineCaptions }: StoryOutline,
+  index: number,
+  moment: CaptionState,
+  run: number,
+): StoryCaption {
+  const { line, say, note, more, shown: sideView } = outlineCaptions[index] as CaptionOutline
+  return { line, run, say, note, more, sideView, ...moment }
 }
 
 function playOnce(
-  page: Page,
-  outline: Outline,
-  { seed, release, settings = {}, proves = false }: HowPlayed,
-  { budget, told }: Pick<HowTold, 'budget'> & { readonly told: ToldMoments },
+  page: StoryPage,
+  outline: StoryOutline,
+  { seed, release, settings = {}, verify = false }: PlayStoryOptions,
+  { budget, captions }: Pick<PlayRouteOptions, 'budget'> & { readonly captions: CaptionStates },
 ): PlayedStory {
-  const how: HowTold = { seed, budget, settings, ...(release === undefined ? {} : { release }) }
-  const alert = alertOf(page)
+  const routeOptions: PlayRouteOptions = {
+    seed,
+    budget,
+    settings,
+    ...(release === undefined ? {} : { release }),
+  }
+  const alert = pageAlert(page)
   const played = outline.routes.filter(({ role }) => role === 'told' || role === 'branch')
-  // The run of a task is the last that is told, and stands first.
+  // An exercise's run is the last main route, and is listed first.
   const own = outline.goals.length === 0 ? undefined : played.findLast(({ role }) => role === 'told')
   const routes = own === undefined ? played : [own, ...played.filter((route) => route !== own)]
-  const runs = routes.map((route) => playRoute(outline, route, alert, { ...how, told }))
-  if (proves) prove(outline, alert, { ...how, budget: Budget.ofProof(budget) })
-  const saidAt = (place: number): PlayedSaid => {
-    const run = runs.findIndex((one) => one.told.has(place))
-    const moment = runs[run]?.told.get(place)
-    if (moment === undefined) throw new Error('what a story says is said in one of its runs')
-    return saidOf(outline, place, moment, run)
+  const runs = routes.map((route) => playRoute(outline, route, alert, { ...routeOptions, captions }))
+  if (verify) verifyStory(outline, alert, { ...routeOptions, budget: WorkBudget.forVerification(budget) })
+  const captionAt = (index: number): StoryCaption => {
+    const run = runs.findIndex((one) => one.captions.has(index))
+    const moment = runs[run]?.captions.get(index)
+    if (moment === undefined) throw new Error('every caption belongs to one of the runs')
+    return toPlayedCaption(outline, index, moment, run)
   }
-  const branch = ({ line, prose, right, said }: Branch): PlayedBranch => ({
+  const branch = ({ line, prose, right, captions }: BranchOutline): StoryBranch => ({
     line,
     prose,
     right,
-    said: said.map(saidAt),
+    captions: captions.map(captionAt),
   })
   return {
     title: page.title,
@@ -121,86 +149,93 @@ function playOnce(
     next: page.next,
     seed,
     runs: runs.map(({ recording, lines }) => ({ recording, lines })),
-    stops: outline.stops.map(({ said, chapter, answers, asides }) => ({
-      ...saidAt(said),
+    steps: outline.steps.map(({ caption, chapter, answers, asides }) => ({
+      ...captionAt(caption),
       chapter,
       answers: answers.map(branch),
       asides: asides.map(branch),
     })),
-    task: taskOf(page, outline, runs[0]),
+    task: buildAssignment(page, outline, runs[0]),
   }
 }
 
-/** Throws `BrokenStory` for a name that no alert has. */
-export function alertOf({ alert }: Page): AlertName | null {
+/** Returns the alert that a page names, or null. Throws if no alert has that name. */
+export function pageAlert({ alert }: StoryPage): AlertName | null {
   if (alert === null) return null
   const rule = ALERT_RULES.find(({ name }) => name === alert)
   if (rule === undefined)
-    throw new BrokenStory(
+    throw new StorySyntaxError(
       1,
       `no alert is called ${alert}: there are ${[...new Set(ALERT_RULES.map(({ name }) => name))].join(', ')}`,
     )
   return rule.name
 }
 
-function taskOf({ alert }: Page, outline: Outline, run: PlayedRoute | undefined): StoryTask | null {
-  const { goals, hints, free, solved, routes, stops } = outline
+function buildAssignment(
+  { alert }: StoryPage,
+  outline: StoryOutline,
+  run: PlayedRoute | undefined,
+): StoryExercise | null {
+  const { goals, hints, free, solved, routes, steps } = outline
   if (alert !== null && goals.length === 0)
-    throw new BrokenStory(1, 'a story with an alert needs a goal, like this one: goal the app is answered')
+    throw new StorySyntaxError(
+      1,
+      'a story with an alert needs a goal, like this one: goal the app is answered',
+    )
   const [idle] = outline.later
   if (goals.length === 0 && (idle !== undefined || free.length > 0))
-    throw new BrokenStory(
+    throw new StorySyntaxError(
       idle?.line ?? 1,
       '"after" and "free" belong to an exercise, and this page has no goal',
     )
   if (goals.length === 0 || run === undefined) return null
-  if (!run.told.has(stops.at(-1)?.said ?? -1))
-    throw new BrokenStory(
+  if (!run.captions.has(steps.at(-1)?.caption ?? -1))
+    throw new StorySyntaxError(
       goals[0]?.line ?? 1,
       'the task is missing: write it in a paragraph behind this block',
     )
   const solution = routes.find(({ role }) => role === 'solution')
   return {
-    goals: goalsOf(outline)
-      .flatMap(partsOf)
+    goals: goalConditions(outline)
+      .flatMap(goalParts)
       .map(({ text, zh }) => ({ text, zh })),
     hints,
     free,
     solved,
     begins: run.ends,
     alert,
-    covered: alert !== null || outline.said[stops.at(-1)?.said ?? 0]?.shown.what === 'only clients',
-    solution: (solution?.steps.slice(solution.from) ?? []).flatMap((step) =>
+    covered: alert !== null || outline.captions[steps.at(-1)?.caption ?? 0]?.shown.view === 'only clients',
+    solution: (solution?.items.slice(solution.from) ?? []).flatMap((step) =>
       step.kind === 'line' ? [step.text] : [],
     ),
   }
 }
 
-/** Solutions reach the goal and near misses do not; and each line that decides does. */
-function prove(outline: Outline, alert: AlertName | null, how: HowTold): void {
+/** Verifies that solutions reach the goal, near misses do not, and every `# decides` line affects the outcome. */
+function verifyStory(outline: StoryOutline, alert: AlertName | null, options: PlayRouteOptions): void {
   const { routes } = outline
   for (const route of routes)
-    if (route.role === 'solution' || route.role === 'near-miss') playRoute(outline, route, alert, how)
+    if (route.role === 'solution' || route.role === 'near-miss') playRoute(outline, route, alert, options)
   const deciding = new Set(
-    routes.flatMap(({ steps }) =>
-      steps.flatMap((step) => (step.kind === 'line' && step.decides ? [step.line] : [])),
+    routes.flatMap(({ items }) =>
+      items.flatMap((step) => (step.kind === 'line' && step.decides ? [step.line] : [])),
     ),
   )
-  for (const without of deciding) {
+  for (const skipLine of deciding) {
     const isNeeded = routes
-      .filter(({ steps }) => steps.some((step) => step.kind === 'line' && step.line === without))
-      .some((route) => breaks(() => playRoute(outline, route, alert, { ...how, without })))
+      .filter(({ items }) => items.some((step) => step.kind === 'line' && step.line === skipLine))
+      .some((route) => fails(() => playRoute(outline, route, alert, { ...options, skipLine })))
     if (!isNeeded)
-      throw new BrokenStory(without, 'this line decides nothing: the story is as true without it')
+      throw new StorySyntaxError(skipLine, 'this line decides nothing: the story is as true without it')
   }
 }
 
-function breaks(play: () => void): boolean {
+function fails(play: () => void): boolean {
   try {
     play()
     return false
   } catch (error) {
-    if (error instanceof BrokenStory) return true
+    if (error instanceof StorySyntaxError) return true
     throw error
   }
 }

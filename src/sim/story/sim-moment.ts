@@ -1,25 +1,25 @@
 import type { LogPoint } from '../../model/pb/raft-state.ts'
 import { defined } from '../../base/assert.ts'
-import { byteText } from '../../base/byte-text.ts'
-import { textOf, utf8 } from '../../base/bytes.ts'
+import { toBinaryString } from '../../base/binary-string.ts'
+import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
-import type { AskedRequest, KeyNow, MemberNow, GuideMoment } from '../../model/story/moment.ts'
+import type { RequestAtMoment, KeyAtMoment, MemberAtMoment, RunMoment } from '../../model/story/moment.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Name } from '../../model/input/input.ts'
-import { NEWEST, type Release } from '../../model/releases/releases.ts'
+import { DEFAULT_RELEASE, type Release } from '../../model/releases/releases.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { TraceKind, TraceOf } from '../../model/events/trace.ts'
+import type { TraceKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
 import type { TraceIndex } from './trace-index.ts'
 
-/** The simulation as it stands. Reads only when asked: a claim is held against thousands of steps. */
-export class SimMoment implements GuideMoment {
+/** A lazy view of a simulation's current state for story conditions, which are evaluated at thousands of steps. */
+export class SimMoment implements RunMoment {
   constructor(
     private readonly sim: Simulation,
-    private readonly toldSoFar: TraceIndex,
-    readonly broken: readonly string[],
+    private readonly traceIndex: TraceIndex,
+    readonly violations: readonly string[],
   ) {}
 
   get pos(): Pos {
@@ -34,61 +34,61 @@ export class SimMoment implements GuideMoment {
     return this.sim.config
   }
 
-  get members(): readonly MemberNow[] {
-    return this.sim.members.map((member) => new SimMemberNow(this.sim, member))
+  get members(): readonly MemberAtMoment[] {
+    return this.sim.members.map((member) => new SimMemberState(this.sim, member))
   }
 
-  get leader(): MemberNow | null {
+  get leader(): MemberAtMoment | null {
     const leader = this.sim.leader()
-    return leader === null ? null : new SimMemberNow(this.sim, leader)
+    return leader === null ? null : new SimMemberState(this.sim, leader)
   }
 
   get sides(): readonly (readonly Name[])[] | null {
     return this.sim.links.groups
   }
 
-  member(name: Name): MemberNow {
+  member(name: Name): MemberAtMoment {
     const member = this.sim.members.find((one) => one.name === name)
-    return member === undefined ? { ...NOBODY, name } : new SimMemberNow(this.sim, member)
+    return member === undefined ? { ...UNKNOWN_MEMBER, name } : new SimMemberState(this.sim, member)
   }
 
-  told<K extends TraceKind>(kind: K): readonly TraceOf<K>[] {
-    return this.toldSoFar.of(kind)
+  events<K extends TraceKind>(kind: K): readonly TraceEventOf<K>[] {
+    return this.traceIndex.ofKind(kind)
   }
 
-  asked(command: string): readonly AskedRequest[] {
-    return this.toldSoFar.asked(command)
+  requests(command: string): readonly RequestAtMoment[] {
+    return this.traceIndex.requestsMatching(command)
   }
 
-  newest(command: string): AskedRequest | null {
-    return this.toldSoFar.newest(command)
+  latestRequest(command: string): RequestAtMoment | null {
+    return this.traceIndex.newest(command)
   }
 
-  get underway(): readonly TraceOf<'sent'>[] {
-    return this.toldSoFar.underway
+  get inFlight(): readonly TraceEventOf<'sent'>[] {
+    return this.traceIndex.messagesInFlight
   }
 
-  get beats(): boolean {
+  get heartbeatInFlight(): boolean {
     return [...this.sim.flights.values()].some(({ type }) => type === 'MsgHeartbeat')
   }
 
   entry(write: string): LogPoint | null {
-    return this.toldSoFar.entry(write)
+    return this.traceIndex.entry(write)
   }
 }
 
-const NOWHERE: LogPoint = { index: 0, term: 0 }
-const NOBODY: MemberNow = {
+const NO_ENTRY: LogPoint = { index: 0, term: 0 }
+const UNKNOWN_MEMBER: MemberAtMoment = {
   name: '',
   status: 'down',
-  standing: 'removed',
+  membership: 'removed',
   leads: false,
   serves: false,
-  release: NEWEST,
+  release: DEFAULT_RELEASE,
   clusterVersion: null,
   term: 0,
   lead: null,
-  last: NOWHERE,
+  last: NO_ENTRY,
   first: 1,
   commit: 0,
   applied: 0,
@@ -96,13 +96,13 @@ const NOBODY: MemberNow = {
   has: () => false,
   stores: () => false,
   key: () => null,
-  placesOf: () => [],
-  heardFrom: () => 0,
+  revisionsOf: () => [],
+  matchIndexOf: () => 0,
   db: { bytes: 0, free: 0 },
   logFiles: [],
 }
 
-class SimMemberNow implements MemberNow {
+class SimMemberState implements MemberAtMoment {
   constructor(
     private readonly sim: Simulation,
     private readonly member: SimMember,
@@ -112,12 +112,12 @@ class SimMemberNow implements MemberNow {
     return this.member.name
   }
 
-  get status(): MemberNow['status'] {
+  get status(): MemberAtMoment['status'] {
     return this.member.status
   }
 
-  get standing(): MemberNow['standing'] {
-    return this.member.standing
+  get membership(): MemberAtMoment['membership'] {
+    return this.member.membershipStatus
   }
 
   get leads(): boolean {
@@ -126,7 +126,7 @@ class SimMemberNow implements MemberNow {
 
   get serves(): boolean {
     const { server } = this.member
-    return server !== null && server.api.early === null
+    return server !== null && server.api.earlyRequests === null
   }
 
   get release(): Release {
@@ -139,8 +139,8 @@ class SimMemberNow implements MemberNow {
   }
 
   get term(): number {
-    const { server, kept } = this.member
-    return server?.node.currentTerm ?? kept?.hardState.term ?? 0
+    const { server, diskState } = this.member
+    return server?.node.currentTerm ?? diskState?.hardState.term ?? 0
   }
 
   get lead(): Name | null {
@@ -149,9 +149,9 @@ class SimMemberNow implements MemberNow {
   }
 
   get last(): LogPoint {
-    const { server, kept } = this.member
+    const { server, diskState } = this.member
     if (server === null) {
-      const { index, term } = kept?.entries.at(-1) ?? kept?.snapshot ?? { index: 0, term: 0 }
+      const { index, term } = diskState?.entries.at(-1) ?? diskState?.snapshot ?? { index: 0, term: 0 }
       return { index, term }
     }
     const { lastIndex, lastTerm } = server.node.status()
@@ -159,13 +159,13 @@ class SimMemberNow implements MemberNow {
   }
 
   get first(): number {
-    const { server, kept } = this.member
-    return server?.node.storage.firstIndex() ?? (kept?.snapshot?.index ?? 0) + 1
+    const { server, diskState } = this.member
+    return server?.node.storage.firstIndex() ?? (diskState?.snapshot?.index ?? 0) + 1
   }
 
   get commit(): number {
-    const { server, kept } = this.member
-    return server?.node.committed ?? kept?.hardState.commit ?? 0
+    const { server, diskState } = this.member
+    return server?.node.committed ?? diskState?.hardState.commit ?? 0
   }
 
   get applied(): number {
@@ -178,26 +178,26 @@ class SimMemberNow implements MemberNow {
 
   has(entry: LogPoint | null): boolean {
     if (entry === null) return false
-    const { server, kept } = this.member
+    const { server, diskState } = this.member
     const term =
-      server?.node.term(entry.index) ?? kept?.entries.find(({ index }) => index === entry.index)?.term
+      server?.node.term(entry.index) ?? diskState?.entries.find(({ index }) => index === entry.index)?.term
     return term === entry.term
   }
 
   stores(entry: LogPoint | null): boolean {
-    return this.has(entry) && (entry?.index ?? 0) <= (this.member.server?.durable ?? Infinity)
+    return this.has(entry) && (entry?.index ?? 0) <= (this.member.server?.durableIndex ?? Infinity)
   }
 
-  key(key: string): KeyNow | null {
-    const kv = this.member.server?.kv.range(utf8(key)).kvs[0]
+  key(key: string): KeyAtMoment | null {
+    const kv = this.member.server?.kv.range(encodeUtf8(key)).kvs[0]
     if (kv === undefined) return null
     const { value, version, createRevision, modRevision } = kv
-    return { value: textOf(value), version, created: createRevision, modified: modRevision }
+    return { value: decodeUtf8(value), version, created: createRevision, modified: modRevision }
   }
 
-  placesOf(key: string): ReturnType<MemberNow['placesOf']> {
-    const wanted = byteText(utf8(key))
-    for (const [name, lives] of this.member.server?.kv.lives(wanted) ?? []) {
+  revisionsOf(key: string): ReturnType<MemberAtMoment['revisionsOf']> {
+    const wanted = toBinaryString(encodeUtf8(key))
+    for (const [name, lives] of this.member.server?.kv.keyIndexes(wanted) ?? []) {
       if (name !== wanted) break
       return [...lives.closed.slice(0), ...(lives.open === null ? [] : [lives.open])].flatMap(
         ({ revisions }) => revisions.slice(0),
@@ -206,18 +206,18 @@ class SimMemberNow implements MemberNow {
     return []
   }
 
-  heardFrom(name: Name): number {
+  matchIndexOf(name: Name): number {
     const { server } = this.member
     const id = this.sim.member(name).id
     if (server === null) return 0
     return name === this.name
-      ? server.durable
+      ? server.durableIndex
       : (server.node.status().progress.find((peer) => peer.id === id)?.match ?? 0)
   }
 
-  get db(): MemberNow['db'] {
-    const { backend } = defined(this.member.server, 'the db is asked of a process')
-    return { bytes: backend.size.total, free: backend.free }
+  get db(): MemberAtMoment['db'] {
+    const { backend } = defined(this.member.server, 'only a running member has a db')
+    return { bytes: backend.size.total, free: backend.freeBytes }
   }
 
   get logFiles(): readonly string[] {

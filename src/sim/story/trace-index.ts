@@ -1,27 +1,27 @@
 import type { LogPoint } from '../../model/pb/raft-state.ts'
 import { assertNever } from '../../base/assert.ts'
-import type { AskedRequest } from '../../model/story/moment.ts'
-import { commandText } from '../../model/input/command-text.ts'
-import { isTelling } from '../../model/events/telling.ts'
-import type { TraceEvent, TraceKind, TraceOf } from '../../model/events/trace.ts'
+import type { RequestAtMoment } from '../../model/story/moment.ts'
+import { formatRequest } from '../../model/input/command-text.ts'
+import { isInEventLog } from '../../model/events/event-display.ts'
+import type { TraceEvent, TraceKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
-/** What a run told so far, sorted so that a claim finds its part at once. Grows with the run; never goes back. */
+/** An append-only index of a run's trace by event kind, request and write, for fast evaluation of story conditions. */
 export class TraceIndex {
   private seen: number
   private readonly kinds = new Map<TraceKind, TraceEvent[]>()
-  private readonly requests = new Map<number, AskedRequest & { readonly command: string }>()
+  private readonly requests = new Map<number, RequestAtMoment & { readonly command: string }>()
   private readonly writes = new Map<string, LogPoint>()
-  private readonly flying = new Map<number, TraceOf<'sent'>>()
-  /** By the words that were asked for: the request that begins so, and was sent last. */
+  private readonly inFlight = new Map<number, TraceEventOf<'sent'>>()
+  /** Maps each queried command prefix to the latest request that starts with it. */
   private readonly last = new Map<string, number | null>()
 
-  /** `from`: the trace id of the first event that counts. */
+  /** `from` is the trace ID of the first event to index. */
   constructor(from = 0) {
     this.seen = from
   }
 
-  /** Takes what is new. */
+  /** Indexes the events since the last call. */
   observe(sim: Simulation): void {
     const { length } = sim.trace
     if (length === this.seen) return
@@ -29,25 +29,28 @@ export class TraceIndex {
     this.seen = length
   }
 
-  of<K extends TraceKind>(kind: K): readonly TraceOf<K>[] {
-    return (this.kinds.get(kind) ?? []) as readonly TraceEvent[] as readonly TraceOf<K>[]
+  ofKind<K extends TraceKind>(kind: K): readonly TraceEventOf<K>[] {
+    return (this.kinds.get(kind) ?? []) as readonly TraceEvent[] as readonly TraceEventOf<K>[]
   }
 
-  asked(command: string): readonly AskedRequest[] {
-    return [...this.requests.values()].filter((one) => beginsSo(one.command, command))
+  requestsMatching(command: string): readonly RequestAtMoment[] {
+    return [...this.requests.values()].filter((one) => startsWithWords(one.command, command))
   }
 
-  /** Asked again and again, of runs with thousands of requests: it is looked for once, and then kept. */
-  newest(command: string): AskedRequest | null {
+  /**
+   * Returns the latest request whose command starts with the given words. Cached, because it is called at every step of
+   * runs with thousands of requests.
+   */
+  newest(command: string): RequestAtMoment | null {
     if (!this.last.has(command)) {
-      const found = [...this.requests].findLast(([, one]) => beginsSo(one.command, command))
+      const found = [...this.requests].findLast(([, one]) => startsWithWords(one.command, command))
       this.last.set(command, found?.[0] ?? null)
     }
     return this.requests.get(this.last.get(command) ?? -1) ?? null
   }
 
-  get underway(): readonly TraceOf<'sent'>[] {
-    return [...this.flying.values()]
+  get messagesInFlight(): readonly TraceEventOf<'sent'>[] {
+    return [...this.inFlight.values()]
   }
 
   entry(write: string): LogPoint | null {
@@ -55,12 +58,12 @@ export class TraceIndex {
   }
 
   private add(event: TraceEvent): void {
-    if (!isTelling(event)) return
+    if (!isInEventLog(event)) return
     const list = this.kinds.get(event.kind)
     if (list === undefined) this.kinds.set(event.kind, [event])
     else list.push(event)
-    if (event.kind === 'sent') this.flying.set(event.msg, event)
-    if (event.kind === 'received' || event.kind === 'dropped') this.flying.delete(event.msg)
+    if (event.kind === 'sent') this.inFlight.set(event.msg, event)
+    if (event.kind === 'received' || event.kind === 'dropped') this.inFlight.delete(event.msg)
     if (event.kind === 'client-sent' || event.kind === 'client-heard' || event.kind === 'client-done')
       this.client(event)
     if (event.kind !== 'appended') return
@@ -70,34 +73,35 @@ export class TraceIndex {
     }
   }
 
-  private client(event: TraceOf<'client-sent' | 'client-heard' | 'client-done'>): void {
+  private client(event: TraceEventOf<'client-sent' | 'client-heard' | 'client-done'>): void {
     const { request } = event
-    const asked = this.requests.get(request)
+    const existing = this.requests.get(request)
     switch (event.kind) {
       case 'client-sent': {
         const { client, to, id, at, what } = event
-        const command = commandText(what)
+        const command = formatRequest(what)
         const open = {
           status: 'waiting',
           text: '',
           value: null,
           revision: 0,
           doneAt: null,
-          heard: [],
+          watchOutput: [],
         } as const
         this.requests.set(request, { command, client, to, id, sentAt: at, ...open })
-        for (const words of this.last.keys()) if (beginsSo(command, words)) this.last.set(words, request)
+        for (const words of this.last.keys())
+          if (startsWithWords(command, words)) this.last.set(words, request)
         return
       }
       case 'client-heard':
-        // A stream's first answer says only that it is open.
-        if (asked !== undefined && event.text !== '')
-          this.requests.set(request, { ...asked, heard: [...asked.heard, event.text] })
+        // A stream's first response only confirms that it is open.
+        if (existing !== undefined && event.text !== '')
+          this.requests.set(request, { ...existing, watchOutput: [...existing.watchOutput, event.text] })
         return
       case 'client-done': {
         const { status, text, value, revision, at } = event
-        if (asked !== undefined)
-          this.requests.set(request, { ...asked, status, text, value, revision, doneAt: at })
+        if (existing !== undefined)
+          this.requests.set(request, { ...existing, status, text, value, revision, doneAt: at })
         return
       }
       default:
@@ -106,6 +110,6 @@ export class TraceIndex {
   }
 }
 
-function beginsSo(command: string, words: string): boolean {
+function startsWithWords(command: string, words: string): boolean {
   return words === '' || `${command} `.startsWith(`${words.replace(/^compact /, 'compaction ')} `)
 }

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { createSession } from '../session/create-session.ts'
 import type { Session } from '../session/session.ts'
 import type { SessionOptions } from '../session/session-options.ts'
-import { OPENING } from '../../model/recording/opening.ts'
+import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
 import { createApi } from './js-api.ts'
 import type { Etcdscope } from '../../embed/element/api.d.ts'
@@ -14,18 +14,18 @@ afterEach(() => session?.dispose())
 async function api(view: SessionOptions['view'] = {}): Promise<Etcdscope> {
   session = createSession({
     spawn: spawnInProcess,
-    recording: OPENING,
+    recording: DEFAULT_RECORDING,
     at: null,
     view,
     play: false,
-    page: 'https://example.org/',
+    pageUrl: 'https://example.org/',
   })
-  const made = createApi(session)
-  await made.ready()
-  return made
+  const created = createApi(session)
+  await created.ready()
+  return created
 }
 
-test('its state is plain data of the moment shown', async () => {
+test('state() returns plain data that describes the displayed moment', async () => {
   const page = await api()
   await page.seek('2.5s')
   const state = page.state()
@@ -36,7 +36,7 @@ test('its state is plain data of the moment shown', async () => {
   expect(JSON.parse(JSON.stringify(state))).toEqual(state)
 })
 
-test('a line ends in virtual time, and lines queue', async () => {
+test('act() runs each line to completion in virtual time and queues concurrent calls', async () => {
   const page = await api()
   const [leader, put, get] = await Promise.all([
     page.act('wait until leader'),
@@ -52,7 +52,7 @@ test('a line ends in virtual time, and lines queue', async () => {
   expect((await page.act('frobnicate')).exit).toBe(2)
 })
 
-test('it tells elections, commits and steps, until it is asked to stop', async () => {
+test('on() reports election and step events until the listener is removed', async () => {
   const page = await api()
   const elections = vi.fn()
   const steps = vi.fn()
@@ -76,14 +76,14 @@ test.each([
   ['a step', (page: Etcdscope) => page.load({ scene: 'two-majorities', step: 0 })],
   ['step', (page: Etcdscope) => page.step(0.5)],
   ['undo', (page: Etcdscope) => page.undo()],
-])('%s rejects with a sentence what it cannot do', async (_what, call) => {
+])('%s rejects invalid input with an error message and leaves the run unchanged', async (_what, call) => {
   const page = await api()
   const hash = page.traceHash()
   await expect(call(page)).rejects.toThrow(/\w+/)
   expect(page.traceHash()).toBe(hash)
 })
 
-test('a recording that was taken is loaded again, and its link is one address', async () => {
+test('a saved recording reloads to the same trace, and link() returns a single URL for it', async () => {
   const page = await api()
   await page.act('wait 2s')
   await page.act('crash leader')
@@ -109,7 +109,7 @@ test.each([
   expect(page.traceHash()).not.toBe(before)
 })
 
-test('it tells the steps of a lesson that are entered, not the one that is open when it is asked to', async () => {
+test('lessonStep fires for newly entered steps, not for the step that was open on subscribing', async () => {
   const page = await api({ motion: 'reduced' })
   await page.load({ lesson: 'why-a-majority' })
   const steps = vi.fn()
@@ -125,7 +125,7 @@ test('it tells the steps of a lesson that are entered, not the one that is open 
   })
 })
 
-test('load({ exercise }) begins it, and its link holds what was done since', async () => {
+test('load({ exercise }) starts the exercise, and link() includes later actions', async () => {
   const page = await api()
   await page.load({ exercise: 'n3-leads' })
   await page.act('crash n1')

@@ -8,22 +8,22 @@ import type {
 } from '../../embed/element/api.d.ts'
 import type { StorySource } from '../../model/story/source.ts'
 import { comparePos } from '../../model/position.ts'
-import { parsePos, printMicros, printPos } from '../../model/position-text.ts'
+import { parsePos, formatSimTime, formatPos } from '../../model/position-text.ts'
 import { defaultConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
-import { isNewsOfRun } from '../../model/recording/refusal.ts'
-import { ETCDSCOPE_VERSION } from '../../model/recording/expected.ts'
-import { openingOf } from '../../model/script/script-opening.ts'
-import { addressProblemText } from '../../model/recording/address-problem.ts'
+import { isReplayMismatch } from '../../model/recording/user-error.ts'
+import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
+import { parseScriptHeader } from '../../model/script/script-header.ts'
+import { formatUrlError } from '../../model/recording/url-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Landmark } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'
-import { opened } from '../session/machines/story-machine.ts'
-import type { AppState, Notice, SpeedChoice } from '../session/store/app-state.ts'
-import { printSelection } from '../session/store/share-state.ts'
-import { STEP_UNITS } from '../../model/events/telling.ts'
-import { snapshotOf } from './snapshot.ts'
-import { viewOf, parseHash } from './url-state.ts'
+import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
+import type { AppState, Notice, PlaybackSpeed } from '../session/store/app-state.ts'
+import { formatSelection } from '../session/store/share-state.ts'
+import { STEP_UNITS } from '../../model/events/event-display.ts'
+import { buildMomentSnapshot } from './snapshot.ts'
+import { viewStateFromHash, parseHash } from './url-state.ts'
 
 export const API_EVENTS: readonly ApiEvent['event'][] = [
   'ready',
@@ -41,7 +41,7 @@ export function createApi(session: Session): Etcdscope {
   let queue: Promise<unknown> = Promise.resolve()
   const act: Etcdscope['act'] = (line, how = {}) => {
     const run = queue.then(async () => {
-      const result = await session.line(text(line, 'a line'), how.watch === true)
+      const result = await session.runLine(expectString(line, 'a line'), how.watch === true)
       lines.push({ line, ...result })
       return result
     })
@@ -51,19 +51,19 @@ export function createApi(session: Session): Etcdscope {
   return {
     version: ETCDSCOPE_VERSION,
     ready: () => whenReady(session),
-    state: () => snapshotOf(session, lines),
+    state: () => buildMomentSnapshot(session, lines),
     act,
     play(speed) {
       if (speed === undefined) session.play()
-      else session.play(speedOf(speed))
+      else session.play(parseSpeedChoice(speed))
     },
     pause: () => session.pause(),
     step: (n = 1, unit = 'event') => {
       if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('A step is a whole number up to 1000.')
       if (!STEP_UNITS.includes(unit)) return reject('A step is by "sentence", "event" or "message".')
-      return unlessRefused(session, () => session.step(n, unit))
+      return runOrThrow(session, () => session.step(n, unit))
     },
-    undo: () => unlessRefused(session, () => session.undo()),
+    undo: () => runOrThrow(session, () => session.undo()),
     show: (view) => show(session, view),
     seek: (at) => seek(session, at),
     load: (source) => load(session, source, lines, act),
@@ -74,7 +74,7 @@ export function createApi(session: Session): Etcdscope {
   }
 }
 
-/** Sets `window.etcdscope`. Returns the same. */
+/** Creates the public API, installs it as `target.etcdscope` (normally on `window`) and returns it. */
 export function installApi(session: Session, target: object): Etcdscope {
   const api = createApi(session)
   Object.defineProperty(target, 'etcdscope', { value: Object.freeze(api), configurable: true })
@@ -85,43 +85,46 @@ function reject(reason: string): Promise<never> {
   return Promise.reject(new Error(reason))
 }
 
-function text(value: unknown, what: string): string {
+function expectString(value: unknown, what: string): string {
   if (typeof value !== 'string') throw new Error(`${what} is text.`)
   return value
 }
 
-function speedOf(speed: unknown): SpeedChoice {
+function parseSpeedChoice(speed: unknown): PlaybackSpeed {
   if (speed === 'director') return speed
   if (typeof speed === 'number' && speed >= 0.001 && speed <= 100) return speed
   throw new Error('A speed is "director" or a number from 0.001 to 100.')
 }
 
-/** The session says refusals as notices; a script gets them as rejections. */
-async function unlessRefused(session: Session, call: () => Promise<void>): Promise<void> {
+/** Runs a session call and throws if it posts an error notice or the simulation halts or fails. */
+async function runOrThrow(session: Session, call: () => Promise<void>): Promise<void> {
   const before = session.store.getState().notice?.id ?? 0
   await call()
   const { notice, status } = session.store.getState()
   if (status.kind === 'halted') throw new Error(`The simulation stopped: ${status.claim}.`)
   if (status.kind === 'failed') throw new Error(status.reason)
-  if (notice !== null && notice.id > before && isRefusal(notice)) throw new Error(notice.text)
+  if (notice !== null && notice.id > before && isErrorNotice(notice)) throw new Error(notice.text)
 }
 
-/** For scripts, "not found" is an error too. A link that now plays differently is not: it still loads. */
-function isRefusal({ tone, refusal }: Notice): boolean {
-  return tone === 'refusal' || (refusal !== null && !isNewsOfRun(refusal))
+/**
+ * Returns whether a notice is an error for API callers. "Not found" is; a replay mismatch is not, because the link
+ * still loads.
+ */
+function isErrorNotice({ tone, error }: Notice): boolean {
+  return tone === 'refusal' || (error !== null && !isReplayMismatch(error))
 }
 
-/** The cluster stands, and so does the scene or the lesson that the address names. */
+/** Resolves once the cluster has started and any scene or lesson named in the URL has opened. */
 async function whenReady(session: Session): Promise<void> {
   await whenStarted(session)
-  await opened(session.story)
+  await waitForStoryLoaded(session.story)
 }
 
 function whenStarted(session: Session): Promise<void> {
-  return new Promise((resolve, refuse) => {
+  return new Promise((resolve, rejectStart) => {
     const settle = ({ status }: AppState): boolean => {
       if (status.kind === 'loading') return false
-      if (status.kind === 'failed') refuse(new Error(status.reason))
+      if (status.kind === 'failed') rejectStart(new Error(status.reason))
       else resolve()
       return true
     }
@@ -140,10 +143,10 @@ function seek(session: Session, at: unknown): Promise<void> {
   const what = LANDMARKS.find((known) => known === mark?.[2])
   if (mark !== null && what !== undefined) {
     const direction = mark[1] === 'next' ? 'next' : 'previous'
-    return unlessRefused(session, () => session.seekLandmark(direction, what))
+    return runOrThrow(session, () => session.seekLandmark(direction, what))
   }
   const pos = parsePos(at)
-  return pos.ok ? unlessRefused(session, () => session.seek(pos.value)) : reject(pos.error)
+  return pos.ok ? runOrThrow(session, () => session.seek(pos.value)) : reject(pos.error)
 }
 
 async function load(
@@ -154,9 +157,9 @@ async function load(
 ): Promise<void> {
   if (typeof source !== 'object' || source === null) throw new Error('What to load is a record.')
   const { step = 1, recording, seed, script } = source
-  const told = (['scene', 'lesson', 'exercise'] as const).find((kind) => source[kind] !== undefined)
-  if (told !== undefined) {
-    await tell(session, told, source[told], step)
+  const storyKind = (['scene', 'lesson', 'exercise'] as const).find((kind) => source[kind] !== undefined)
+  if (storyKind !== undefined) {
+    await openStory(session, storyKind, source[storyKind], step)
     lines.length = 0
     return
   }
@@ -165,22 +168,27 @@ async function load(
   }
   if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
     throw new Error('A seed is a whole number from 0.')
-  const typed = script === undefined ? '' : text(script, 'A script')
-  const opening = openingOf(typed, defaultConfig(5))
-  if (!opening.ok) throw new Error(`The script is refused: ${opening.error}.`)
-  const { config, lines: done } = opening.value
+  const scriptText = script === undefined ? '' : expectString(script, 'A script')
+  const header = parseScriptHeader(scriptText, defaultConfig(5))
+  if (!header.ok) throw new Error(`The script is refused: ${header.error}.`)
+  const { config, lines: done } = header.value
   const plainRun = { version: RECORDING_VERSION, seed: seed ?? 1, config, inputs: [] }
-  await unlessRefused(session, () => session.load(recording ?? plainRun, null))
+  await runOrThrow(session, () => session.load(recording ?? plainRun, null))
   lines.length = 0
-  for (const line of typed.split('\n').slice(recording === undefined ? done : 0)) await act(line)
+  for (const line of scriptText.split('\n').slice(recording === undefined ? done : 0)) await act(line)
 }
 
-/** Opens a step of the guide; resolves when the page shows its moment. */
-async function tell(session: Session, kind: StorySource['kind'], id: unknown, step: number): Promise<void> {
-  const source = { kind, id: text(id, `A ${kind}`) }
+/** Opens a scene, lesson or exercise at a 1-based step. Resolves once that step is displayed. */
+async function openStory(
+  session: Session,
+  kind: StorySource['kind'],
+  id: unknown,
+  step: number,
+): Promise<void> {
+  const source = { kind, id: expectString(id, `A ${kind}`) }
   if (!Number.isSafeInteger(step) || step < 1) throw new Error('A step is a whole number from 1.')
   session.openStory(source, step - 1)
-  const { context } = await opened(session.story)
+  const { context } = await waitForStoryLoaded(session.story)
   if (context.problem !== null) throw new Error(context.problem.replace(/^there/, 'There'))
 }
 
@@ -188,7 +196,7 @@ function show(session: Session, view: ShowView): void {
   if (typeof view !== 'object' || view === null) throw new Error('A view is a record.')
   if (Object.keys(view).length === 0)
     throw new Error('Say what to show: lens, select, theme, lang or present.')
-  const { state, refusals, notes } = parseHash(
+  const { state, errors, warnings } = parseHash(
     Object.entries(view)
       .map(
         ([key, value]) =>
@@ -196,13 +204,13 @@ function show(session: Session, view: ShowView): void {
       )
       .join('&'),
   )
-  const [bad] = refusals
+  const [bad] = errors
   if (bad?.why === 'bad-address')
-    throw new Error(`The view says ${bad.key}=${bad.value}: ${addressProblemText(bad.problem)}`)
-  if (notes[0] !== undefined) throw new Error(notes[0])
-  const { lens, theme, lang } = viewOf(state)
-  session.show({
-    ...(lens !== undefined && { lens }),
+    throw new Error(`The view says ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
+  if (warnings[0] !== undefined) throw new Error(warnings[0])
+  const { panel, theme, lang } = viewStateFromHash(state)
+  session.setView({
+    ...(panel !== undefined && { panel }),
     ...(theme !== undefined && { theme }),
     ...(lang !== undefined && { lang }),
     ...(view.present !== undefined && { present: view.present }),
@@ -212,77 +220,80 @@ function show(session: Session, view: ShowView): void {
 
 function listen<K extends ApiEvent['event']>(
   session: Session,
-  wanted: K,
+  eventName: K,
   listener: (e: ApiEventOf<K>) => void,
 ): () => void {
-  if (!API_EVENTS.includes(wanted)) throw new Error(`An event is one of ${API_EVENTS.join(', ')}.`)
-  const hear = listener as (e: ApiEvent) => void
-  if (wanted === 'lessonStep') return listenToLessons(session, hear)
+  if (!API_EVENTS.includes(eventName)) throw new Error(`An event is one of ${API_EVENTS.join(', ')}.`)
+  const emit = listener as (e: ApiEvent) => void
+  if (eventName === 'lessonStep') return listenToLessons(session, emit)
   return session.store.subscribe((state, before) => {
-    for (const event of eventsBetween(before, state)) {
-      if (event.event === wanted) hear(event)
+    for (const event of apiEventsBetween(before, state)) {
+      if (event.event === eventName) emit(event)
     }
   })
 }
 
-/** Tells each step that is entered from now on. The one that is open already is no news. */
-function listenToLessons(session: Session, hear: (e: ApiEvent) => void): () => void {
-  let known = openStep(session)
+/** Calls the listener each time a lesson step is entered, but not for the step that is already open. */
+function listenToLessons(session: Session, emit: (e: ApiEvent) => void): () => void {
+  let known = currentLessonStep(session)
   const lessons = session.story.subscribe(() => {
-    const now = openStep(session)
+    const now = currentLessonStep(session)
     if (now !== null && (now.lesson !== known?.lesson || now.step !== known.step))
-      hear({ event: 'lessonStep', ...now })
+      emit({ event: 'lessonStep', ...now })
     known = now
   })
   return () => lessons.unsubscribe()
 }
 
-/** The lesson that is open and its step, from 1. */
-function openStep({ story }: Session): { readonly lesson: string; readonly step: number } | null {
-  const { source, story: opened, step, drawn } = story.getSnapshot().context
-  return source?.kind === 'lesson' && opened !== null && drawn === null
+/** Returns the open lesson and its 1-based step, or null if no lesson step is displayed. */
+function currentLessonStep({ story }: Session): { readonly lesson: string; readonly step: number } | null {
+  const { source, story: opened, step, randomQuestion } = story.getSnapshot().context
+  return source?.kind === 'lesson' && opened !== null && randomQuestion === null
     ? { lesson: source.id, step: step + 1 }
     : null
 }
 
-/** What a change of the page's state is to an outsider. */
-export function eventsBetween(before: AppState, after: AppState): readonly ApiEvent[] {
+/** Returns the public API events that a change of app state emits. */
+export function apiEventsBetween(before: AppState, after: AppState): readonly ApiEvent[] {
   const out: ApiEvent[] = []
   if (before.status.kind !== 'ready' && after.status.kind === 'ready') out.push({ event: 'ready' })
   if (after.status !== before.status && after.status.kind === 'halted') {
     out.push({ event: 'error', message: `The simulation stopped: ${after.status.claim}.` })
   }
-  if (after.notice !== null && after.notice !== before.notice && isRefusal(after.notice)) {
+  if (after.notice !== null && after.notice !== before.notice && isErrorNotice(after.notice)) {
     out.push({ event: 'error', message: after.notice.text })
   }
   if (after.moment !== null && after.moment !== before.moment) {
     const { pos, hash } = after.moment
-    out.push({ event: 'step', at: printPos(pos), traceHash: hash })
-    const known = isOnward(before, after) ? (before.moment?.events.at(-1)?.id ?? -1) : Infinity
-    for (const event of after.moment.events) if (event.id > known) out.push(...told(event))
+    out.push({ event: 'step', at: formatPos(pos), traceHash: hash })
+    const known = hasMovedForward(before, after) ? (before.moment?.events.at(-1)?.id ?? -1) : Infinity
+    for (const event of after.moment.events) if (event.id > known) out.push(...traceEventToApiEvents(event))
   }
   if (after.view.selection !== before.view.selection) {
     const { selection } = after.view
-    out.push({ event: 'selection', selection: selection === null ? null : printSelection(selection) })
+    out.push({ event: 'selection', selection: selection === null ? null : formatSelection(selection) })
   }
   return out
 }
 
-/** Later in what may be the same run: what happened in between is news. Going back, or elsewhere, is not. */
-function isOnward(before: AppState, after: AppState): boolean {
+/**
+ * Returns whether the playhead moved forward in a run with the same seed. Only then are the trace events in between
+ * reported.
+ */
+function hasMovedForward(before: AppState, after: AppState): boolean {
   if (before.moment === null || after.moment === null) return false
   if (before.run.recording?.seed !== after.run.recording?.seed) return false
   return comparePos(before.moment.pos, after.moment.pos) < 0
 }
 
-function told(event: TraceEvent): readonly ApiEvent[] {
+function traceEventToApiEvents(event: TraceEvent): readonly ApiEvent[] {
   if (event.kind === 'election' && event.result === 'won' && !event.pre) {
-    return [{ event: 'election', leader: event.member, term: event.term, at: printMicros(event.at) }]
+    return [{ event: 'election', leader: event.member, term: event.term, at: formatSimTime(event.at) }]
   }
   if (event.kind === 'committed' && event.leads) {
-    return [{ event: 'commit', leader: event.member, index: event.to, at: printMicros(event.at) }]
+    return [{ event: 'commit', leader: event.member, index: event.to, at: formatSimTime(event.at) }]
   }
   if (event.kind === 'violation')
-    return [{ event: 'violation', claim: event.claim, at: printMicros(event.at) }]
+    return [{ event: 'violation', claim: event.claim, at: formatSimTime(event.at) }]
   return []
 }

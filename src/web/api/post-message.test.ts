@@ -3,24 +3,24 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { createSession } from '../session/create-session.ts'
 import type { Session } from '../session/session.ts'
-import { OPENING } from '../../model/recording/opening.ts'
+import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
 import { API_EVENTS, createApi } from './js-api.ts'
 import type { Etcdscope } from '../../embed/element/api.d.ts'
-import { answer, listenToMessages, type FrameReply } from './post-message.ts'
+import { handleApiRequest, servePostMessageApi, type PostMessageReply } from './post-message.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const MESSAGES = 400 * FUZZ_SCALE
-const FRIEND = 'https://friend.example'
+const TRUSTED_ORIGIN = 'https://friend.example'
 const HUGE = 'x'.repeat(200_000)
 const OPTIONS = {
-  allow: [FRIEND],
+  allow: [TRUSTED_ORIGIN],
   ownOrigin: 'https://example.org',
-  closed: () => null,
+  blockedReason: () => null,
   events: API_EVENTS,
 }
 
-/** A window without a page around it: messages arrive, and whoever sent one hears the answer. */
+/** A fake top-level window that receives the tests' message events. */
 const page = new EventTarget() as Window
 Object.assign(page, { parent: page })
 
@@ -31,24 +31,24 @@ let stop: () => void
 beforeAll(async () => {
   session = createSession({
     spawn: spawnInProcess,
-    recording: OPENING,
+    recording: DEFAULT_RECORDING,
     at: null,
     view: {},
     play: false,
-    page: 'https://example.org/',
+    pageUrl: 'https://example.org/',
   })
   api = createApi(session)
   await api.ready()
-  stop = listenToMessages(api, page, OPTIONS)
+  stop = servePostMessageApi(api, page, OPTIONS)
 })
 afterAll(() => {
   stop()
   session.dispose()
 })
 
-function send(origin: string, data: unknown): Promise<FrameReply> {
-  return new Promise((hear) => {
-    const source = { postMessage: hear }
+function send(origin: string, data: unknown): Promise<PostMessageReply> {
+  return new Promise((resolve) => {
+    const source = { postMessage: resolve }
     page.dispatchEvent(Object.assign(new Event('message'), { origin, source, data: structuredClone(data) }))
   })
 }
@@ -65,28 +65,28 @@ test.each([
   [{ etcdscope: 1, id: 1, call: 'play', args: ['fast'] }],
   [{ etcdscope: 1, id: 1, call: 'show', args: [{}] }],
   [{ etcdscope: 1, id: 1, call: 'show', args: [{ lens: 'soup' }] }],
-])('the malformed %j is answered with an error and changes nothing', async (message) => {
+])('the malformed message %j gets an error reply and changes nothing', async (message) => {
   const before = api.state()
-  expect(await send(FRIEND, message)).toHaveProperty('error')
+  expect(await send(TRUSTED_ORIGIN, message)).toHaveProperty('error')
   expect(api.state()).toEqual(before)
 })
 
-test('while private files are open nobody is answered, not even who may act', async () => {
-  const closed = () => 'private data open'
+test('while private files are open, even a trusted origin gets an error reply', async () => {
+  const blockedReason = () => 'private data open'
   const message = { etcdscope: 1, id: 7, call: 'traceHash' }
-  expect(await answer(api, message, FRIEND, { ...OPTIONS, closed })).toEqual({
+  expect(await handleApiRequest(api, message, TRUSTED_ORIGIN, { ...OPTIONS, blockedReason })).toEqual({
     etcdscope: 1,
     id: 7,
     error: 'private data open',
   })
 })
 
-interface Hostile {
+interface HostileMessage {
   readonly origin: string
   readonly data: Readonly<Record<string, unknown>>
 }
 
-const whatever = fc.anything({
+const anyValue = fc.anything({
   withBigInt: true,
   withDate: true,
   withMap: true,
@@ -95,16 +95,25 @@ const whatever = fc.anything({
   withTypedArray: true,
   withSparseArray: true,
 })
-const rubbish = fc.oneof(whatever, fc.constantFrom(HUGE, '__proto__', { toString: null }, [[[]]]))
-const fromFriend = (data: fc.Arbitrary<Readonly<Record<string, unknown>>>): fc.Arbitrary<Hostile> =>
-  data.map((said) => ({ origin: FRIEND, data: { etcdscope: 1, id: 7, ...said } }))
+const garbage = fc.oneof(anyValue, fc.constantFrom(HUGE, '__proto__', { toString: null }, [[[]]]))
+const fromTrustedOrigin = (
+  data: fc.Arbitrary<Readonly<Record<string, unknown>>>,
+): fc.Arbitrary<HostileMessage> =>
+  data.map((fields) => ({ origin: TRUSTED_ORIGIN, data: { etcdscope: 1, id: 7, ...fields } }))
 
-const hostile: fc.Arbitrary<Hostile> = fc.oneof(
-  // What would be taken from a friend, from somebody who only looks like one.
+const hostile: fc.Arbitrary<HostileMessage> = fc.oneof(
+  // Valid privileged calls from untrusted origins, including lookalikes of the trusted one.
   fc.record({
     origin: fc.oneof(
       fc.webUrl(),
-      fc.constantFrom('', 'null', 'file://', `${FRIEND}.evil`, `${FRIEND}:8443`, 'http://friend.example'),
+      fc.constantFrom(
+        '',
+        'null',
+        'file://',
+        `${TRUSTED_ORIGIN}.evil`,
+        `${TRUSTED_ORIGIN}:8443`,
+        'http://friend.example',
+      ),
     ),
     data: fc.constantFrom(
       { etcdscope: 1, id: 7, call: 'act', args: ['crash n1'] },
@@ -113,31 +122,31 @@ const hostile: fc.Arbitrary<Hostile> = fc.oneof(
       { etcdscope: 1, id: 7, call: 'load', args: [{ seed: 3 }] },
     ),
   }),
-  fromFriend(fc.record({ etcdscope: rubbish, call: fc.constant('pause') })),
-  fromFriend(
+  fromTrustedOrigin(fc.record({ etcdscope: garbage, call: fc.constant('pause') })),
+  fromTrustedOrigin(
     fc.record({
-      id: rubbish.filter((id) => typeof id !== 'number' && !(typeof id === 'string' && id.length < 100)),
+      id: garbage.filter((id) => typeof id !== 'number' && !(typeof id === 'string' && id.length < 100)),
       call: fc.constant('pause'),
     }),
   ),
-  fromFriend(
-    fc.record({ call: fc.oneof(rubbish, fc.constantFrom('constructor', 'toString', 'on', 'version')) }),
+  fromTrustedOrigin(
+    fc.record({ call: fc.oneof(garbage, fc.constantFrom('constructor', 'toString', 'on', 'version')) }),
   ),
-  fromFriend(
+  fromTrustedOrigin(
     fc.record({
       call: fc.constant('state'),
-      args: rubbish.filter((args) => args !== undefined && args !== null && !Array.isArray(args)),
+      args: garbage.filter((args) => args !== undefined && args !== null && !Array.isArray(args)),
     }),
   ),
-  fromFriend(
+  fromTrustedOrigin(
     fc.record({
       call: fc.constantFrom('seek', 'load', 'act', 'step', 'play', 'show'),
-      args: fc.tuple(rubbish.filter((value) => typeof value === 'object')),
+      args: fc.tuple(garbage.filter((value) => typeof value === 'object')),
     }),
   ),
 )
 
-test(`${MESSAGES} hostile messages are refused, in a few words, and change nothing`, async () => {
+test(`${MESSAGES} hostile messages each get a short error reply and change nothing`, async () => {
   const before = api.state()
   await fc.assert(
     fc.asyncProperty(hostile, async ({ origin, data }) => {
@@ -150,7 +159,7 @@ test(`${MESSAGES} hostile messages are refused, in a few words, and change nothi
   )
 })
 
-test('of a flood of calls a hundred are taken, and whoever asks afterwards is answered', async () => {
+test('only 100 calls of a flood are accepted, and later calls succeed again', async () => {
   const calls = Array.from({ length: 2000 }, () =>
     send('https://stranger.example', { etcdscope: 1, id: 7, call: 'seek', args: ['2s'] }),
   )
@@ -163,14 +172,14 @@ test('of a flood of calls a hundred are taken, and whoever asks afterwards is an
   })
 })
 
-test('any origin may read and move the eye; only a trusted one may act', async () => {
-  const call = (origin: string, name: string, args: unknown[] = []): Promise<FrameReply> =>
+test('any origin may read state and control playback, but only a trusted origin may change the run', async () => {
+  const call = (origin: string, name: string, args: unknown[] = []): Promise<PostMessageReply> =>
     send(origin, { etcdscope: 1, id: 7, call: name, args })
   const stranger = 'https://stranger.example'
   expect(await call(stranger, 'seek', ['1s'])).toEqual({ etcdscope: 1, id: 7, result: null })
   expect(await call(stranger, 'traceHash')).toEqual({ etcdscope: 1, id: 7, result: api.traceHash() })
   expect(await call(stranger, 'act', ['crash n1'])).toHaveProperty('error')
   expect(await call('null', 'load', [{ seed: 1 }])).toHaveProperty('error')
-  expect(await call(FRIEND, 'act', ['crash n1'])).toMatchObject({ result: { exit: 0 } })
+  expect(await call(TRUSTED_ORIGIN, 'act', ['crash n1'])).toMatchObject({ result: { exit: 0 } })
   expect(api.recording().inputs.at(-1)).toMatchObject({ input: { kind: 'crash', member: 'n1' } })
 })

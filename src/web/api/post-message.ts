@@ -3,8 +3,8 @@ import * as v from 'valibot'
 import type { Call, Etcdscope } from '../../embed/element/api.d.ts'
 import type { API_EVENTS } from './js-api.ts'
 
-/** Calls that any origin may make: reading, and moving the eye. */
-const FREE_CALLS = [
+/** Calls that any origin may make: reading state and controlling playback. */
+const PUBLIC_CALLS = [
   'ready',
   'state',
   'play',
@@ -15,16 +15,16 @@ const FREE_CALLS = [
   'traceHash',
   'link',
 ] as const
-/** Calls that change the run or the page; from another origin only when the address allows it. */
+/** Calls that change the run or the view. Another origin may make them only if it is listed in `allow=`. */
 const TRUSTED_CALLS = ['act', 'undo', 'show', 'load'] as const
 
-/** Calls that have not ended: further ones are refused, so that a flood keeps neither page nor worker busy. */
-const MOST_WAITING = 100
-/** Characters of an id and of an error. What somebody sends is not sent back at any length. */
-const LONGEST_ID = 100
-const LONGEST_ERROR = 300
+/** Maximum number of pending calls. Further calls are rejected so that a flood cannot tie up the page or the worker. */
+const MAX_PENDING_CALLS = 100
+/** Length limits, in characters, for request ids and error messages, so that replies never echo unbounded input. */
+const MAX_ID_LENGTH = 100
+const MAX_ERROR_LENGTH = 300
 
-const ID = v.union([v.number(), v.pipe(v.string(), v.maxLength(LONGEST_ID))])
+const ID = v.union([v.number(), v.pipe(v.string(), v.maxLength(MAX_ID_LENGTH))])
 const REQUEST = v.object(
   {
     etcdscope: v.literal(1, 'This page supports only version 1.'),
@@ -32,7 +32,7 @@ const REQUEST = v.object(
     call: v.pipe(
       v.string('The call must be a string.'),
       v.picklist(
-        [...FREE_CALLS, ...TRUSTED_CALLS],
+        [...PUBLIC_CALLS, ...TRUSTED_CALLS],
         ({ input }) => `There is no call "${String(input).slice(0, 40)}".`,
       ),
     ),
@@ -48,31 +48,36 @@ const REQUEST = v.object(
 )
 
 export interface PostMessageOptions {
-  /** Origins that may make every call, from `allow=`. */
+  /** Origins that may make every call, from the `allow=` URL key. */
   readonly allow: readonly string[]
-  /** The page's own origin, which may too. */
+  /** The page's own origin, which is always trusted. */
   readonly ownOrigin: string
-  /** What is answered instead while Inspect holds files of the reader's, and nothing is told; else null. */
-  readonly closed: () => string | null
-  /** What the page around is told. */
+  /**
+   * Returns the error to reply with while the user's private files are open in Inspect, or null. Events are also
+   * suppressed then.
+   */
+  readonly blockedReason: () => string | null
+  /** API events to forward to the parent window. */
   readonly events: typeof API_EVENTS
 }
 
-export type FrameReply =
+export type PostMessageReply =
   | { readonly etcdscope: 1; readonly id: string | number | null; readonly result: unknown }
   | { readonly etcdscope: 1; readonly id: string | number | null; readonly error: string }
 
-/** The API over `postMessage`: answers who asks, tells events to the page around this one. Returns how to stop. */
-export function listenToMessages(api: Etcdscope, page: Window, options: PostMessageOptions): () => void {
+/**
+ * Serves the API over `postMessage` and forwards its events to the parent window. Returns a function that stops both.
+ */
+export function servePostMessageApi(api: Etcdscope, page: Window, options: PostMessageOptions): () => void {
   let waiting = 0
-  const closed = (): string | null =>
-    waiting > MOST_WAITING ? `${MOST_WAITING} calls wait already.` : options.closed()
+  const blockedReason = (): string | null =>
+    waiting > MAX_PENDING_CALLS ? `${MAX_PENDING_CALLS} calls wait already.` : options.blockedReason()
   const onMessage = (event: MessageEvent<unknown>): void => {
-    if (event.source === page || !isForUs(event.data)) return
+    if (event.source === page || !isApiRequest(event.data)) return
     const source = event.source as Window | null
     const target = event.origin === 'null' || event.origin === '' ? '*' : event.origin
     waiting++
-    void answer(api, event.data, event.origin, { ...options, closed }).then((reply) => {
+    void handleApiRequest(api, event.data, event.origin, { ...options, blockedReason }).then((reply) => {
       waiting--
       source?.postMessage(reply, { targetOrigin: target })
     })
@@ -81,21 +86,28 @@ export function listenToMessages(api: Etcdscope, page: Window, options: PostMess
   const stops =
     page.parent === page
       ? []
-      : options.events.map((name) => api.on(name, (data) => tell(page.parent, options, name, data)))
+      : options.events.map((name) =>
+          api.on(name, (data) => postEventToParent(page.parent, options, name, data)),
+        )
   return () => {
     page.removeEventListener('message', onMessage)
     for (const stop of stops) stop()
   }
 }
 
-function tell(parent: Window, { allow, closed }: PostMessageOptions, event: string, data: unknown): void {
-  if (closed() !== null) return
+function postEventToParent(
+  parent: Window,
+  { allow, blockedReason }: PostMessageOptions,
+  event: string,
+  data: unknown,
+): void {
+  if (blockedReason() !== null) return
   for (const targetOrigin of allow.length > 0 ? allow : ['*'])
     parent.postMessage({ etcdscope: 1, event, data }, { targetOrigin })
 }
 
-/** Another library's message is nobody's business; one that says `etcdscope` is answered, whatever else it says. */
-function isForUs(data: unknown): data is Readonly<Record<string, unknown>> {
+/** Returns whether a message is an API request: it has an `etcdscope` key and is not itself a reply or an event. */
+function isApiRequest(data: unknown): data is Readonly<Record<string, unknown>> {
   return (
     typeof data === 'object' &&
     data !== null &&
@@ -104,22 +116,28 @@ function isForUs(data: unknown): data is Readonly<Record<string, unknown>> {
   )
 }
 
-/** One request's reply. Anything malformed, unknown or not allowed is an error and changes nothing. */
-export async function answer(
+/**
+ * Handles one `postMessage` request. A malformed, unknown or forbidden call gets an error reply and changes nothing.
+ */
+export async function handleApiRequest(
   api: Etcdscope,
   data: Readonly<Record<string, unknown>>,
   origin: string,
   options: PostMessageOptions,
-): Promise<FrameReply> {
+): Promise<PostMessageReply> {
   const id = v.is(ID, data.id) ? data.id : null
-  const fail = (error: string): FrameReply => ({ etcdscope: 1, id, error: error.slice(0, LONGEST_ERROR) })
-  const closed = options.closed()
-  if (closed !== null) return fail(closed)
+  const fail = (error: string): PostMessageReply => ({
+    etcdscope: 1,
+    id,
+    error: error.slice(0, MAX_ERROR_LENGTH),
+  })
+  const blocked = options.blockedReason()
+  if (blocked !== null) return fail(blocked)
   const request = v.safeParse(REQUEST, data, { abortEarly: true })
   if (!request.success) return fail(request.issues[0].message)
   const { call, args } = request.output
   const trusted = origin === options.ownOrigin || options.allow.includes(origin)
-  if (!trusted && !FREE_CALLS.some((free) => free === call)) {
+  if (!trusted && !PUBLIC_CALLS.some((free) => free === call)) {
     return fail(`"${call}" is not taken from ${origin}: the address of the frame does not allow it.`)
   }
   try {
@@ -129,7 +147,7 @@ export async function answer(
   }
 }
 
-/** The API checks what it is given: here everything is still anybody's data. */
+/** Calls an API method with untrusted arguments, which the method itself validates. */
 function invoke(api: Etcdscope, call: Call, args: readonly unknown[]): unknown {
   const method = Reflect.get(api, call) as (...given: readonly unknown[]) => unknown
   return method(...args)

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
 import { defaultConfig } from '../../model/recording/config.ts'
-import { OPENING } from '../../model/recording/opening.ts'
+import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { NOTHING_SHARED, type ShareState } from '../session/store/share-state.ts'
-import { chooseRun, viewOf, parseHash, writeHash } from './url-state.ts'
+import { EMPTY_SHARE_STATE, type ShareState } from '../session/store/share-state.ts'
+import { resolveRunFromHash, viewStateFromHash, parseHash, formatUrlHash } from './url-state.ts'
 
 const recording: Recording = {
   version: 1,
@@ -13,14 +13,14 @@ const recording: Recording = {
   inputs: [{ pos: { at: 2_000_017, seq: 3 }, input: { kind: 'crash', member: 'n2' } }],
 }
 
-test('what is written is read again, every part of it', () => {
+test('every field round-trips through the URL hash', () => {
   const state: ShareState = {
-    ...NOTHING_SHARED,
+    ...EMPTY_SHARE_STATE,
     playlist: 'one-lecture',
     scene: 'split-vote',
     recording,
     at: { at: 2_480_017, seq: 3 },
-    lens: 'members',
+    panel: 'members',
     selection: { kind: 'entry', member: 'n2', index: 20, term: 0 },
     speed: 0.05,
     play: false,
@@ -31,9 +31,9 @@ test('what is written is read again, every part of it', () => {
     present: true,
     allow: ['https://example.org', 'http://localhost:3000'],
   }
-  const parsed = parseHash(`#${writeHash(state)}`)
-  expect(parsed.refusals).toEqual([])
-  expect(parsed.notes).toEqual([])
+  const parsed = parseHash(`#${formatUrlHash(state)}`)
+  expect(parsed.errors).toEqual([])
+  expect(parsed.warnings).toEqual([])
   expect(parsed.state).toEqual(state)
 })
 
@@ -53,15 +53,15 @@ test.each([
   ['drill=3', { drill: '3' }],
   ['embed=stage%2Blog', { embed: { parts: ['log'], controls: 'full', lock: null } }],
   ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],
-] as const)('%s is understood', (hash, expected) => {
+] as const)('parses %s', (hash, expected) => {
   expect(parseHash(hash).state).toMatchObject(expected)
 })
 
-test('an unknown key is noted and the rest stands', () => {
-  const { state, notes, refusals } = parseHash('#v=1&colour=red&lens=log')
-  expect(state.lens).toBe('log')
-  expect(notes).toHaveLength(1)
-  expect(refusals).toEqual([])
+test('an unknown key produces a warning and the other keys still apply', () => {
+  const { state, warnings, errors } = parseHash('#v=1&colour=red&lens=log')
+  expect(state.panel).toBe('log')
+  expect(warnings).toHaveLength(1)
+  expect(errors).toEqual([])
 })
 
 test.each([
@@ -76,47 +76,47 @@ test.each([
   'v=2',
   'select=x:y',
   'allow=javascript:1',
-])('%s is refused with a sentence and changes nothing', (hash) => {
-  const { state, refusals } = parseHash(hash)
-  expect(refusals).toHaveLength(1)
-  expect(state).toEqual(NOTHING_SHARED)
+])('%s is rejected with one error and changes nothing', (hash) => {
+  const { state, errors } = parseHash(hash)
+  expect(errors).toHaveLength(1)
+  expect(state).toEqual(EMPTY_SHARE_STATE)
 })
 
 test('a hash cannot reach an inherited property', () => {
-  expect(parseHash('constructor=1&__proto__=1&toString=1').notes).toHaveLength(3)
+  expect(parseHash('constructor=1&__proto__=1&toString=1').warnings).toHaveLength(3)
 })
 
-test('the recording wins over seed and settings, and says so', () => {
-  const { state } = parseHash(`seed=3&members=3&${writeHash({ ...NOTHING_SHARED, recording })}`)
-  const run = chooseRun(state)
+test('a recording overrides the seed and settings, with a warning', () => {
+  const { state } = parseHash(`seed=3&members=3&${formatUrlHash({ ...EMPTY_SHARE_STATE, recording })}`)
+  const run = resolveRunFromHash(state)
   expect(run.recording).toEqual(recording)
-  expect(run.notes).toHaveLength(1)
+  expect(run.warnings).toHaveLength(1)
 })
 
-test('no run in the address is the opening; a seed or a setting makes a run of its own', () => {
-  expect(chooseRun(parseHash('').state).recording).toBe(OPENING)
-  const made = chooseRun(parseHash('seed=9&members=3&set.electionMs=2000').state)
+test('an empty hash selects the default recording, and a seed or setting creates a new run', () => {
+  expect(resolveRunFromHash(parseHash('').state).recording).toBe(DEFAULT_RECORDING)
+  const made = resolveRunFromHash(parseHash('seed=9&members=3&set.electionMs=2000').state)
   expect(made.recording.seed).toBe(9)
   expect(made.recording.config.initialCluster).toHaveLength(3)
   expect(made.recording.config.electionMs).toBe(2000)
-  expect(chooseRun(parseHash('set.electionMs=never').state).refusals).toHaveLength(1)
+  expect(resolveRunFromHash(parseHash('set.electionMs=never').state).errors).toHaveLength(1)
 })
 
-test('the Members lens begins when members can be added, unless the address names a moment', () => {
-  const begins = (hash: string) => chooseRun(parseHash(hash).state).at?.at
+test('the Members panel starts at a time when members can be added, unless the URL gives a time', () => {
+  const begins = (hash: string) => resolveRunFromHash(parseHash(hash).state).at?.at
   expect(begins('lens=members')).toBeGreaterThan(5_000_000)
   expect(begins('lens=members&seed=9')).toBeGreaterThan(5_000_000)
   expect(begins('lens=members&t=2s')).toBe(2_000_000)
   expect(begins('lens=log')).toBeUndefined()
 })
 
-test('only what the address says becomes part of the look', () => {
-  expect(viewOf(parseHash('lens=members').state)).toEqual({ lens: 'members' })
+test('only keys present in the URL affect the view', () => {
+  expect(viewStateFromHash(parseHash('lens=members').state)).toEqual({ panel: 'members' })
 })
 
-test('a link to a run without a rule says so in letters that people read', () => {
+test('a link to a run with a disabled rule names the rule in readable form', () => {
   const config = { ...recording.config, rulesOff: ['majority-quorum'] as const }
-  const hash = writeHash({ ...NOTHING_SHARED, recording: { ...recording, config } })
+  const hash = formatUrlHash({ ...EMPTY_SHARE_STATE, recording: { ...recording, config } })
   expect(hash).toContain('&off=majority-quorum&r=')
-  expect(parseHash(hash).notes).toEqual([])
+  expect(parseHash(hash).warnings).toEqual([])
 })

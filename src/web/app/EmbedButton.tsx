@@ -6,31 +6,34 @@ import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { PictureButtons } from './PictureButtons.tsx'
+import { SaveImageButtons } from './SaveImageButtons.tsx'
 
 const EmbedDialog = lazyComponent(
   async () => (await import('../ui/embed-dialog/EmbedDialog.tsx')).EmbedDialog,
 )
 
-/** Opens the dialog that puts this moment into somebody's page. It has an address in it, so it is off where links are. */
+/**
+ * Opens the dialog for embedding the current moment. Embed code contains a share URL, so it is refused while private
+ * files are open.
+ */
 export function EmbedButton() {
   const t = useT()
   const session = useSession()
   const [open, setOpen] = useState(false)
-  const wish = (): void => {
-    if (session.store.getState().view.privateOpen) session.say('refusal', t('shell.privateOpen'))
+  const openDialog = (): void => {
+    if (session.store.getState().view.hasPrivateFiles) session.showNotice('refusal', t('shell.privateOpen'))
     else setOpen(true)
   }
   return (
     <>
-      <button className={kit.quiet} type="button" title={t('shell.embedHint')} onClick={wish}>
+      <button className={kit.quiet} type="button" title={t('shell.embedHint')} onClick={openDialog}>
         <Code size={17} strokeWidth={1.8} aria-hidden />
         {t('shell.embed')}
       </button>
       {open &&
         createPortal(
           <EmbedDialog
-            pictures={<PictureButtons onDone={() => undefined} />}
+            imageButtons={<SaveImageButtons onDone={() => undefined} />}
             onClose={() => setOpen(false)}
           />,
           document.body,

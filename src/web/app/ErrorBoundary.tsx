@@ -1,9 +1,9 @@
 import { Component, type ReactNode } from 'react'
 
-import { hasTexts, texts } from '../i18n/texts.ts'
+import { hasTranslations, getTranslator } from '../i18n/translator.ts'
 import styles from './StatusPanel.module.css'
 
-/** The one door at which a failure to draw is caught: it is said, and the page can be loaded anew. */
+/** Top-level React error boundary: shows the error message and a reload button. */
 export class ErrorBoundary extends Component<
   { readonly children: ReactNode },
   { readonly failed: string | null }
@@ -16,7 +16,9 @@ export class ErrorBoundary extends Component<
 
   override render(): ReactNode {
     if (this.state.failed === null) return this.props.children
-    const t = texts(hasTexts('zh') && document.documentElement.lang.startsWith('zh') ? 'zh' : 'en')
+    const t = getTranslator(
+      hasTranslations('zh') && document.documentElement.lang.startsWith('zh') ? 'zh' : 'en',
+    )
     return (
       <section className={styles.panel} role="alert">
         <h2>{t('shell.crashedTitle')}</h2>

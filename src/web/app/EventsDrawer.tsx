@@ -2,18 +2,18 @@ import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useId, useState } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
-import { Feed } from '../ui/captions/Feed.tsx'
+import { EventFeed } from '../ui/captions/EventFeed.tsx'
 import styles from './EventsDrawer.module.css'
-import { remember, remembered } from '../session/store/stored.ts'
+import { writeStored, readStored } from '../session/store/browser-storage.ts'
 
-/** Everything that was told, as a list under the lens; folded until asked for. */
+/** Collapsible drawer below the side panel that shows the event log. Closed by default. */
 export function EventsDrawer() {
   const t = useT()
   const id = useId()
-  const [open, setOpen] = useState(() => remembered('events') === 'open')
+  const [open, setOpen] = useState(() => readStored('events') === 'open')
   const toggle = (): void => {
     setOpen(!open)
-    remember('events', open ? 'closed' : 'open')
+    writeStored('events', open ? 'closed' : 'open')
   }
   return (
     <div className={`${styles.drawer} ${open ? styles.open : ''}`}>
@@ -22,7 +22,7 @@ export function EventsDrawer() {
         {open ? <ChevronDown size={16} aria-hidden /> : <ChevronUp size={16} aria-hidden />}
       </button>
       <div id={id} className={styles.body} hidden={!open}>
-        {open && <Feed />}
+        {open && <EventFeed />}
       </div>
     </div>
   )

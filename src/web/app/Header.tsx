@@ -15,83 +15,83 @@ import {
   ZapOff,
 } from 'lucide-react'
 
-import { rulesOffWords } from '../i18n/captions/rules-off.ts'
-import type { T } from '../i18n/texts.ts'
+import { formatDisabledRules } from '../i18n/captions/disabled-rules.ts'
+import type { Translator } from '../i18n/translator.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession, useStory } from '../session/session-context.tsx'
-import { canLose } from '../../model/protocol/view/reach.ts'
+import { failureTolerance } from '../../model/protocol/view/reachability.ts'
 import type { World } from '../../model/protocol/view/world.ts'
-import type { RuleName } from '../../model/recording/config.ts'
-import { missingRules } from '../../model/recording/missing-rules.ts'
-import { isCutOff } from '../scene/stage-scene.ts'
-import type { ThemeChoice } from '../session/store/app-state.ts'
-import { BrokenSign } from '../ui/kit/BrokenSign.tsx'
+import type { SafetyRule } from '../../model/recording/config.ts'
+import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { isLeaderCutOff } from '../scene/stage-scene.ts'
+import type { ThemeSetting } from '../session/store/app-state.ts'
+import { ViolationIcon } from '../ui/kit/ViolationIcon.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { termLine } from '../ui/kit/term-paint.ts'
-import { PHONE, useMedia } from '../ui/kit/use-media.ts'
-import { TapeSwitch } from '../ui/timeline/TimeLine.tsx'
-import { isGreeting, showLess } from '../ui/tour/show-all.ts'
-import { CalmSwitch } from './CalmSwitch.tsx'
+import { termLineCss } from '../ui/kit/term-colors.ts'
+import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { TimelineToggle } from '../ui/timeline/CompactTimeline.tsx'
+import { isTourRecording, restartTour } from '../ui/tour/tour-mode.ts'
+import { SimpleLayoutToggle } from './SimpleLayoutToggle.tsx'
 import { EmbedButton } from './EmbedButton.tsx'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
 import { Logo } from './Logo.tsx'
-import { MakeMenu } from './MakeMenu.tsx'
+import { CreateMenu } from './CreateMenu.tsx'
 import styles from './Header.module.css'
-import { PictureMenu } from './PictureMenu.tsx'
-import { present } from '../ui/kit/present.ts'
-import { useIsCalm } from './story-signs.ts'
-import { useChoice } from './use-choice.ts'
-import { useShare } from './use-share.ts'
-import { kindOfStory } from './Words.tsx'
+import { SaveImageMenu } from './SaveImageMenu.tsx'
+import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
+import { useIsSimpleLayout } from './story-layers.ts'
+import { useSetPreference } from './use-set-preference.ts'
+import { useShareLink } from './use-share-link.ts'
+import { selectStoryKind } from './CaptionArea.tsx'
 
 const StoryTitle = lazyComponent(async () => (await import('../ui/story/StoryTitle.tsx')).StoryTitle)
-const CallTitle = lazyComponent(async () => (await import('../ui/drill/CallTitle.tsx')).CallTitle)
+const DrillTitle = lazyComponent(async () => (await import('../ui/drill/DrillTitle.tsx')).DrillTitle)
 
 const ICON = { size: 17, strokeWidth: 1.8, 'aria-hidden': true } as const
 
-/** Name of the house, the cluster in one line, and what the page itself can be asked. */
+/** Page header: the logo, a one-line cluster summary or the story title, and the toolbar. */
 export function Header({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const session = useSession()
-  const phone = useMedia(PHONE)
-  const share = useShare()
-  const [tape, drill, page] = useApp(({ view, route }) => [view.tape, view.drill, route.page])
+  const phone = useMediaQuery(PHONE_QUERY)
+  const share = useShareLink()
+  const [tape, drill, page] = useApp(({ view, route }) => [view.isTimelineOpen, view.drill, route.page])
   const isOwnRun = page === 'playground' || page === 'editor'
-  const told = useStory(kindOfStory)
-  // Room for the name of what is told.
-  const bare = phone && (told !== undefined || drill !== null)
-  // A covered run has nothing to show.
+  const storyKind = useStory(selectStoryKind)
+  // On phones, drop most buttons to leave room for the story or drill title.
+  const isMinimal = phone && (storyKind !== undefined || drill !== null)
+  // While a drill hides the cluster, most tools have nothing to show.
   const covered = drill?.covered === true
-  const isCalm = useIsCalm()
-  const free = !phone && !covered && !isCalm
+  const isSimple = useIsSimpleLayout()
+  const showsAllTools = !phone && !covered && !isSimple
   return (
     <header className={styles.header}>
-      <h1 className={`${styles.name} ${bare ? kit.unseen : ''}`}>
+      <h1 className={`${styles.name} ${isMinimal ? kit.srOnly : ''}`}>
         <Logo />
-        <span className={phone ? kit.unseen : ''}>etcdscope</span>
+        <span className={phone ? kit.srOnly : ''}>etcdscope</span>
       </h1>
-      {told !== undefined ? (
+      {storyKind !== undefined ? (
         <StoryTitle phone={phone} />
       ) : drill !== null ? (
-        <CallTitle />
+        <DrillTitle />
       ) : (
-        <ClusterFacts phone={phone} />
+        <ClusterSummaryLine phone={phone} />
       )}
       <div className={styles.tools}>
-        {free && told !== 'story' && <History />}
-        {free && (
+        {showsAllTools && storyKind !== 'story' && <UndoRedoButtons />}
+        {showsAllTools && (
           <button
             className={kit.quiet}
             type="button"
             title={t('shell.lectureHint')}
-            onClick={() => present(session, true)}
+            onClick={() => setPresentationMode(session, true)}
           >
             <Presentation {...ICON} />
             {t('shell.lecture')}
           </button>
         )}
-        {free && told !== 'exercise' && page !== 'compare' && (
+        {showsAllTools && storyKind !== 'exercise' && page !== 'compare' && (
           <button
             className={kit.quiet}
             type="button"
@@ -102,20 +102,20 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
             {t('shell.compare')}
           </button>
         )}
-        {!bare && isOwnRun && <MakeMenu named={!phone} />}
-        {!bare && !covered && !isCalm && (
+        {!isMinimal && isOwnRun && <CreateMenu showsLabel={!phone} />}
+        {!isMinimal && !covered && !isSimple && (
           <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
             <Share {...ICON} />
-            <span className={phone ? kit.unseen : ''}>{t('shell.share')}</span>
+            <span className={phone ? kit.srOnly : ''}>{t('shell.share')}</span>
           </button>
         )}
-        {free && <EmbedButton />}
-        {free && tape && page !== 'compare' && <TapeSwitch open />}
-        {free && <PictureMenu />}
+        {showsAllTools && <EmbedButton />}
+        {showsAllTools && tape && page !== 'compare' && <TimelineToggle open />}
+        {showsAllTools && <SaveImageMenu />}
         <LanguageSwitch />
-        {!phone && !isCalm && <ThemeSwitch />}
-        {!phone && !isCalm && <MotionSwitch />}
-        {!bare && !isCalm && (
+        {!phone && !isSimple && <ThemeSwitch />}
+        {!phone && !isSimple && <MotionSwitch />}
+        {!isMinimal && !isSimple && (
           <button
             className={kit.quiet}
             type="button"
@@ -126,19 +126,19 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
             <CircleHelp {...ICON} />
           </button>
         )}
-        {isOwnRun && <ShowLess />}
-        <CalmSwitch phone={phone} />
+        {isOwnRun && <ShowLessButton />}
+        <SimpleLayoutToggle phone={phone} />
       </div>
     </header>
   )
 }
 
-/** Back to the lists of the first visit, in the run that they were of. */
-function ShowLess() {
+/** Button that returns to the tour's simplified key-list view. Only shown for the tour's recording. */
+function ShowLessButton() {
   const t = useT()
   const session = useSession()
-  const phone = useMedia(PHONE)
-  const isOffered = useApp(({ run }) => run.recording !== null && isGreeting(run.recording))
+  const phone = useMediaQuery(PHONE_QUERY)
+  const isOffered = useApp(({ run }) => run.recording !== null && isTourRecording(run.recording))
   if (!isOffered || phone) return null
   return (
     <button
@@ -147,16 +147,16 @@ function ShowLess() {
       aria-keyshortcuts="e"
       aria-label={t('shell.showLess')}
       title={`${t('shell.showLessHint')} ( E )`}
-      onClick={() => showLess(session)}
+      onClick={() => restartTour(session)}
     >
       <ListMinus {...ICON} />
-      <span className={styles.spare}>{t('shell.showLess')}</span>
+      <span className={styles.optionalLabel}>{t('shell.showLess')}</span>
     </button>
   )
 }
 
-/** The reader's last actions, taken back and brought back. On a phone the narration's own links are enough. */
-function History() {
+/** Undo and redo buttons for user actions. Omitted on phones, where the caption has its own links. */
+function UndoRedoButtons() {
   const t = useT()
   const session = useSession()
   const [undoable, redoable] = useApp((state) => [state.run.undoable, state.run.redoable])
@@ -186,42 +186,42 @@ function History() {
   )
 }
 
-function ClusterFacts({ phone }: { readonly phone: boolean }) {
+function ClusterSummaryLine({ phone }: { readonly phone: boolean }) {
   const t = useT()
   const cluster = useApp((state) => state.moment?.world.cluster ?? null)
-  const spare = useApp(({ moment }) => (moment === null ? 0 : canLose(moment.world)))
+  const tolerance = useApp(({ moment }) => (moment === null ? 0 : failureTolerance(moment.world)))
   const [leaderTerm, alone] = useApp(({ moment }) => leadership(moment?.world))
-  const broken = useApp((state) => state.moment?.world.violations.length ?? 0)
+  const violations = useApp((state) => state.moment?.world.violations.length ?? 0)
   const config = useApp(({ run }) => run.recording?.config ?? null)
-  const off = config === null ? [] : missingRules(config)
-  if (cluster === null) return <div className={styles.facts} />
+  const off = config === null ? [] : getDisabledRules(config)
+  if (cluster === null) return <div className={styles.summary} />
   const leader =
     phone && cluster.leader !== null && leaderTerm !== cluster.term
       ? t('shell.leaderOfShort', { name: cluster.leader, term: leaderTerm })
-      : leaderWords(cluster, leaderTerm, alone, t)
+      : formatLeaderLabel(cluster, leaderTerm, alone, t)
   return (
-    <ul className={styles.facts} aria-label={t('shell.cluster')}>
+    <ul className={styles.summary} aria-label={t('shell.cluster')}>
       <li className={styles.term}>
-        <i style={{ background: termLine(cluster.term) }} />
+        <i style={{ background: termLineCss(cluster.term) }} />
         <b>{t('shell.term', { term: cluster.term })}</b>
-        <span className={phone ? kit.unseen : ''}>{leader}</span>
+        <span className={phone ? kit.srOnly : ''}>{leader}</span>
       </li>
-      {off.length > 0 && <RulesOff rules={off} brief={phone} />}
+      {off.length > 0 && <DisabledRulesWarning rules={off} brief={phone} />}
       {phone && <li>{alone ? t('shell.leaderAloneShort', { name: cluster.leader ?? '' }) : leader}</li>}
       <li>
         {cluster.joint !== null
           ? t('shell.joint', { now: cluster.joint.incoming.length, old: cluster.joint.outgoing.length })
           : phone
             ? t('shell.quorum', { n: cluster.quorum })
-            : t(spare < 0 ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
+            : t(tolerance < 0 ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
                 voters: cluster.voters,
                 quorum: cluster.quorum,
-                n: spare,
+                n: tolerance,
               })}
       </li>
-      {broken > 0 ? (
-        <li className={styles.broken}>
-          <BrokenSign /> <b>{t('shell.broken', { n: broken })}</b>
+      {violations > 0 ? (
+        <li className={styles.violated}>
+          <ViolationIcon /> <b>{t('shell.broken', { n: violations })}</b>
         </li>
       ) : cluster.checkers === null ? (
         <li title={t(config?.dataDirs === undefined ? 'shell.unjudgedTampered' : 'shell.unjudgedWhy')}>
@@ -229,7 +229,7 @@ function ClusterFacts({ phone }: { readonly phone: boolean }) {
         </li>
       ) : cluster.checkers === 0 ? null : (
         <li title={t('shell.invariantsHold', { n: cluster.checkers })}>
-          {/* Without a rule they hold by luck. */}
+          {/* With a safety rule off, the invariants hold only by luck, so omit the check mark. */}
           {off.length === 0 && <Check size={15} strokeWidth={2.4} aria-hidden />}{' '}
           {t(off.length === 0 ? 'shell.invariants' : 'shell.invariantsWatched', { n: cluster.checkers })}
         </li>
@@ -240,10 +240,16 @@ function ClusterFacts({ phone }: { readonly phone: boolean }) {
   )
 }
 
-/** On a phone the picture names them. */
-function RulesOff({ rules, brief }: { readonly rules: readonly RuleName[]; readonly brief: boolean }) {
+/** Warns that safety rules are disabled. On phones it shows only their count, since the stage names them. */
+function DisabledRulesWarning({
+  rules,
+  brief,
+}: {
+  readonly rules: readonly SafetyRule[]
+  readonly brief: boolean
+}) {
   const t = useT()
-  const [names = '', count = ''] = rulesOffWords(rules, t)
+  const [names = '', count = ''] = formatDisabledRules(rules, t)
   return (
     <li className={styles.off} title={names}>
       <TriangleAlert size={15} strokeWidth={2.2} aria-hidden />
@@ -252,25 +258,38 @@ function RulesOff({ rules, brief }: { readonly rules: readonly RuleName[]; reado
   )
 }
 
-/** Who leads, with its term where another member has a later one by now. */
-function leaderWords({ leader, term }: World['cluster'], leaderTerm: number, alone: boolean, t: T): string {
+/** Formats the leader label, adding the leader's term if another member has reached a higher one. */
+function formatLeaderLabel(
+  { leader, term }: World['cluster'],
+  leaderTerm: number,
+  alone: boolean,
+  t: Translator,
+): string {
   if (leader === null) return t('shell.noLeader')
   if (leaderTerm === term) return t(alone ? 'shell.leaderAlone' : 'shell.leader', { name: leader })
   const old = { name: leader, term: leaderTerm }
   return t(alone ? 'shell.leaderAloneOf' : 'shell.leaderOf', old)
 }
 
-/** The leader's term, and whether it is cut off as the picture says it, which a new one whose news is on its way is not. */
+/**
+ * Returns the leader's term and whether the stage shows it as isolated. A new leader whose first messages are still in
+ * flight is not isolated.
+ */
 function leadership(world: World | undefined): readonly [number, boolean] {
   const leader = world?.members.find(({ name }) => name === world.cluster.leader)
-  return world === undefined || leader === undefined ? [0, false] : [leader.term, isCutOff(leader, world)]
+  return world === undefined || leader === undefined
+    ? [0, false]
+    : [leader.term, isLeaderCutOff(leader, world)]
 }
 
-/** From the system's theme to the other one first, so that something is seen to change. */
+/**
+ * Cycles through the themes. From "auto" it goes to the opposite of the system theme first, so that the click has a
+ * visible effect.
+ */
 function ThemeSwitch() {
   const t = useT()
-  const choose = useChoice()
-  const order: readonly ThemeChoice[] = useMedia('(prefers-color-scheme: dark)')
+  const choose = useSetPreference()
+  const order: readonly ThemeSetting[] = useMediaQuery('(prefers-color-scheme: dark)')
     ? ['auto', 'paper', 'night']
     : ['auto', 'night', 'paper']
   const theme = useApp((state) => state.view.theme)
@@ -291,7 +310,7 @@ function ThemeSwitch() {
 
 function MotionSwitch() {
   const t = useT()
-  const choose = useChoice()
+  const choose = useSetPreference()
   const reduced = useApp((state) => state.view.motion === 'reduced')
   return (
     <button

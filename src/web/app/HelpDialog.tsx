@@ -1,30 +1,30 @@
 import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
-import type { AreaTexts } from '../i18n/catalogue.ts'
-import { help as en } from '../i18n/en/help.ts'
+import type { BilingualCatalog } from '../i18n/catalog.ts'
+import { helpTexts as en } from '../i18n/en/help.ts'
 import { useT } from '../i18n/use-t.ts'
-import { help as zh } from '../i18n/zh/help.ts'
+import { helpTexts as zh } from '../i18n/zh/help.ts'
 import { useApp } from '../session/session-context.tsx'
-import { releaseNamed } from '../../model/releases/releases.ts'
-import type { ThemeChoice } from '../session/store/app-state.ts'
+import { resolveRelease } from '../../model/releases/releases.ts'
+import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { Dialog } from '../ui/kit/Dialog.tsx'
-import { TOUCH, useMedia } from '../ui/kit/use-media.ts'
-import { letterKeys } from './letter-keys.ts'
+import { TOUCH_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { letterShortcutsSetting } from './letter-keys.ts'
 import styles from './HelpDialog.module.css'
 import { Legend } from './Legend.tsx'
-import { PictureButtons } from './PictureButtons.tsx'
-import { useChoice } from './use-choice.ts'
+import { SaveImageButtons } from './SaveImageButtons.tsx'
+import { useSetPreference } from './use-set-preference.ts'
 
-const HELP: AreaTexts<typeof en> = { en, zh }
+const HELP_TEXTS: BilingualCatalog<typeof en> = { en, zh }
 
-interface Row {
+interface Shortcut {
   readonly keys: readonly string[]
   readonly text: Extract<keyof typeof en, `key${string}`>
 }
 
-const TIME: readonly Row[] = [
+const PLAYBACK_SHORTCUTS: readonly Shortcut[] = [
   { keys: ['␣'], text: 'keyPlay' },
   { keys: ['←', '→'], text: 'keyStep' },
   { keys: [',', '.'], text: 'keyStepEvent' },
@@ -34,7 +34,7 @@ const TIME: readonly Row[] = [
   { keys: ['Ctrl Z'], text: 'keyUndo' },
   { keys: ['Ctrl Shift Z'], text: 'keyRedo' },
 ]
-const CLUSTER: readonly Row[] = [
+const CLUSTER_SHORTCUTS: readonly Shortcut[] = [
   { keys: ['1', '…', '9'], text: 'keyDigits' },
   { keys: ['Tab'], text: 'keyTab' },
   { keys: ['k'], text: 'keyCrash' },
@@ -46,7 +46,7 @@ const CLUSTER: readonly Row[] = [
   { keys: ['?'], text: 'keyHelp' },
 ]
 
-const HALL: readonly Row[] = [
+const PRESENTATION_SHORTCUTS: readonly Shortcut[] = [
   { keys: ['l'], text: 'keyHall' },
   { keys: ['PgUp', 'PgDn'], text: 'keyHallNext' },
   { keys: ['j'], text: 'keyHallScenes' },
@@ -54,14 +54,14 @@ const HALL: readonly Row[] = [
   { keys: ['b'], text: 'keyHallBlack' },
 ]
 
-/** Every key there is, where there is a keyboard, and what the page can be set to, while it is wanted. Opened by `?`; the platform's own dialog. */
+/** Dialog with the keyboard shortcuts (except on touch devices), the legend and the settings. Opened with `?`. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
-  const words = useT(HELP)
-  const hasKeys = !useMedia(TOUCH)
-  const title = hasKeys ? t('shell.help') : words('titleTouch')
+  const tHelp = useT(HELP_TEXTS)
+  const hasKeys = !useMediaQuery(TOUCH_QUERY)
+  const title = hasKeys ? t('shell.help') : tHelp('titleTouch')
   return (
-    <Dialog label={title} className={styles.dialog} onClose={onClose} onClick={closeOutside}>
+    <Dialog label={title} className={styles.dialog} onClose={onClose} onClick={closeOnBackdropClick}>
       <div className={styles.page}>
         <header className={styles.head}>
           <h2>{title}</h2>
@@ -71,34 +71,34 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
         </header>
         {hasKeys && (
           <div className={styles.columns}>
-            <Keys title={words('keysGroupTime')} rows={TIME} />
-            <Keys title={words('keysGroupCluster')} rows={CLUSTER} />
-            <Keys title={words('keysGroupHall')} rows={HALL} />
+            <ShortcutList title={tHelp('keysGroupTime')} rows={PLAYBACK_SHORTCUTS} />
+            <ShortcutList title={tHelp('keysGroupCluster')} rows={CLUSTER_SHORTCUTS} />
+            <ShortcutList title={tHelp('keysGroupHall')} rows={PRESENTATION_SHORTCUTS} />
           </div>
         )}
         <Legend />
         <Settings hasKeys={hasKeys} />
         <section className={styles.settings}>
           <h3>{t('shell.savePicture')}</h3>
-          <PictureButtons onDone={onClose} />
+          <SaveImageButtons onDone={onClose} />
         </section>
-        <Models />
+        <SimulationNote />
       </div>
     </Dialog>
   )
 }
 
-/** What is etcd's own here, and what is simulated. */
-function Models() {
-  const words = useT(HELP)
+/** Note on which parts follow the selected etcd release and which are simulated. */
+function SimulationNote() {
+  const tHelp = useT(HELP_TEXTS)
   const release = useApp(({ run }) => run.recording?.config.release ?? null)
   return release === null ? null : (
-    <p className={styles.models}>{words('models', { version: releaseNamed(release) })}</p>
+    <p className={styles.models}>{tHelp('models', { version: resolveRelease(release) })}</p>
   )
 }
 
-function Keys({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
-  const words = useT(HELP)
+function ShortcutList({ title, rows }: { readonly title: string; readonly rows: readonly Shortcut[] }) {
+  const tHelp = useT(HELP_TEXTS)
   return (
     <section>
       <h3>{title}</h3>
@@ -107,10 +107,10 @@ function Keys({ title, rows }: { readonly title: string; readonly rows: readonly
           <div key={row.text}>
             <dt>
               {row.keys.map((key) => (
-                <kbd key={key}>{key === '␣' ? words('keySpace') : key}</kbd>
+                <kbd key={key}>{key === '␣' ? tHelp('keySpace') : key}</kbd>
               ))}
             </dt>
-            <dd>{words(row.text)}</dd>
+            <dd>{tHelp(row.text)}</dd>
           </div>
         ))}
       </dl>
@@ -118,20 +118,20 @@ function Keys({ title, rows }: { readonly title: string; readonly rows: readonly
   )
 }
 
-const THEMES: readonly ThemeChoice[] = ['auto', 'paper', 'night']
+const THEMES: readonly ThemeSetting[] = ['auto', 'paper', 'night']
 
 function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   const t = useT()
-  const words = useT(HELP)
-  const choose = useChoice()
+  const tHelp = useT(HELP_TEXTS)
+  const choose = useSetPreference()
   const [theme, reduced] = useApp((state) => [state.view.theme, state.view.motion === 'reduced'])
-  const [letters, setLetters] = useState(letterKeys.on)
+  const [letters, setLetters] = useState(letterShortcutsSetting.on)
   const name = { auto: t('shell.themeAuto'), paper: t('shell.themePaper'), night: t('shell.themeNight') }
   return (
     <section className={styles.settings}>
-      <h3>{words('settingsTitle')}</h3>
+      <h3>{tHelp('settingsTitle')}</h3>
       <div className={styles.choices}>
-        <span className={kit.segments} role="group" aria-label={words('themeLabel')}>
+        <span className={kit.segments} role="group" aria-label={tHelp('themeLabel')}>
           {THEMES.map((choice) => (
             <button
               key={choice}
@@ -158,11 +158,11 @@ function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
               type="checkbox"
               checked={letters}
               onChange={(event) => {
-                letterKeys.set(event.target.checked)
+                letterShortcutsSetting.set(event.target.checked)
                 setLetters(event.target.checked)
               }}
             />
-            {words('letterKeys')}
+            {tHelp('letterKeys')}
           </label>
         )}
       </div>
@@ -170,7 +170,7 @@ function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   )
 }
 
-/** A click on the backdrop lands on the dialog element itself. */
-function closeOutside(event: MouseEvent): void {
+/** Closes the dialog on a backdrop click, whose target is the dialog element itself. */
+function closeOnBackdropClick(event: MouseEvent): void {
   if (event.target instanceof HTMLDialogElement) event.target.close()
 }

@@ -1,14 +1,13 @@
 import { useT } from '../i18n/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
-import { PHONE, useMedia } from '../ui/kit/use-media.ts'
-import { useChoice } from './use-choice.ts'
+import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { useSetPreference } from './use-set-preference.ts'
 
-/** The page in the other language. */
 export function LanguageSwitch() {
   const t = useT()
-  const choose = useChoice()
-  const phone = useMedia(PHONE)
+  const choose = useSetPreference()
+  const phone = useMediaQuery(PHONE_QUERY)
   const other = useApp(({ view }) => view.lang) === 'en' ? 'zh' : 'en'
   return (
     <button

@@ -1,63 +1,68 @@
 import { useMemo } from 'react'
 
-import type { AreaTexts } from '../i18n/catalogue.ts'
-import { legend as en } from '../i18n/en/legend.ts'
+import type { BilingualCatalog } from '../i18n/catalog.ts'
+import { legendTexts as en } from '../i18n/en/legend.ts'
 import { useT } from '../i18n/use-t.ts'
-import { legend as zh } from '../i18n/zh/legend.ts'
-import { DIAL_REACH, dialSigns, fateSigns, messageSigns } from '../scene/legend.ts'
+import { legendTexts as zh } from '../i18n/zh/legend.ts'
+import {
+  MEMBER_GLYPH_EXTENT,
+  memberLegendEntries,
+  faultLegendIcons,
+  messageLegendEntries,
+} from '../scene/legend.ts'
 import type { Mark } from '../scene/mark.ts'
-import { Marks } from '../ui/stage/Marks.tsx'
-import { sceneTexts } from '../ui/stage/scene-words.ts'
+import { SvgMarks } from '../ui/stage/SvgMarks.tsx'
+import { sceneTexts } from '../ui/stage/scene-texts.ts'
 import styles from './HelpDialog.module.css'
 
-const LEGEND: AreaTexts<typeof en> = { en, zh }
+const LEGEND_TEXTS: BilingualCatalog<typeof en> = { en, zh }
 
-/** Pixels of a dial: its letters stay readable. */
-const DIAL = 112
-const GLYPH = 36
-/** With its clock, or fallen. */
-const FATE = 52
+/** Size of a member glyph in the legend, in pixels. Large enough for its text to stay readable. */
+const MEMBER_GLYPH_SIZE = 112
+const MESSAGE_ICON_SIZE = 36
+/** Size in pixels of the delayed and dropped message icons, which need extra room. */
+const FAULT_ICON_SIZE = 52
 
-/** What the signs of the stage mean, each drawn by what draws the stage. */
+/** Legend of the stage's member and message symbols, drawn by the same code as the stage. */
 export function Legend() {
-  const t = useT(LEGEND)
+  const t = useT(LEGEND_TEXTS)
   const page = useT()
-  const dials = useMemo(() => dialSigns(sceneTexts(page)), [page])
-  const messages = useMemo(() => messageSigns(), [])
-  const fates = useMemo(() => fateSigns(), [])
+  const memberGlyphs = useMemo(() => memberLegendEntries(sceneTexts(page)), [page])
+  const messages = useMemo(() => messageLegendEntries(), [])
+  const fates = useMemo(() => faultLegendIcons(), [])
   return (
     <section>
       <h3>{t('title')}</h3>
-      <ul className={styles.dials}>
-        {dials.map(({ role, marks }) => (
+      <ul className={styles.memberGlyphs}>
+        {memberGlyphs.map(({ role, marks }) => (
           <li key={role}>
             <svg
-              width={DIAL}
-              height={DIAL}
-              viewBox={`${-DIAL_REACH} ${-DIAL_REACH} ${2 * DIAL_REACH} ${2 * DIAL_REACH}`}
+              width={MEMBER_GLYPH_SIZE}
+              height={MEMBER_GLYPH_SIZE}
+              viewBox={`${-MEMBER_GLYPH_EXTENT} ${-MEMBER_GLYPH_EXTENT} ${2 * MEMBER_GLYPH_EXTENT} ${2 * MEMBER_GLYPH_EXTENT}`}
               aria-hidden="true"
             >
-              <Marks marks={marks} />
+              <SvgMarks marks={marks} />
             </svg>
             {t(role)}
           </li>
         ))}
       </ul>
-      <p className={styles.signText}>{t('rim')}</p>
-      <p className={styles.signText}>{t('ring')}</p>
-      <p className={styles.signText}>{t('filled')}</p>
+      <p className={styles.iconText}>{t('rim')}</p>
+      <p className={styles.iconText}>{t('ring')}</p>
+      <p className={styles.iconText}>{t('filled')}</p>
       <ul className={styles.glyphs}>
         {messages.map(({ message, marks }) => (
           <li key={message}>
             {marks.map((one, i) => (
-              <Glyph key={i} marks={one} />
+              <MessageIcon key={i} marks={one} />
             ))}
             {t(message)}
           </li>
         ))}
         {(['delayed', 'dropped'] as const).map((fate) => (
           <li key={fate}>
-            <Glyph marks={fates[fate]} size={FATE} />
+            <MessageIcon marks={fates[fate]} size={FAULT_ICON_SIZE} />
             {t(fate)}
           </li>
         ))}
@@ -66,10 +71,16 @@ export function Legend() {
   )
 }
 
-function Glyph({ marks, size = GLYPH }: { readonly marks: readonly Mark[]; readonly size?: number }) {
+function MessageIcon({
+  marks,
+  size = MESSAGE_ICON_SIZE,
+}: {
+  readonly marks: readonly Mark[]
+  readonly size?: number
+}) {
   return (
     <svg width={size} height={size} viewBox={`${-size / 2} ${-size / 2} ${size} ${size}`} aria-hidden="true">
-      <Marks marks={marks} />
+      <SvgMarks marks={marks} />
     </svg>
   )
 }

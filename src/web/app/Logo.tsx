@@ -1,4 +1,6 @@
-/** Three arcs round a core: a member's dial, small. Ink only, so it reads in both themes. */
+/**
+ * The etcdscope logo: a small member glyph with three arcs around a dot. Uses color tokens, so it works in both themes.
+ */
 export function Logo() {
   return (
     <svg width="24" height="24" viewBox="0 0 32 32" aria-hidden="true" focusable="false">

@@ -2,34 +2,36 @@ import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
-import { ETCDSCOPE_VERSION } from '../../model/recording/expected.ts'
+import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import styles from './Notices.module.css'
-import { useNoticeLife } from './use-notice-life.ts'
+import { useNoticeAutoDismiss } from './use-notice-auto-dismiss.ts'
 
 /**
- * A refusal or a piece of news: one sentence in the place of the narration's, which comes back when it has been read.
- * So it lies over no member, and nothing moves for it. Over an unfolded why-card it stands under the card.
+ * Shows the current error or info notice in place of the caption until it is dismissed, so it covers no member and
+ * shifts no layout. With a why-card expanded, it appears below the card.
  */
 export function Notices({ children }: { readonly children?: ReactNode }) {
   const t = useT()
   const session = useSession()
   const notice = useApp((state) => state.notice)
-  const hands = useNoticeLife()
+  const hoverProps = useNoticeAutoDismiss()
   return (
     <div className={styles.stack}>
       {children}
-      <div className={styles.place} role="status">
+      <div className={styles.slot} role="status">
         {notice !== null && (
           <p
             key={notice.id}
-            className={`${styles.notice} ${notice.tone === 'refusal' ? styles.refusal : ''}`}
-            {...hands}
+            className={`${styles.notice} ${notice.tone === 'refusal' ? styles.error : ''}`}
+            {...hoverProps}
           >
             <span>
               {t('shell.refusal', notice)}
-              {notice.refusal?.why === 'plays-otherwise' && <MadeBy engine={notice.refusal.engine} />}
+              {notice.error?.why === 'plays-otherwise' && (
+                <OriginalReleaseLink engine={notice.error.engine} />
+              )}
             </span>
             <button type="button" aria-label={t('shell.dismiss')} onClick={() => session.dismissNotice()}>
               <X size={16} aria-hidden />
@@ -41,20 +43,23 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
   )
 }
 
-/** The way to the release that made a link, which plays it as it was; nothing where the site does not keep that one. */
-function MadeBy({ engine }: { readonly engine: string }) {
+/**
+ * Link that opens a shared run in the etcdscope release that created it. Renders nothing if the site does not host that
+ * release.
+ */
+function OriginalReleaseLink({ engine }: { readonly engine: string }) {
   const t = useT()
-  const [address, setAddress] = useState<string | null>(null)
+  const [url, setUrl] = useState<string | null>(null)
   useEffect(() => {
-    let asked = true
-    void keptRelease(engine).then((kept) => asked && setAddress(kept))
-    return () => void (asked = false)
+    let isCurrent = true
+    void findReleaseUrl(engine).then((kept) => isCurrent && setUrl(kept))
+    return () => void (isCurrent = false)
   }, [engine])
-  if (address === null) return null
+  if (url === null) return null
   return (
     <>
       {' '}
-      <a className={kit.link} href={address}>
+      <a className={kit.link} href={url}>
         {t('shell.openRelease', { version: engine })}
       </a>
     </>
@@ -62,10 +67,11 @@ function MadeBy({ engine }: { readonly engine: string }) {
 }
 
 /**
- * This same link in the folder of another release, as `npm run release` names it: in the page's own folder, or beside it. Some sites
- * answer any address with a page of theirs, so what comes has to be a script.
+ * Returns the current link's URL under another etcdscope release, or null if none is hosted. Probes the folder that
+ * `npm run release` creates, inside and next to the page's own. The response must be a script, because some hosts
+ * answer every URL with HTML.
  */
-async function keptRelease(version: string): Promise<string | null> {
+async function findReleaseUrl(version: string): Promise<string | null> {
   if (version === ETCDSCOPE_VERSION) return null
   const { hash } = location
   for (const at of ['.', '..'])
@@ -75,7 +81,7 @@ async function keptRelease(version: string): Promise<string | null> {
       if (found.ok && found.headers.get('content-type')?.includes('javascript') === true)
         return new URL(`index.html${hash}`, folder).href
     } catch {
-      // A page from a file, or in a frame without an origin, may not ask.
+      // Fetching is forbidden on `file://` and in frames with an opaque origin.
       return null
     }
   return null

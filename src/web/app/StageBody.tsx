@@ -1,44 +1,49 @@
 import { useEffect, useState } from 'react'
 
 import { useApp, useStory } from '../session/session-context.tsx'
-import { besideOf, coverOf, isOpening } from '../session/machines/story-machine.ts'
+import { selectSideBySideRun, selectHiddenByQuiz, isStoryLoading } from '../session/machines/story-machine.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { ClientsOnly } from '../ui/stage/ClientsOnly.tsx'
+import { ClientsOnlyStage } from '../ui/stage/ClientsOnlyStage.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
-import { drawOnPaper } from '../ui/stage/save-picture.ts'
-import { useTimeUnseen } from '../ui/stage/use-time-unseen.ts'
-import { Poster } from './Poster.tsx'
+import { installPrintRenderer } from '../ui/stage/export-image.ts'
+import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
+import { StagePoster } from './StagePoster.tsx'
 import { StatusPanel } from './StatusPanel.tsx'
-import { useIsCalm } from './story-signs.ts'
+import { useIsSimpleLayout } from './story-layers.ts'
 
-const UnderCalm = lazyComponent(async () => (await import('./UnderCalm.tsx')).UnderCalm)
-const TwoPictures = lazyComponent(async () => (await import('./TwoPictures.tsx')).TwoPictures)
+const SimpleLayoutFooter = lazyComponent(
+  async () => (await import('./SimpleLayoutFooter.tsx')).SimpleLayoutFooter,
+)
+const SideBySideStages = lazyComponent(async () => (await import('./SideBySideStages.tsx')).SideBySideStages)
 
-/** The stage as soon as there is a moment to show, and what is wrong or not yet there. */
+/** Renders the stage once there is a moment to show, along with any loading or error status. */
 export function StageBody() {
-  useEffect(drawOnPaper, [])
-  // Somebody's page opens on the moment that its author chose, and shows none before it.
-  const opens = useStory(isOpening)
-  const [came, setCame] = useState(false)
-  if (!opens && !came) setCame(true)
-  const shown = useApp(({ moment, view }) => moment !== null && (came || view.embed === null))
-  // Whatever ran before a story is none of its business.
-  const isStrange = useStory(
+  useEffect(installPrintRenderer, [])
+  // An embed shows nothing until it reaches the moment its author chose.
+  const isLoading = useStory(isStoryLoading)
+  const [hasLoaded, setHasLoaded] = useState(false)
+  if (!isLoading && !hasLoaded) setHasLoaded(true)
+  const shown = useApp(({ moment, view }) => moment !== null && (hasLoaded || view.embed === null))
+  // Hide the previous run while a story is loading.
+  const isPreviousRun = useStory(
     (now) =>
-      isOpening(now) && now.context.said === null && now.context.story?.task == null && !now.context.resumes,
+      isStoryLoading(now) &&
+      now.context.captionAt === null &&
+      now.context.story?.task == null &&
+      !now.context.resumes,
   )
-  const covered = useStory(coverOf) === 'picture'
-  useTimeUnseen(covered)
-  const beside = useStory(besideOf)
-  const isFramed = useApp(({ view }) => view.embed !== null)
-  const isCalm = useIsCalm()
+  const covered = useStory(selectHiddenByQuiz) === 'picture'
+  useBackgroundPlayback(covered)
+  const beside = useStory(selectSideBySideRun)
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const isSimple = useIsSimpleLayout()
   return (
     <>
       {shown &&
-        !isStrange &&
-        (covered ? <ClientsOnly /> : beside === null ? <Stage /> : <TwoPictures beside={beside} />)}
-      {isStrange && !isFramed && <Poster />}
-      {shown && isCalm && <UnderCalm />}
+        !isPreviousRun &&
+        (covered ? <ClientsOnlyStage /> : beside === null ? <Stage /> : <SideBySideStages beside={beside} />)}
+      {isPreviousRun && !isEmbedded && <StagePoster />}
+      {shown && isSimple && <SimpleLayoutFooter />}
       <StatusPanel />
     </>
   )

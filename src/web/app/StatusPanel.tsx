@@ -3,12 +3,14 @@ import { useState, type ReactNode } from 'react'
 import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
-import { printMicros } from '../../model/position-text.ts'
+import { formatSimTime } from '../../model/position-text.ts'
 import kit from '../ui/kit/controls.module.css'
 import { copyText } from '../ui/kit/copy-text.ts'
 import styles from './StatusPanel.module.css'
 
-/** What is wrong, or not yet there, in one sentence, with the one button that leads on. */
+/**
+ * Shows the loading, failed or halted state of the simulation, with a button to recover. Renders nothing when ready.
+ */
 export function StatusPanel() {
   const t = useT()
   const status = useApp((state) => state.status)
@@ -24,11 +26,11 @@ export function StatusPanel() {
       )
     case 'failed':
       return (
-        <Panel
+        <StatusAlert
           title={t('shell.failedTitle')}
-          text={t('shell.refusal', { text: status.reason, refusal: status.refusal })}
+          text={t('shell.refusal', { text: status.reason, error: status.error })}
         >
-          {status.refusal?.why === 'too-costly' ? (
+          {status.error?.why === 'too-costly' ? (
             <a className={`${kit.button} ${kit.solid}`} href={location.pathname}>
               {t('shell.startAgain')}
             </a>
@@ -37,14 +39,14 @@ export function StatusPanel() {
               {t('shell.reload')}
             </button>
           )}
-        </Panel>
+        </StatusAlert>
       )
     case 'halted':
-      return <Halted claim={status.claim} at={printMicros(status.at)} recording={status.recording} />
+      return <HaltedAlert claim={status.claim} at={formatSimTime(status.at)} recording={status.recording} />
   }
 }
 
-function Halted({
+function HaltedAlert({
   claim,
   at,
   recording,
@@ -55,13 +57,13 @@ function Halted({
 }) {
   const t = useT()
   const session = useSession()
-  const [said, setSaid] = useState('')
+  const [copyStatus, setCopyStatus] = useState('')
   const copy = async (): Promise<void> => {
     const copied = await copyText(JSON.stringify(recording, null, 2))
-    setSaid(t(copied ? 'shell.recordingCopied' : 'shell.notCopied'))
+    setCopyStatus(t(copied ? 'shell.recordingCopied' : 'shell.notCopied'))
   }
   return (
-    <Panel title={t('shell.haltedTitle')} text={t('shell.haltedText', { at, claim })} under>
+    <StatusAlert title={t('shell.haltedTitle')} text={t('shell.haltedText', { at, claim })} under>
       <button className={`${kit.button} ${kit.solid}`} type="button" onClick={() => void session.restart()}>
         {t('shell.startAgain')}
       </button>
@@ -70,13 +72,16 @@ function Halted({
           {t('shell.copyRecording')}
         </button>
       )}
-      <span role="status">{said}</span>
-    </Panel>
+      <span role="status">{copyStatus}</span>
+    </StatusAlert>
   )
 }
 
-/** Alone in the middle, or under the picture of the last moment, which stays in sight. */
-function Panel({
+/**
+ * Alert box with a title, text and actions. Centered, or with `under`, placed below the stage so that the last moment
+ * stays visible.
+ */
+function StatusAlert({
   title,
   text,
   under = false,

@@ -1,12 +1,12 @@
-import { remember, remembered } from '../session/store/stored.ts'
+import { writeStored, readStored } from '../session/store/browser-storage.ts'
 
-let on = remembered('letters') !== 'off'
+let on = readStored('letters') !== 'off'
 
-/** Whether single letters act (WCAG 2.1.4): on until the reader switches them off in this browser. */
-export const letterKeys = {
+/** Setting for single-letter keyboard shortcuts (WCAG 2.1.4). On by default and stored per browser. */
+export const letterShortcutsSetting = {
   on: (): boolean => on,
   set: (wanted: boolean): void => {
     on = wanted
-    remember('letters', wanted ? 'on' : 'off')
+    writeStored('letters', wanted ? 'on' : 'off')
   },
 }

@@ -1,9 +1,9 @@
 import { createRoot } from 'react-dom/client'
 
-import { loadTexts } from '../i18n/texts.ts'
-import { readersSession } from '../session/readers-session.ts'
+import { loadTranslations } from '../i18n/translator.ts'
+import { withEmbedLocks } from '../session/embed-locks.ts'
 import { App } from './App.tsx'
-import { dropPosterWhenReady } from './drop-poster.ts'
+import { removePosterWhenReady } from './remove-poster.ts'
 import { openPage } from './open-page.ts'
 import './tokens.css'
 import './page.css'
@@ -11,8 +11,8 @@ import './page.css'
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has a #root')
 const reactRoot = createRoot(root)
-const session = readersSession(openPage())
-const draw = (): void => reactRoot.render(<App session={session} />)
-// A language that does not come is said by the page, which then speaks English.
-loadTexts(session.store.getState().view.lang).then(draw, draw)
-dropPosterWhenReady(root, session)
+const session = withEmbedLocks(openPage())
+const render = (): void => reactRoot.render(<App session={session} />)
+// Render even if the catalog fails to load: the page then reports the error and falls back to English.
+loadTranslations(session.store.getState().view.lang).then(render, render)
+removePosterWhenReady(root, session)

@@ -1,18 +1,18 @@
 import { API_EVENTS, installApi } from '../api/js-api.ts'
-import { listenToMessages } from '../api/post-message.ts'
+import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
-import { PRIVATE_OPEN, type Session } from '../session/session.ts'
-import { keepProgress } from '../session/store/progress.ts'
-import { remembered } from '../session/store/stored.ts'
+import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
+import { saveGuideProgress } from '../session/store/progress.ts'
+import { readStored } from '../session/store/browser-storage.ts'
 import { readUrl } from './page-url.ts'
 import { savedUndoStack, startRouter } from './router.ts'
 import { startWorker } from './start-worker.ts'
-import { followSigns } from './story-signs.ts'
+import { syncStoryLayers } from './story-layers.ts'
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
 export function openPage(): Session {
   const first = readUrl(location.hash)
-  const timeline = remembered('tape')
+  const timeline = readStored('tape')
   const session = createSession({
     spawn: startWorker,
     recording: first.recording,
@@ -20,29 +20,30 @@ export function openPage(): Session {
     undo: savedUndoStack(),
     view: {
       ...first.view,
-      tape: timeline === null ? !first.isEmpty && first.route.page !== 'story' : timeline === 'open',
-      plainLessons: remembered('lessons') !== 'all',
+      isTimelineOpen:
+        timeline === null ? !first.isEmpty && first.route.page !== 'story' : timeline === 'open',
+      simplifiesLessons: readStored('lessons') !== 'all',
     },
     play: first.play,
     speed: first.url.speed ?? 'director',
   })
-  listenToMessages(installApi(session, window), window, {
+  servePostMessageApi(installApi(session, window), window, {
     allow: first.url.allow,
     // Only another file can put a `file:` page in a frame.
     ownOrigin: location.protocol === 'file:' ? 'null' : location.origin,
-    closed: () => (session.store.getState().view.privateOpen ? PRIVATE_OPEN : null),
+    blockedReason: () => (session.store.getState().view.hasPrivateFiles ? PRIVATE_DATA_OPEN_MESSAGE : null),
     events: API_EVENTS,
   })
   trackProgress(session)
-  followSigns(session)
+  syncStoryLayers(session)
   startRouter(session, first)
   return session
 }
 
 /** Saves how far the user has come in each story of the guide. */
 function trackProgress(session: Session): void {
-  session.story.subscribe(({ context: { source, story, step, drawn, solved } }) => {
-    if (source === null || source.kind === 'story' || story === null || drawn !== null) return
-    keepProgress(source, step, story.task === null ? step === story.stops.length - 1 : solved !== null)
+  session.story.subscribe(({ context: { source, story, step, randomQuestion, solved } }) => {
+    if (source === null || source.kind === 'story' || story === null || randomQuestion !== null) return
+    saveGuideProgress(source, step, story.task === null ? step === story.steps.length - 1 : solved !== null)
   })
 }

@@ -1,13 +1,13 @@
-import { GREETED_AT, GREETING } from '../../model/recording/opening.ts'
+import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
-import { EVERYTHING, LISTS } from '../../model/protocol/view/signs.ts'
-import { chooseRun, parseHash, viewOf } from '../api/url-state.ts'
-import { browserView } from '../session/browser-view.ts'
+import { FULL_DETAIL, KEY_LIST_DETAIL } from '../../model/protocol/view/layers.ts'
+import { resolveRunFromHash, parseHash, viewStateFromHash } from '../api/url-state.ts'
+import { loadViewPreferences } from '../session/preferences.ts'
 import type { StoryState } from '../session/machines/story-machine.ts'
 import type { AppState, ViewState } from '../session/store/app-state.ts'
-import { NOTHING_SHARED, writeHash, type ShareState } from '../session/store/share-state.ts'
-import { runInAddress } from '../session/store/short-address.ts'
-import { knowsAll } from '../ui/tour/show-all.ts'
+import { EMPTY_SHARE_STATE, formatUrlHash, type ShareState } from '../session/store/share-state.ts'
+import { runToUrlFields } from '../session/store/run-url-fields.ts'
+import { hasCompletedTour } from '../ui/tour/tour-mode.ts'
 import { parseRoute, routeSpec } from './routes.tsx'
 
 /** Everything that a URL asks the page to show. */
@@ -15,18 +15,20 @@ export type Destination = ReturnType<typeof readUrl>
 
 /** Parses a URL hash, with or without `#`. Every setting that it omits gets its default, so the result never depends on the previous page. */
 export function readUrl(hash: string) {
-  const { state: url, notes, refusals } = parseHash(hash)
+  const { state: url, warnings, errors } = parseHash(hash)
   const isEmpty = hash.length < 2
-  const run = isEmpty ? { recording: GREETING, at: GREETED_AT, notes: [], refusals: [] } : chooseRun(url)
-  const seenSteps = isEmpty && !knowsAll() ? [] : url.tour
+  const run = isEmpty
+    ? { recording: TOUR_RECORDING, at: TOUR_START_POS, warnings: [], errors: [] }
+    : resolveRunFromHash(url)
+  const seenSteps = isEmpty && !hasCompletedTour() ? [] : url.tour
   const view = {
-    ...browserView(),
-    lens: isEmpty ? 'guide' : 'log',
+    ...loadViewPreferences(),
+    panel: isEmpty ? 'guide' : 'log',
     selection: null,
     present: false,
-    opening: seenSteps === null ? null : { told: seenSteps, over: null },
-    shown: seenSteps === null ? EVERYTHING : LISTS,
-    ...viewOf(url),
+    tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
+    detail: seenSteps === null ? FULL_DETAIL : KEY_LIST_DETAIL,
+    ...viewStateFromHash(url),
   } satisfies Partial<ViewState>
   return {
     url,
@@ -36,8 +38,8 @@ export function readUrl(hash: string) {
     at: run.at,
     view,
     play: url.play ?? (url.embed === null && view.motion !== 'reduced'),
-    notes: [...notes, ...run.notes],
-    refusals: [...refusals, ...run.refusals],
+    notes: [...warnings, ...run.warnings],
+    refusals: [...errors, ...run.errors],
   }
 }
 
@@ -55,12 +57,12 @@ export interface Screen {
  */
 export function printUrl(screen: Screen, opened: ShareState): string {
   const { route, view, run, playback } = screen.state
-  const defaults = browserView()
+  const defaults = loadViewPreferences()
   const display = <K extends keyof typeof defaults>(key: K): ViewState[K] | null =>
     opened[key] !== null || view[key] !== defaults[key] ? view[key] : null
   const spec = routeSpec(route)
   const url: ShareState = {
-    ...NOTHING_SHARED,
+    ...EMPTY_SHARE_STATE,
     ...spec.print(route),
     lang: display('lang'),
     theme: display('theme'),
@@ -71,32 +73,47 @@ export function printUrl(screen: Screen, opened: ShareState): string {
   if (spec.run !== 'user') {
     const keys = spec.run === 'story' ? storyRunKeys(screen) : {}
     // A short story link reads better without the version.
-    return writeHash({ ...url, ...keys }).replace('recording' in keys ? '' : 'v=1&', '')
+    return formatUrlHash({ ...url, ...keys }).replace('recording' in keys ? '' : 'v=1&', '')
   }
-  const tour = view.opening?.over === null ? view.opening.told : null
-  if (tour !== null && run.acts.length === 0 && opened.tour === null && writeHash(url) === 'v=1') return ''
-  const lens = view.lens === (route.page === 'editor' ? 'guide' : 'log') ? null : view.lens
-  if (run.recording === null || isPrivate(screen.state)) return writeHash({ ...url, lens })
+  const tour = view.tour?.endedAtAction === null ? view.tour.seenSteps : null
+  if (tour !== null && run.userActions.length === 0 && opened.tour === null && formatUrlHash(url) === 'v=1')
+    return ''
+  const panel = view.panel === (route.page === 'editor' ? 'guide' : 'log') ? null : view.panel
+  if (run.recording === null || isPrivate(screen.state)) return formatUrlHash({ ...url, panel })
   const speed = tour !== null || playback.speed === 'director' ? null : playback.speed
-  return writeHash({ ...url, ...runInAddress(run.recording), ...playheadKeys(screen), lens, speed, tour })
+  return formatUrlHash({
+    ...url,
+    ...runToUrlFields(run.recording),
+    ...playheadKeys(screen),
+    panel,
+    speed,
+    tour,
+  })
 }
 
 /** Returns the URL keys for what the user has changed in a story: its run, the playhead or the panel. */
 function storyRunKeys(screen: Screen): Partial<ShareState> {
   const { view, run, moment } = screen.state
-  const { story, step, lifted, resumes, settings, drawn } = screen.story.context
-  if (story === null || drawn !== null || moment === null || run.recording === null) return {}
-  const lens = view.subject ? null : view.lens
-  if (isPrivate(screen.state)) return { lens }
+  const { story, step, revealedAt, resumes, settings, randomQuestion } = screen.story.context
+  if (story === null || randomQuestion !== null || moment === null || run.recording === null) return {}
+  const panel = view.showsSideView ? null : view.panel
+  if (isPrivate(screen.state)) return { panel }
   // A step that shows the history of a key selects that key itself.
-  const shown = { lens, selection: view.subject && view.selection?.kind === 'key' ? null : view.selection }
-  const changed = { recording: run.recording, ...playheadKeys(screen), lens }
+  const shown = {
+    panel,
+    selection: view.showsSideView && view.selection?.kind === 'key' ? null : view.selection,
+  }
+  const changed = { recording: run.recording, ...playheadKeys(screen), panel }
   if (screen.story.matches('away')) return { ...changed, step: step + 1 }
-  if (story.task === null || !(screen.story.hasTag('tried') || lifted !== null)) return shown
+  if (story.task === null || !(screen.story.hasTag('tried') || revealedAt !== null)) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
   const isAttempt =
-    resumes || hasWaited || lifted !== null || run.acts.length > 0 || Object.keys(settings).length > 0
-  return isAttempt ? { ...changed, step: null, revealedAt: lifted } : shown
+    resumes ||
+    hasWaited ||
+    revealedAt !== null ||
+    run.userActions.length > 0 ||
+    Object.keys(settings).length > 0
+  return isAttempt ? { ...changed, step: null, revealedAt } : shown
 }
 
 function playheadKeys({ state: { moment, view }, isPlaying }: Screen): Partial<ShareState> {
@@ -109,5 +126,5 @@ function playheadKeys({ state: { moment, view }, isPlaying }: Screen): Partial<S
 }
 
 function isPrivate({ view, run }: AppState): boolean {
-  return view.privateOpen || view.isRunPasted || run.recording?.config.dataDirs !== undefined
+  return view.hasPrivateFiles || view.isRunPasted || run.recording?.config.dataDirs !== undefined
 }

@@ -1,8 +1,8 @@
 import { shallow } from 'zustand/shallow'
 
-import type { Act } from '../../model/protocol/messages.ts'
-import { holdToLink } from '../api/held-link.ts'
-import { opened } from '../session/machines/story-machine.ts'
+import type { UserActionPoint } from '../../model/protocol/messages.ts'
+import { verifyLinkFingerprint } from '../api/verify-link.ts'
+import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
 import { isSamePage } from '../session/navigation.ts'
 import { PLAYGROUND, type Route } from '../session/route.ts'
 import type { Session } from '../session/session.ts'
@@ -14,8 +14,8 @@ import { routeSpec } from './routes.tsx'
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
 
 /** Returns the undo stack saved with the current history entry. It survives a reload, but is not part of a shared link. */
-export function savedUndoStack(): readonly Act[] {
-  return (history.state as { undo?: readonly Act[] } | null)?.undo ?? []
+export function savedUndoStack(): readonly UserActionPoint[] {
+  return (history.state as { undo?: readonly UserActionPoint[] } | null)?.undo ?? []
 }
 
 /**
@@ -65,7 +65,7 @@ export function startRouter(session: Session, first: Destination): void {
     recentUpdates.push(performance.now())
     try {
       history[method](
-        { undo: now.state.run.acts },
+        { undo: now.state.run.userActions },
         '',
         `${location.href.split('#', 1)[0]}${hash && `#${hash}`}`,
       )
@@ -103,7 +103,8 @@ export function startRouter(session: Session, first: Destination): void {
     // The URL is not updated during playback, so save the playhead for the Back button.
     const left = screen(before)
     const isLeaving = state.visit !== before.visit && before.visit === visit && synced !== null
-    if (isLeaving && left.isPlaying && before.run.acts.length > 0 && isWritable()) write(left, 'replaceState')
+    if (isLeaving && left.isPlaying && before.run.userActions.length > 0 && isWritable())
+      write(left, 'replaceState')
     schedule()
   })
   story.subscribe(schedule)
@@ -127,7 +128,7 @@ function urlInputs({ state, story, isPlaying }: Screen): readonly unknown[] {
     view.lang,
     view.theme,
     view.motion,
-    ...[route, view.lens, view.subject, view.selection, view.present, view.opening, view.privateOpen],
+    ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, view.hasPrivateFiles],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]
@@ -155,12 +156,12 @@ async function apply(
 
   if (isNextStep) {
     const { lang, theme, motion, present, selection } = view
-    session.show({ lang, theme, motion, present, selection })
+    session.setView({ lang, theme, motion, present, selection })
     story.send({ type: 'GO', step: route.step })
   } else if (!isFirst) {
     // The previous story must not react to the new run.
     session.navigate(PLAYGROUND)
-    session.show(view)
+    session.setView(view)
     session.setSpeed(url.speed ?? 'director')
   }
   // The worker answers in order, but a story reads the attempt from the store, so the attempt must arrive first.
@@ -171,9 +172,9 @@ async function apply(
   }
   if (!isNextStep) session.navigate(route)
   if (notes.length > 0) console.info(`etcdscope: ${notes.join(' ')}`)
-  if (refusals.length > 0) session.refuse({ why: 'several', all: refusals })
+  if (refusals.length > 0) session.showError({ why: 'several', all: refusals })
 
-  if (run === 'story') await opened(story)
+  if (run === 'story') await waitForStoryLoaded(story)
   if (!isCurrent()) return
   // A story that was told until the user changed its run has just loaded the original.
   const hasStrayed = hasRun && story.getSnapshot().matches('here')
@@ -181,8 +182,8 @@ async function apply(
   if (hasStrayed || (run === 'user' && !isFirst)) await load()
   else await session.loaded()
   if (!isCurrent()) return
-  if (url.lens !== null && url.embed === null && (run === 'story' || route.page === 'editor'))
-    session.show({ lens: url.lens })
+  if (url.panel !== null && url.embed === null && (run === 'story' || route.page === 'editor'))
+    session.setView({ panel: url.panel })
   if (run === 'story' && url.selection !== null) session.select(url.selection)
   if (!hasRun) return
   if (url.revealedAt !== null) story.send({ type: 'LIFT', at: url.revealedAt })
@@ -190,7 +191,7 @@ async function apply(
     if (play) session.play()
     else session.pause()
   }
-  holdToLink(session, url)
+  verifyLinkFingerprint(session, url)
 }
 
 /** Returns a function that stops watching, and returns true if the user has not pressed anything since this call. */

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 
-import { SHELF } from '../../model/story/source.ts'
-import { sourceIn } from '../api/url-state.ts'
+import { BUG_CATALOG_PAGE } from '../../model/story/source.ts'
+import { storySourceFromHash } from '../api/url-state.ts'
 import { PLAYGROUND, type Route } from '../session/route.ts'
 import type { ShareState } from '../session/store/share-state.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { RunScreen } from './RunScreen.tsx'
 
-const CompareShell = lazyComponent(async () => (await import('./CompareShell.tsx')).CompareShell)
-const ShelfShell = lazyComponent(async () => (await import('./ShelfShell.tsx')).ShelfShell)
+const CompareShell = lazyComponent(async () => (await import('./CompareScreen.tsx')).CompareScreen)
+const ShelfShell = lazyComponent(async () => (await import('./BugCatalogScreen.tsx')).BugCatalogScreen)
 
 interface RouteSpec<R extends Route> {
   /** Returns the route that a URL names, or null if it names another page. */
@@ -23,14 +23,14 @@ interface RouteSpec<R extends Route> {
 /** Every top-level page. The first one that parses a URL wins. A page without keys of its own uses `page=<name>`. */
 const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: P }>> } = {
   bugs: {
-    parse: ({ scene, release }) => (scene === SHELF ? { page: 'bugs', release } : null),
-    print: ({ release }) => ({ scene: SHELF, release }),
+    parse: ({ scene, release }) => (scene === BUG_CATALOG_PAGE ? { page: 'bugs', release } : null),
+    print: ({ release }) => ({ scene: BUG_CATALOG_PAGE, release }),
     render: ({ release }) => <ShelfShell release={release} />,
     run: 'none',
   },
   story: {
     parse: (url) => {
-      const source = sourceIn(url)
+      const source = storySourceFromHash(url)
       if (source === null) return null
       // A changed run has a step number only in a story that is told. In an exercise, it is an attempt.
       const resumes = url.recording !== null && url.step === null

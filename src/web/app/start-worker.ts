@@ -1,7 +1,7 @@
 import workerUrl from '../../worker/main.ts?worker&url'
-import { readyWorker } from '../boot/ready-worker.ts'
+import { spawnWorkerAndWait } from '../boot/spawn-worker.ts'
 
-/** Registered by the injected copy of the engine; see `vite.config.ts`. */
+/** Global set by the injected engine script; see `vite.config.ts`. */
 declare global {
   interface Window {
     __etcdscopeEngine?: string
@@ -9,31 +9,34 @@ declare global {
 }
 
 /**
- * The engine's worker: from its file, else (opaque origins, `file://`) from a blob of the same code.
- * A worker's failure is asynchronous and its message empty, so only the worker's own `ready` report counts.
- * Rejects with one sentence when neither starts.
+ * Starts the simulation worker from its file, or else from a blob of the same code (for opaque origins and `file://`).
+ * Worker failures are asynchronous and carry no message, so only a `ready` message counts as success. Rejects if
+ * neither starts.
  */
 export async function startWorker(): Promise<Worker> {
   const early = globalThis.etcdscopeWorker
   globalThis.etcdscopeWorker = undefined
   const fromFile = (): Worker => new Worker(workerUrl, import.meta.env.DEV ? { type: 'module' } : {})
-  const first = await (early ?? readyWorker(fromFile))
+  const first = await (early ?? spawnWorkerAndWait(fromFile))
   if (first !== null) return first
-  const second = await readyWorker(await blobWorker())
+  const second = await spawnWorkerAndWait(await blobWorker())
   if (second !== null) return second
   throw new Error('This browser did not start the worker that the cluster lives in.')
 }
 
 async function blobWorker(): Promise<() => Worker> {
-  const source = await engineSource()
+  const source = await loadEngineSource()
   return () => {
     const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }))
     return new Worker(url)
   }
 }
 
-/** By an injected classic script: `fetch` and `import()` do not reach files from an opaque origin. */
-function engineSource(): Promise<string> {
+/**
+ * Loads the engine's source by injecting a classic script, since `fetch` and `import()` cannot read files from an
+ * opaque origin.
+ */
+function loadEngineSource(): Promise<string> {
   return new Promise((resolve, reject) => {
     const script = document.createElement('script')
     script.src = workerUrl.replace(/worker-([^/]*)$/, 'engine-$1')

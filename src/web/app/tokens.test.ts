@@ -3,29 +3,29 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 
 import {
-  clip,
-  encoded,
-  linearOf,
-  oklchOf,
-  times,
-  tokensOf,
+  clampToUnit,
+  linearToSrgb,
+  oklchToLinearRgb,
+  resolveOklch,
+  multiplyMatrix,
+  parseThemeTokens,
   type Theme,
-  type Vec,
+  type Vec3,
 } from '../../node/prerender/palette.ts'
 
 const src = fileURLToPath(new URL('..', import.meta.url))
 const css = readFileSync(`${src}app/tokens.css`, 'utf8')
 
-function labOf(linear: Vec): Vec {
-  const lms = times(
+function linearToOklab(linear: Vec3): Vec3 {
+  const lms = multiplyMatrix(
     [
       [0.4122214708, 0.5363325363, 0.0514459929],
       [0.2119034982, 0.6806995451, 0.1073969566],
       [0.0883024619, 0.2817188376, 0.6299787005],
     ],
     linear,
-  ).map(Math.cbrt) as unknown as Vec
-  return times(
+  ).map(Math.cbrt) as unknown as Vec3
+  return multiplyMatrix(
     [
       [0.2104542553, 0.793617785, -0.0040720468],
       [1.9779984951, -2.428592205, 0.4505937099],
@@ -35,11 +35,11 @@ function labOf(linear: Vec): Vec {
   )
 }
 
-/** Of one channel: back from what a screen is sent to light. */
+/** Converts one gamma-encoded sRGB channel to linear light. */
 const linearChannel = (v: number): number => (v <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4)
 
-/** Machado, Oliveira and Fernandes 2009, severity 1, on linear light. */
-const SIGHTS: Readonly<Record<string, readonly Vec[]>> = {
+/** Color vision deficiency matrices for linear RGB, from Machado, Oliveira and Fernandes 2009, severity 1. */
+const VISION_MATRICES: Readonly<Record<string, readonly Vec3[]>> = {
   normal: [
     [1, 0, 0],
     [0, 1, 0],
@@ -63,47 +63,51 @@ const SIGHTS: Readonly<Record<string, readonly Vec[]>> = {
 }
 
 describe.each<Theme>(['night', 'paper'])('%s', (theme) => {
-  const tokens = tokensOf(css, theme)
-  const linear = (name: string): Vec => linearOf(oklchOf(tokens, name))
+  const tokens = parseThemeTokens(css, theme)
+  const linear = (name: string): Vec3 => oklchToLinearRgb(resolveOklch(tokens, name))
   const luminance = (name: string): number => {
-    const [r, g, b] = linear(name).map(clip) as unknown as Vec
+    const [r, g, b] = linear(name).map(clampToUnit) as unknown as Vec3
     return 0.2126 * r + 0.7152 * g + 0.0722 * b
   }
   const contrast = (one: string, other: string): number => {
     const [low, high] = [luminance(one), luminance(other)].sort((a, b) => a - b) as [number, number]
     return (high + 0.05) / (low + 0.05)
   }
-  /** OKLab × 100. */
-  const distance = (one: string, other: string, sight: string): number => {
+  /** Returns the OKLab distance (× 100) between two color tokens under a type of color vision. */
+  const distance = (one: string, other: string, vision: string): number => {
     const [a, b] = [one, other].map((name) =>
-      labOf(times(SIGHTS[sight] ?? [], linear(name)).map(clip) as unknown as Vec),
-    ) as [Vec, Vec]
+      linearToOklab(
+        multiplyMatrix(VISION_MATRICES[vision] ?? [], linear(name)).map(clampToUnit) as unknown as Vec3,
+      ),
+    ) as [Vec3, Vec3]
     return 100 * Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2])
   }
   const terms = Array.from({ length: 8 }, (_, i) => `t${i + 1}`)
   const fills = Array.from({ length: 8 }, (_, i) => `f${i + 1}`)
   const after = (i: number, n: number): string => terms[(i + n) % 8] ?? ''
-  const below = (pairs: readonly (readonly [string, string, number])[], least: number): string[] =>
+  const below = (pairs: readonly (readonly [string, string, number])[], minimum: number): string[] =>
     pairs
-      .filter(([, , value]) => !(value >= least))
+      .filter(([, , value]) => !(value >= minimum))
       .map(([one, other, value]) => `${one}/${other} ${value.toFixed(2)}`)
-  const contrasts = (texts: readonly string[], grounds: readonly string[], least: number): string[] =>
+  const contrasts = (texts: readonly string[], backgrounds: readonly string[], minimum: number): string[] =>
     below(
-      texts.flatMap((text) => grounds.map((ground) => [text, ground, contrast(text, ground)] as const)),
-      least,
+      texts.flatMap((text) =>
+        backgrounds.map((background) => [text, background, contrast(text, background)] as const),
+      ),
+      minimum,
     )
   const distances = (
     ones: readonly string[],
     others: readonly string[],
-    sight: string,
-    least: number,
+    vision: string,
+    minimum: number,
   ): string[] =>
     below(
-      ones.flatMap((one) => others.map((other) => [one, other, distance(one, other, sight)] as const)),
-      least,
+      ones.flatMap((one) => others.map((other) => [one, other, distance(one, other, vision)] as const)),
+      minimum,
     )
 
-  test('every colour lies inside sRGB', () => {
+  test('every color is within the sRGB gamut', () => {
     const names = [...tokens].filter(([, value]) => /^oklch\([^/]+\)$/.test(value)).map(([name]) => name)
     expect(names.length).toBeGreaterThan(25)
     const out = names.filter((name) => linear(name).some((v) => v < -0.002 || v > 1.002))
@@ -117,7 +121,7 @@ describe.each<Theme>(['night', 'paper'])('%s', (theme) => {
     ).toEqual([])
   })
 
-  test('ink reads on every ground, digits on their term', () => {
+  test('text has 4.5:1 contrast on every background and term color', () => {
     expect(contrasts(['i1', 'i2', 'i3'], ['bg0', 'bg1', 'bg2'], 4.5)).toEqual([])
     expect(contrasts(['i1', 'i2'], ['bg3'], 4.5)).toEqual([])
     expect(contrasts(['on-term'], terms, 4.5)).toEqual([])
@@ -125,17 +129,19 @@ describe.each<Theme>(['night', 'paper'])('%s', (theme) => {
     expect(contrasts(terms, ['bg0', 'bg1', 'bg2'], 4.5)).toEqual([])
   })
 
-  test('a projector that washes out half of the contrast leaves a lecture hall what it reads', () => {
-    // As the filter `contrast(50%)` does: every channel, as the screen gets it, half as far from grey.
+  test('presentation mode stays legible on a projector that loses half the contrast', () => {
+    // Mimics the `contrast(50%)` filter: each encoded channel moves halfway to gray.
     const washed = (name: string): number => {
-      const [r, g, b] = linear(name).map((v) => linearChannel(0.25 + encoded(clip(v)) / 2)) as unknown as Vec
+      const [r, g, b] = linear(name).map((v) =>
+        linearChannel(0.25 + linearToSrgb(clampToUnit(v)) / 2),
+      ) as unknown as Vec3
       return 0.2126 * r + 0.7152 * g + 0.0722 * b
     }
-    const left = (text: string, ground: string): readonly [string, string, number] => {
-      const [low, high] = [washed(text), washed(ground)].sort((a, b) => a - b) as [number, number]
-      return [text, ground, (high + 0.05) / (low + 0.05)]
+    const left = (text: string, background: string): readonly [string, string, number] => {
+      const [low, high] = [washed(text), washed(background)].sort((a, b) => a - b) as [number, number]
+      return [text, background, (high + 0.05) / (low + 0.05)]
     }
-    // Large letters ask for 3, and what is only context for less.
+    // Large text needs 3:1, and secondary information less.
     expect(below([left('i1', 'bg0'), left('i1', 'bg1'), left('i2', 'bg0'), left('i2', 'bg1')], 3)).toEqual([])
     expect(
       below(
@@ -157,24 +163,27 @@ describe.each<Theme>(['night', 'paper'])('%s', (theme) => {
     ).toEqual([])
   })
 
-  test('signs stand out from their ground', () => {
+  test('graphics have 3:1 contrast against their backgrounds', () => {
     expect(contrasts(['bad'], ['bg0', 'bg1', 'bg2'], 3)).toEqual([])
     expect(contrasts(terms, fills, 3)).toEqual([])
   })
 
-  test.each(Object.keys(SIGHTS))('a term and the next differ in %s sight', (sight) => {
-    expect(terms.flatMap((term, i) => distances([term], [after(i, 1)], sight, 6))).toEqual([])
-  })
+  test.each(Object.keys(VISION_MATRICES))(
+    'consecutive terms are distinguishable with %s vision',
+    (vision) => {
+      expect(terms.flatMap((term, i) => distances([term], [after(i, 1)], vision, 6))).toEqual([])
+    },
+  )
 
-  test('terms two apart differ, and no term is taken for ink or for a violation', () => {
+  test('terms two apart differ, and no term color resembles the text or violation color', () => {
     expect(terms.flatMap((term, i) => distances([term], [after(i, 2)], 'normal', 6))).toEqual([])
     expect(distances(terms, ['i1', 'i2', 'i3', 'i4', 'l3'], 'normal', 6)).toEqual([])
-    // In other sights a violation is told by its octagon and its words.
+    // With color blindness, a violation is identified by its octagon and label instead.
     expect(distances(['bad'], terms, 'normal', 8)).toEqual([])
   })
 })
 
-test('no colour is made outside the tokens', () => {
+test('no color literal appears outside tokens.css', () => {
   const literal = /#[0-9a-f]{3,8}\b(?![^\n]*\bid=)|\b(rgba?|hsla?|hwb|lab|lch|oklab|oklch|color)\(/i
   const files = readdirSync(src, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))

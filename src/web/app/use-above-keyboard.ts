@@ -1,40 +1,40 @@
 import { useEffect, useState } from 'react'
 
-/** Of the page, in px. */
-interface Free {
+/** Vertical extent of the page that the on-screen keyboard leaves visible, in pixels. */
+interface VisibleArea {
   readonly top: number
   readonly height: number
 }
 
-/** A keyboard takes at least so many px; the bars of a browser take fewer. */
-const KEYBOARD = 150
+/** Minimum height in pixels that counts as an on-screen keyboard. Browser toolbars are shorter. */
+const MIN_KEYBOARD_HEIGHT = 150
 
 /**
- * What a phone's keyboard leaves of the screen while somebody types in a lens; null at any other time. Some browsers make the window smaller
- * for it, and the others only cover it.
+ * Returns the area above the on-screen keyboard while the user types in a panel, or null. Handles both browsers that
+ * resize the window and those that overlay it.
  */
-export function useAboveKeyboard(): Free | null {
-  const [free, setFree] = useState<Free | null>(null)
+export function useAreaAboveKeyboard(): VisibleArea | null {
+  const [area, setArea] = useState<VisibleArea | null>(null)
   useEffect(() => {
-    const seen = window.visualViewport
-    if (seen === null) return
-    let whole = { width: innerWidth, height: innerHeight }
-    const look = (): void => {
-      const types = document.activeElement?.matches('#lens-body :is(input, textarea)') === true
-      if (innerWidth !== whole.width || innerHeight > whole.height)
-        whole = { width: innerWidth, height: innerHeight }
-      const isCovered = whole.height - seen.height * seen.scale >= KEYBOARD
-      // It stays until the keyboard has gone: a button that moves under the finger is not pressed.
-      setFree((was) =>
-        isCovered && (types || was !== null) ? { top: seen.offsetTop, height: seen.height } : null,
+    const viewport = window.visualViewport
+    if (viewport === null) return
+    let fullSize = { width: innerWidth, height: innerHeight }
+    const update = (): void => {
+      const isTyping = document.activeElement?.matches('#lens-body :is(input, textarea)') === true
+      if (innerWidth !== fullSize.width || innerHeight > fullSize.height)
+        fullSize = { width: innerWidth, height: innerHeight }
+      const isCovered = fullSize.height - viewport.height * viewport.scale >= MIN_KEYBOARD_HEIGHT
+      // Keep the layout until the keyboard closes, or a button could move away in the middle of a tap.
+      setArea((was) =>
+        isCovered && (isTyping || was !== null) ? { top: viewport.offsetTop, height: viewport.height } : null,
       )
     }
-    seen.addEventListener('resize', look)
-    seen.addEventListener('scroll', look)
+    viewport.addEventListener('resize', update)
+    viewport.addEventListener('scroll', update)
     return () => {
-      seen.removeEventListener('resize', look)
-      seen.removeEventListener('scroll', look)
+      viewport.removeEventListener('resize', update)
+      viewport.removeEventListener('scroll', update)
     }
   }, [])
-  return free
+  return area
 }

@@ -7,7 +7,7 @@ export interface Viewport {
 
 let last: Viewport = { width: 0, height: 0 }
 
-/** Size of the window in CSS pixels. */
+/** Returns the window size in CSS pixels and re-renders on resize. */
 export function useViewport(): Viewport {
   return useSyncExternalStore(watchWindow, readWindow)
 }

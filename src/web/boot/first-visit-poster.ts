@@ -1,17 +1,22 @@
 import type { Lang } from '../../base/lang.ts'
 import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
-import { LISTS } from '../../model/protocol/view/signs.ts'
-import { faceMark } from '../scene/dial.ts'
+import { KEY_LIST_DETAIL } from '../../model/protocol/view/layers.ts'
+import { memberDiscMark } from '../scene/member-glyph.ts'
 import { layoutStage } from '../scene/layout.ts'
-import { placed } from '../scene/mark.ts'
-import { sheetMarks } from '../scene/sheet.ts'
-import { toSvgString } from '../scene/to-svg-string.ts'
+import { transformMarks } from '../scene/mark.ts'
+import { keyListMarks } from '../scene/key-list.ts'
+import { marksToSvg } from '../scene/to-svg-string.ts'
 
-/** The members and keys of `GREETING` at `GREETED_AT`. A browser test compares the poster with the running cluster. */
+/**
+ * The members and keys of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running
+ * cluster.
+ */
 const MEMBERS = ['n1', 'n2', 'n3', 'n4', 'n5']
-const LIST = { words: ['milk', 'eggs'].map((key) => ({ key, value: '1', pale: false })), more: 0 }
+const KEY_LIST = { items: ['milk', 'eggs'].map((key) => ({ key, value: '1', unconfirmed: false })), more: 0 }
 
-/** Covers the page with a static picture of the cluster that a first visit starts with, until `dropPoster`. It has no controls. */
+/**
+ * Covers the page with a static image of the cluster that a first visit starts with, until `removePoster` is called.
+ */
 export function showFirstVisitPoster(lang: Lang): void {
   const poster = Object.assign(document.createElement('div'), { id: 'poster' })
   const stage = Object.assign(document.createElement('div'), { ariaHidden: 'true' })
@@ -24,13 +29,18 @@ export function showFirstVisitPoster(lang: Lang): void {
 
 /** Returns SVG with each member where a stage of this size places it. */
 function drawMembers({ width, height }: DOMRect): string {
-  const size = { width: Math.floor(width), height: Math.floor(height), bare: true }
-  const { spots, k } = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })
-  const { signs } = LISTS
+  const size = { width: Math.floor(width), height: Math.floor(height), isSimplified: true }
+  const { positions, k } = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })
+  const { layers } = KEY_LIST_DETAIL
   const marks = MEMBERS.flatMap((name) => {
-    const member = { name, status: 'running', list: LIST } as const
-    const { x, y } = spots.get(name) ?? { x: 0, y: 0 }
-    return placed([faceMark({ member, signs }, name), ...sheetMarks({ member, k, signs, own: [] })], x, y, k)
+    const member = { name, status: 'running', list: KEY_LIST } as const
+    const { x, y } = positions.get(name) ?? { x: 0, y: 0 }
+    return transformMarks(
+      [memberDiscMark({ member, layers }, name), ...keyListMarks({ member, k, layers, userKeys: [] })],
+      x,
+      y,
+      k,
+    )
   })
-  return toSvgString(marks, size, (token) => `var(--${token})`, { bare: true })
+  return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
 }

@@ -1,6 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
 import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
-import { dropPoster } from './story-poster.ts'
+import { removePoster } from './story-poster.ts'
 
 const SLOW_AFTER_MS = 8000
 
@@ -34,7 +34,7 @@ export function watchLoading(lang: Lang, pageScript: string): void {
       const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
       if (url !== new URL(pageScript, location.href).href || html.dataset.etcdscope !== 'loading') return
       clearTimeout(timer)
-      dropPoster()
+      removePoster()
       show('alert', LOADING_TEXTS[lang].failed)
     },
     { capture: true },

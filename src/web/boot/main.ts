@@ -1,27 +1,27 @@
-/** The page's first script. It runs before the first paint: it starts the worker, and shows a poster while the page script loads. */
-import { browserView } from '../session/browser-view.ts'
-import { PHONE } from '../ui/kit/use-media.ts'
-import { beginsWithOpening } from '../ui/tour/first-visit.ts'
+/** Boot script, run before the first paint. Starts the worker and shows a poster while the page script loads. */
+import { loadViewPreferences } from '../session/preferences.ts'
+import { PHONE_QUERY } from '../ui/kit/use-media.ts'
+import { shouldStartTour } from '../ui/tour/first-visit.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
 import { watchLoading } from './loading-notice.ts'
-import { readyWorker } from './ready-worker.ts'
-import { showPoster, storyOfAddress } from './story-poster.ts'
+import { spawnWorkerAndWait } from './spawn-worker.ts'
+import { showStoryPoster, storyIdFromUrl } from './story-poster.ts'
 
 /** Defined by `tools/build/boot-script.ts`. */
 declare const SCRIPT_URLS: Readonly<Record<'page' | 'worker' | 'tour' | 'chinese', string>>
 
-globalThis.etcdscopeWorker = readyWorker(() => new Worker(SCRIPT_URLS.worker))
+globalThis.etcdscopeWorker = spawnWorkerAndWait(() => new Worker(SCRIPT_URLS.worker))
 
-const address = new URLSearchParams(location.hash.slice(1))
-const view = browserView()
-const lang = (['en', 'zh'] as const).find((one) => one === address.get('lang')) ?? view.lang
-const story = storyOfAddress(address)
+const params = new URLSearchParams(location.hash.slice(1))
+const view = loadViewPreferences()
+const lang = (['en', 'zh'] as const).find((one) => one === params.get('lang')) ?? view.lang
+const story = storyIdFromUrl(params)
 
 watchLoading(lang, SCRIPT_URLS.page)
 if (story !== null) {
   applyThemeAndLanguage()
-  showPoster(lang, story, Number(address.get('step') ?? 1), matchMedia(PHONE).matches)
-} else if (beginsWithOpening()) {
+  showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_QUERY).matches)
+} else if (shouldStartTour()) {
   applyThemeAndLanguage()
   preload(SCRIPT_URLS.tour)
   if (lang === 'zh') preload(SCRIPT_URLS.chinese)
@@ -29,7 +29,7 @@ if (story !== null) {
 }
 
 function applyThemeAndLanguage(): void {
-  const theme = (['paper', 'night'] as const).find((one) => one === address.get('theme')) ?? view.theme
+  const theme = (['paper', 'night'] as const).find((one) => one === params.get('theme')) ?? view.theme
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches
   document.documentElement.dataset.theme = theme === 'auto' ? (isDark ? 'night' : 'paper') : theme
   document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'

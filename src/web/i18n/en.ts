@@ -1,11 +1,20 @@
-import { branches } from './en/branches.ts'
-import { jump } from './en/jump.ts'
-import { lens } from './en/lens.ts'
-import { rules } from './en/rules.ts'
-import { shell } from './en/shell.ts'
-import { stage } from './en/stage.ts'
-import { tape } from './en/tape.ts'
-import { why } from './en/why.ts'
+import { branchTexts } from './en/branches.ts'
+import { jumpMenuTexts } from './en/jump.ts'
+import { panelTexts } from './en/panels.ts'
+import { safetyRuleTexts } from './en/rules.ts'
+import { appShellTexts } from './en/shell.ts'
+import { stageTexts } from './en/stage.ts'
+import { timelineTexts } from './en/timeline.ts'
+import { whyCardTexts } from './en/why-card.ts'
 
-/** The page's own texts. Those of a lens come with the lens: see `AreaTexts`. */
-export const en = { shell, stage, tape, jump, branches, lens, why, rules } as const
+/** English catalogs of the main bundle. Panels load their own; see `BilingualCatalog`. */
+export const en = {
+  shell: appShellTexts,
+  stage: stageTexts,
+  tape: timelineTexts,
+  jump: jumpMenuTexts,
+  branches: branchTexts,
+  lens: panelTexts,
+  why: whyCardTexts,
+  rules: safetyRuleTexts,
+} as const

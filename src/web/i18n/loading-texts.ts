@@ -1,6 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
 
-/** Texts that the first script shows before the message catalogs have loaded. */
+/** Texts that the boot script shows before the message catalogs have loaded. */
 export const LOADING_TEXTS: Readonly<Record<Lang, Readonly<Record<'starting' | 'slow' | 'failed', string>>>> =
   {
     en: {

@@ -1,38 +1,45 @@
-import type { Facts } from '../../model/story/fact.ts'
-import type { Prose, Span } from '../../model/story/page.ts'
+import type { CaptionValues } from '../../model/story/caption-value.ts'
+import type { Prose, ProseSpan } from '../../model/story/page.ts'
 import type { Lang } from '../../base/lang.ts'
-import { isStart, said } from './guide-sentence.ts'
-import { carry, member, spaced, type Part } from './part.ts'
+import { isSentenceStart, formatCaptionValue } from './caption-template.ts'
+import { asCaptionData, memberPart, addCjkSpacing, type TextPart } from './text-part.ts'
 
-/** A sentence of a story's page, its places filled by a run. Members and clients are known wherever they stand. */
-export function proseParts(prose: Prose, facts: Facts, lang: Lang): readonly Part[] {
-  const parts: Part[] = []
+/** Converts story prose to text parts, filling placeholders from the run and recognizing member and client names. */
+export function proseToTextParts(prose: Prose, facts: CaptionValues, lang: Lang): readonly TextPart[] {
+  const parts: TextPart[] = []
   let before = ''
   for (const span of prose) {
-    const made = spanParts(span, facts, lang, before).map((part) => ({
+    const newParts = spanParts(span, facts, lang, before).map((part) => ({
       ...part,
       strong: span.strong,
       ...(span.href === null ? {} : { href: span.href }),
     }))
-    before += made.map(({ text }) => text).join('')
-    parts.push(...made)
+    before += newParts.map(({ text }) => text).join('')
+    parts.push(...newParts)
   }
-  return spaced(parts)
+  return addCjkSpacing(parts)
 }
 
-function spanParts({ kind, text }: Span, facts: Facts, lang: Lang, before: string): readonly Part[] {
-  // Whole, however long: somebody is to type it.
+function spanParts(
+  { kind, text }: ProseSpan,
+  facts: CaptionValues,
+  lang: Lang,
+  before: string,
+): readonly TextPart[] {
+  // Never elide code here: the user may need to type it.
   if (kind === 'code') return [{ kind: 'key', text, strong: false }]
   if (kind === 'place') {
     const fact = facts[text]
-    return fact == null ? [plainText(`{${text}}`)] : said(carry(fact), lang, isStart(before))
+    return fact == null
+      ? [plainText(`{${text}}`)]
+      : formatCaptionValue(asCaptionData(fact), lang, isSentenceStart(before))
   }
   return text
     .split(/(?<![\w.-])([nc][1-9])(?![\w=-]|\.\w)/)
     .filter((piece) => piece !== '')
-    .map((piece) => (/^[nc][1-9]$/.test(piece) ? member(carry(piece)) : plainText(piece)))
+    .map((piece) => (/^[nc][1-9]$/.test(piece) ? memberPart(asCaptionData(piece)) : plainText(piece)))
 }
 
-function plainText(text: string): Part {
+function plainText(text: string): TextPart {
   return { kind: 'text', text, strong: false }
 }

@@ -2,47 +2,49 @@ import { useEffect, useState } from 'react'
 
 import type { Lang } from '../../base/lang.ts'
 import type { Guide } from '../../model/story/guide.ts'
-import { pageName, type StorySource } from '../../model/story/source.ts'
+import { sourceToPageName, type StorySource } from '../../model/story/source.ts'
 import type { TermId } from '../../model/story/terms.ts'
-import type { TermTexts } from './en/terms.ts'
+import type { GlossaryEntry } from './en/glossary.ts'
 
-/** The words that the page explains, in one language. */
 export interface Glossary {
   readonly lang: Lang
-  readonly terms: Readonly<Record<TermId, TermTexts>>
+  readonly terms: Readonly<Record<TermId, GlossaryEntry>>
 }
 
 export async function loadGlossary(lang: Lang): Promise<Glossary> {
-  const { terms } = await (lang === 'zh' ? import('./zh/terms.ts') : import('./en/terms.ts'))
-  return { lang, terms }
+  const { glossaryEntries } = await (lang === 'zh' ? import('./zh/glossary.ts') : import('./en/glossary.ts'))
+  return { lang, terms: glossaryEntries }
 }
 
-/** Both come when they are first needed: null until then, and those of the language before stay meanwhile. `lang` is null while nobody needs them. */
-export const useGlossary = hookOf(loadGlossary)
-export const useGuide = hookOf(async (lang) =>
+/**
+ * Hooks that load the glossary and the guide on first use. They return null until loaded and keep the previous language
+ * during a switch. Pass a null `lang` to defer loading.
+ */
+export const useGlossary = createLoaderHook(loadGlossary)
+export const useGuide = createLoaderHook(async (lang) =>
   (await import('../../model/story/load-guide.ts')).loadGuide(lang),
 )
 
-function hookOf<T>(load: (lang: Lang) => Promise<T>): (lang: Lang | null) => T | null {
+function createLoaderHook<T>(load: (lang: Lang) => Promise<T>): (lang: Lang | null) => T | null {
   const loaded = new Map<Lang, T>()
   return function useLoaded(lang) {
     const [value, setValue] = useState<T | null>(() => (lang === null ? null : (loaded.get(lang) ?? null)))
     useEffect(() => {
       if (lang === null) return
-      let wanted = true
-      const take = (come: T): void => {
-        loaded.set(lang, loaded.get(lang) ?? come)
-        if (wanted) setValue(loaded.get(lang) ?? come)
+      let isCurrent = true
+      const onLoaded = (result: T): void => {
+        loaded.set(lang, loaded.get(lang) ?? result)
+        if (isCurrent) setValue(loaded.get(lang) ?? result)
       }
-      // Who is offline keeps the language that he has.
-      void load(lang).then(take, () => undefined)
-      return () => void (wanted = false)
+      // If loading fails, for example offline, keep the current language.
+      void load(lang).then(onLoaded, () => undefined)
+      return () => void (isCurrent = false)
     }, [lang])
     return value
   }
 }
 
-/** Of one of our pages; empty while the guide has not come. */
-export function titleOf(source: StorySource, guide: Guide | null): string {
-  return guide?.cards.get(pageName(source))?.title ?? ''
+/** Returns the title of a built-in story, or an empty string until the guide has loaded. */
+export function getStoryTitle(source: StorySource, guide: Guide | null): string {
+  return guide?.cards.get(sourceToPageName(source))?.title ?? ''
 }

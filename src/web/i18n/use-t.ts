@@ -1,16 +1,21 @@
 import type { Lang } from '../../base/lang.ts'
 import { createContext, use } from 'react'
 
-import type { Area, AreaT, AreaTexts } from './catalogue.ts'
-import { areaTexts, texts, type T } from './texts.ts'
+import type { MessageCatalog, CatalogTranslator, BilingualCatalog } from './catalog.ts'
+import { createCatalogTranslator, getTranslator, type Translator } from './translator.ts'
 
-/** The language of everything below, its texts loaded; the shell sets it from `look.lang`. */
+/** The display language, whose catalogs are already loaded. `App` provides it based on `view.lang`. */
 export const LangContext = createContext<Lang>('en')
 
-/** Typed texts in the reader's language: `t('shell.share')` of the page's own, `t('size')` of an area that comes late. */
-export function useT(): T
-export function useT<A extends Area>(area: AreaTexts<A>): AreaT<A>
-export function useT(area?: AreaTexts<Area>): T | AreaT<Area> {
+/**
+ * Returns a typed translation function in the user's language, for the main catalogs or for the given lazily loaded
+ * one.
+ */
+export function useT(): Translator
+export function useT<A extends MessageCatalog>(area: BilingualCatalog<A>): CatalogTranslator<A>
+export function useT(
+  area?: BilingualCatalog<MessageCatalog>,
+): Translator | CatalogTranslator<MessageCatalog> {
   const lang = use(LangContext)
-  return area === undefined ? texts(lang) : areaTexts(area, lang)
+  return area === undefined ? getTranslator(lang) : createCatalogTranslator(area, lang)
 }

@@ -1,21 +1,21 @@
-import type { Catalogue } from './catalogue.ts'
+import type { TranslatedCatalog } from './catalog.ts'
 import type { en } from './en.ts'
-import { branches } from './zh/branches.ts'
-import { jump } from './zh/jump.ts'
-import { lens } from './zh/lens.ts'
-import { rules } from './zh/rules.ts'
-import { shell } from './zh/shell.ts'
-import { stage } from './zh/stage.ts'
-import { tape } from './zh/tape.ts'
-import { why } from './zh/why.ts'
+import { branchTexts } from './zh/branches.ts'
+import { jumpMenuTexts } from './zh/jump.ts'
+import { panelTexts } from './zh/panels.ts'
+import { safetyRuleTexts } from './zh/rules.ts'
+import { appShellTexts } from './zh/shell.ts'
+import { stageTexts } from './zh/stage.ts'
+import { timelineTexts } from './zh/timeline.ts'
+import { whyCardTexts } from './zh/why-card.ts'
 
-export const zh: { readonly [A in keyof typeof en]: Catalogue<(typeof en)[A]> } = {
-  shell,
-  stage,
-  tape,
-  jump,
-  branches,
-  lens,
-  why,
-  rules,
+export const zh: { readonly [A in keyof typeof en]: TranslatedCatalog<(typeof en)[A]> } = {
+  shell: appShellTexts,
+  stage: stageTexts,
+  tape: timelineTexts,
+  jump: jumpMenuTexts,
+  branches: branchTexts,
+  lens: panelTexts,
+  why: whyCardTexts,
+  rules: safetyRuleTexts,
 }

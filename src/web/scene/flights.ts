@@ -1,91 +1,120 @@
 import type { Flight } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { boxAround, distanceToLine, inside, overlap, type Box, type Line, type Point } from './geometry.ts'
-import { delayMarks, glyphExtent, glyphMarks, hueOf } from './glyphs.ts'
-import type { StageSize } from './free-space.ts'
-import { placed, shape, text, type Mark } from './mark.ts'
-import type { MovingTexts } from './scene-texts.ts'
-import { textWidth } from './text-width.ts'
-import { flightPoint, glyphPoint, glyphScale, isHidden, laneOf, openPath, trackOf } from './tracks.ts'
+import {
+  boxAround,
+  distanceToLine,
+  isBoxInside,
+  overlapArea,
+  type Box,
+  type Line,
+  type Point,
+} from './geometry.ts'
+import { delayBadgeMarks, messageGlyphExtent, messageGlyphMarks, messageColor } from './message-glyphs.ts'
+import type { StageSize } from './layout-constraints.ts'
+import { transformMarks, shapeMark, textMark, type Mark } from './mark.ts'
+import type { MovingSceneTexts } from './scene-texts.ts'
+import { estimateTextWidth } from './text-width.ts'
+import {
+  flightPosition,
+  positionOnTrack,
+  messageGlyphScale,
+  isBehindMember,
+  trackLaneOffset,
+  visibleTrackPath,
+  getMessageTrack,
+} from './tracks.ts'
 
-/** A message that lived a shorter time than this before the viewer is no glyph: its track lights up. */
+/** A message in flight for less playback time than this flashes its track instead of being drawn as a glyph. */
 const SHORT_MS = 120
 const FLASH_MS = 150
-/** More of them than this a second, and the link stays tinted. */
-const FLASHES = 3
-/** A dead message falls, lies there to be read, and fades. */
+/** With more flashes per second than this, a link stays tinted instead. */
+const MAX_FLASHES_PER_SECOND = 3
+/** Timing of a dropped message's animation: it falls, rests long enough to be read, and fades. */
 const FALL_MS = 200
-const LIE_MS = 900
-/** Viewer's ms after its end at which nothing of any message is left on the stage. */
-export const GONE_MS = 1100
+const REST_MS = 900
+/** Playback milliseconds after a message's end by which it has completely left the stage. */
+export const FLIGHT_FADE_OUT_MS = 1100
 const FALL_PX = 28
-/** Among so many messages there are labels, as a rule. */
-const LABELLED = 12
+/** Maximum number of visible messages for which labels avoid the other messages' glyphs. */
+const MAX_LABELED_MESSAGES = 12
 
-/** What flights are drawn in. */
-export interface FlightInput {
+/** Stage geometry and timing needed to draw messages in flight. */
+export interface FlightDrawInput {
   readonly at: SimMicros
   readonly k: number
-  readonly spots: ReadonlyMap<Name, Point>
-  readonly ports: ReadonlyMap<Name, Box>
-  readonly walls: readonly Line[]
-  /** Plates, ports and buttons: no label goes over them. */
+  readonly positions: ReadonlyMap<Name, Point>
+  readonly cards: ReadonlyMap<Name, Box>
+  readonly partitionLines: readonly Line[]
+  /** Boxes that message labels must not cover: member labels, client cards and buttons. */
   readonly taken: readonly Box[]
   readonly size: StageSize
-  /** Viewer's milliseconds at a virtual time. */
+  /** Converts simulated time to playback milliseconds. */
   readonly viewMs: (at: SimMicros) => number
-  /** Names a message beside it whatever the crowd. */
-  readonly named: ReadonlySet<number>
-  readonly texts: MovingTexts
+  /** Ids of messages that are labeled however crowded the stage is. */
+  readonly labeledIds: ReadonlySet<number>
+  readonly texts: MovingSceneTexts
 }
 
-/** Whether any of it is on the stage at `at`. */
-export function isSeen(flight: Flight, { at, viewMs }: Pick<FlightInput, 'at' | 'viewMs'>): boolean {
+/** Returns whether any part of a message, including its flash or fade-out, is on the stage at `at`. */
+export function isFlightVisible(
+  flight: Flight,
+  { at, viewMs }: Pick<FlightDrawInput, 'at' | 'viewMs'>,
+): boolean {
   if (flight.sent.at > at) return false
-  if (flight.died !== null) return viewMs(at) - viewMs(Math.min(flight.died.at, flight.arrivesAt)) < GONE_MS
+  if (flight.dropped !== null)
+    return viewMs(at) - viewMs(Math.min(flight.dropped.at, flight.arrivesAt)) < FLIGHT_FADE_OUT_MS
   return at < flight.arrivesAt || viewMs(at) - viewMs(flight.sent.at) < FLASH_MS
 }
 
-/** In flight at `at`, and long enough to be a glyph: what a person can select. */
-export function isFlying(flight: Flight, { at, viewMs }: Pick<FlightInput, 'at' | 'viewMs'>): boolean {
-  const end = flight.died === null ? flight.arrivesAt : Math.min(flight.died.at, flight.arrivesAt)
+/** Returns whether a message is in flight at `at` and drawn as a glyph, which makes it selectable. */
+export function isFlightSelectable(
+  flight: Flight,
+  { at, viewMs }: Pick<FlightDrawInput, 'at' | 'viewMs'>,
+): boolean {
+  const end = flight.dropped === null ? flight.arrivesAt : Math.min(flight.dropped.at, flight.arrivesAt)
   return flight.sent.at <= at && at < end && viewMs(flight.arrivesAt) - viewMs(flight.sent.at) >= SHORT_MS
 }
 
-export function flightMarks(flights: readonly Flight[], input: FlightInput): readonly Mark[] {
+export function flightMarks(flights: readonly Flight[], input: FlightDrawInput): readonly Mark[] {
   const tints = busyTracks(flights, input)
-  const seen = flights.filter((flight) => isSeen(flight, input))
-  const talk = seen.filter((flight) => input.texts.flight(flight) !== '').length
-  const crowd: Crowd = { talk, taken: [...input.taken], glyphs: new Map() }
-  // A label of one message covers no other one.
-  for (const flight of talk > 0 && seen.length <= LABELLED ? seen : []) {
-    const point = isFlying(flight, input) ? flightPoint(flight, input) : null
-    const [{ x, y }, scale] = [glyphExtent(flight), glyphScale(input.k)]
-    if (point !== null) crowd.taken.push(boxAround(point, 2 * x * scale, 2 * y * scale))
+  const seen = flights.filter((flight) => isFlightVisible(flight, input))
+  const labelCount = seen.filter((flight) => input.texts.flight(flight) !== '').length
+  const occupancy: Occupancy = { labelCount, taken: [...input.taken], glyphs: new Map() }
+  // Reserve every glyph's box first, so that no label covers another message.
+  for (const flight of labelCount > 0 && seen.length <= MAX_LABELED_MESSAGES ? seen : []) {
+    const point = isFlightSelectable(flight, input) ? flightPosition(flight, input) : null
+    const [{ x, y }, scale] = [messageGlyphExtent(flight), messageGlyphScale(input.k)]
+    if (point !== null) occupancy.taken.push(boxAround(point, 2 * x * scale, 2 * y * scale))
   }
   return [
     ...tints.values(),
     ...seen.flatMap((flight) => {
-      const track = trackOf(flight, input)
+      const track = getMessageTrack(flight, input)
       if (track === null || (isShort(flight, input) && tints.has(pairOf(flight)))) return []
-      return oneFlight(flight, track, crowd, input)
+      return oneFlight(flight, track, occupancy, input)
     }),
   ]
 }
 
-/** What the messages drawn so far leave to the next one. */
-interface Crowd {
-  /** How many would say what they are. */
-  readonly talk: number
-  /** Boxes that no label covers: those of the stage, and the labels so far. */
+/** Space used by the messages drawn so far in this frame. */
+interface Occupancy {
+  /** Number of visible messages that have a label text. */
+  readonly labelCount: number
+  /** Boxes that labels must not cover: those of the stage plus the labels placed so far. */
   readonly taken: Box[]
-  /** Glyphs so far on each track: one that would lie on another is a stroke across the track. */
+  /**
+   * Positions of the glyphs drawn so far on each track. A message that would overlap one becomes a stroke across the
+   * track.
+   */
   readonly glyphs: Map<string, Point[]>
 }
 
-/** Links over which more than three messages a viewer's second flash by: each stays tinted, in the latest's hue. */
-function busyTracks(flights: readonly Flight[], input: FlightInput): ReadonlyMap<string, Mark> {
+/**
+ * Returns a tint, in the latest message's color, for each link with more than three flashes in the last second of
+ * playback.
+ */
+function busyTracks(flights: readonly Flight[], input: FlightDrawInput): ReadonlyMap<string, Mark> {
   const { at, viewMs } = input
   const now = viewMs(at)
   const flashes = new Map<string, Flight[]>()
@@ -97,10 +126,11 @@ function busyTracks(flights: readonly Flight[], input: FlightInput): ReadonlyMap
   const tints = new Map<string, Mark>()
   for (const [pair, all] of flashes) {
     const last = all.at(-1)
-    const track = all.length > FLASHES && last !== undefined ? trackOf(last, input) : null
+    const track =
+      all.length > MAX_FLASHES_PER_SECOND && last !== undefined ? getMessageTrack(last, input) : null
     if (last === undefined || track === null) continue
-    const paint = { layer: 'moving', z: 31, stroke: hueOf(last), width: 3, opacity: 0.5 } as const
-    tints.set(pair, shape(`tint:${pair}`, openPath(track, last, input), paint))
+    const paint = { layer: 'moving', z: 31, stroke: messageColor(last), width: 3, opacity: 0.5 } as const
+    tints.set(pair, shapeMark(`tint:${pair}`, visibleTrackPath(track, last, input), paint))
   }
   return tints
 }
@@ -109,16 +139,16 @@ function pairOf({ from, to }: Flight): string {
   return from < to ? `${from}:${to}` : `${to}:${from}`
 }
 
-function isShort(flight: Flight, { viewMs }: Pick<FlightInput, 'viewMs'>): boolean {
-  return flight.died === null && viewMs(flight.arrivesAt) - viewMs(flight.sent.at) < SHORT_MS
+function isShort(flight: Flight, { viewMs }: Pick<FlightDrawInput, 'viewMs'>): boolean {
+  return flight.dropped === null && viewMs(flight.arrivesAt) - viewMs(flight.sent.at) < SHORT_MS
 }
 
-/** Whether a glyph here would lie on one that is drawn; takes the place when it would not. */
-function isCrowded(flight: Flight, point: Point, { glyphs }: Crowd, input: FlightInput): boolean {
-  if (input.named.has(flight.id)) return false
-  const track = `${flight.from}>${flight.to}:${laneOf(flight.type)}`
+/** Returns whether a glyph at `point` would overlap one already drawn. If not, reserves the position. */
+function isCrowded(flight: Flight, point: Point, { glyphs }: Occupancy, input: FlightDrawInput): boolean {
+  if (input.labeledIds.has(flight.id)) return false
+  const track = `${flight.from}>${flight.to}:${trackLaneOffset(flight.type)}`
   const drawn = glyphs.get(track) ?? []
-  const least = 15 * glyphScale(input.k)
+  const least = 15 * messageGlyphScale(input.k)
   if (drawn.some((other) => Math.hypot(other.x - point.x, other.y - point.y) < least)) return true
   glyphs.set(track, [...drawn, point])
   return false
@@ -126,18 +156,23 @@ function isCrowded(flight: Flight, point: Point, { glyphs }: Crowd, input: Fligh
 
 function strokeMark(flight: Flight, point: Point, track: Line): Mark {
   const rotate = (Math.atan2(track.y2 - track.y1, track.x2 - track.x1) * 180) / Math.PI
-  const paint = { layer: 'moving', z: 33, rotate, stroke: hueOf(flight), width: 2 } as const
-  return shape(`message:${flight.id}:stroke`, 'M0-6V6', { ...paint, ...point })
+  const paint = { layer: 'moving', z: 33, rotate, stroke: messageColor(flight), width: 2 } as const
+  return shapeMark(`message:${flight.id}:stroke`, 'M0-6V6', { ...paint, ...point })
 }
 
-function oneFlight(flight: Flight, track: Line, crowd: Crowd, input: FlightInput): readonly Mark[] {
+function oneFlight(
+  flight: Flight,
+  track: Line,
+  occupancy: Occupancy,
+  input: FlightDrawInput,
+): readonly Mark[] {
   const id = `message:${flight.id}`
-  const hue = hueOf(flight)
+  const hue = messageColor(flight)
   const { at, viewMs } = input
   if (isShort(flight, input)) {
     const opacity = Math.max(0, 1 - (viewMs(at) - viewMs(flight.sent.at)) / FLASH_MS)
     return [
-      shape(`${id}:flash`, openPath(track, flight, input), {
+      shapeMark(`${id}:flash`, visibleTrackPath(track, flight, input), {
         layer: 'moving',
         z: 32,
         stroke: hue,
@@ -146,17 +181,17 @@ function oneFlight(flight: Flight, track: Line, crowd: Crowd, input: FlightInput
       }),
     ]
   }
-  const point = glyphPoint(flight, track, input)
-  const dead = flight.died !== null && at >= flight.died.at
-  const sinceMs = dead && flight.died !== null ? viewMs(at) - viewMs(flight.died.at) : 0
-  const fade = Math.min(1, Math.max(0, (GONE_MS - sinceMs) / (GONE_MS - LIE_MS)))
-  if (!dead && isCrowded(flight, point, crowd, input)) {
-    return isHidden(point, flight, input) ? [] : [strokeMark(flight, point, track)]
+  const point = positionOnTrack(flight, track, input)
+  const dead = flight.dropped !== null && at >= flight.dropped.at
+  const sinceMs = dead && flight.dropped !== null ? viewMs(at) - viewMs(flight.dropped.at) : 0
+  const fade = Math.min(1, Math.max(0, (FLIGHT_FADE_OUT_MS - sinceMs) / (FLIGHT_FADE_OUT_MS - REST_MS)))
+  if (!dead && isCrowded(flight, point, occupancy, input)) {
+    return isBehindMember(point, flight, input) ? [] : [strokeMark(flight, point, track)]
   }
-  const travelled: Line = { ...track, x2: point.x, y2: point.y }
+  const traveled: Line = { ...track, x2: point.x, y2: point.y }
   const rest: Line = { ...track, x1: point.x, y1: point.y }
   return [
-    shape(`${id}:travelled`, openPath(travelled, flight, input), {
+    shapeMark(`${id}:travelled`, visibleTrackPath(traveled, flight, input), {
       layer: 'moving',
       z: 32,
       stroke: hue,
@@ -164,46 +199,48 @@ function oneFlight(flight: Flight, track: Line, crowd: Crowd, input: FlightInput
       opacity: dead ? 0.45 * fade : 1,
     }),
     ...(dead
-      ? deadMarks(flight, point, sinceMs, fade, crowd, input)
+      ? droppedFlightMarks(flight, point, sinceMs, fade, occupancy, input)
       : [
-          shape(`${id}:rest`, openPath(rest, flight, input), {
+          shapeMark(`${id}:rest`, visibleTrackPath(rest, flight, input), {
             layer: 'moving',
             z: 31,
             stroke: 'l3',
             width: 1.2,
             dash: [2, 5],
           }),
-          ...(isHidden(point, flight, input)
+          ...(isBehindMember(point, flight, input)
             ? []
             : [
-                ...placed(glyphMarks(flight), point.x, point.y, glyphScale(input.k)),
-                ...(flight.delayed ? placed(delayMarks(id), point.x, point.y, glyphScale(input.k)) : []),
-                ...labelMarks(flight, input.texts.flight(flight), point, track, crowd, input),
+                ...transformMarks(messageGlyphMarks(flight), point.x, point.y, messageGlyphScale(input.k)),
+                ...(flight.delayed
+                  ? transformMarks(delayBadgeMarks(id), point.x, point.y, messageGlyphScale(input.k))
+                  : []),
+                ...labelMarks(flight, input.texts.flight(flight), point, track, occupancy, input),
               ]),
         ]),
   ]
 }
 
-/** Where it died a cross; the glyph falls from there and fades. */
-function deadMarks(
+/** Draws a dropped message, with a "dropped" label if it is selected or highlighted. */
+function droppedFlightMarks(
   flight: Flight,
   at: Point,
   sinceMs: number,
   fade: number,
-  crowd: Crowd,
-  input: FlightInput,
+  occupancy: Occupancy,
+  input: FlightDrawInput,
 ): readonly Mark[] {
   const label = `message:${flight.id}:label`
   return [
-    ...deadSign(flight, at, glyphScale(input.k), Math.min(1, sinceMs / FALL_MS), fade),
-    ...(input.named.has(flight.id)
-      ? besideMarks(label, input.texts.dropped, at, 0, fade, flight, crowd, input)
+    ...droppedMessageIcon(flight, at, messageGlyphScale(input.k), Math.min(1, sinceMs / FALL_MS), fade),
+    ...(input.labeledIds.has(flight.id)
+      ? placeMessageLabel(label, input.texts.dropped, at, 0, fade, flight, occupancy, input)
       : []),
   ]
 }
 
-/** A cross where the message died, and its glyph `fallen` (0 to 1) below it. */
-export function deadSign(
+/** Draws a cross where a message was dropped and its glyph falling from there. `fallen` is the progress from 0 to 1. */
+export function droppedMessageIcon(
   flight: Flight,
   at: Point,
   scale: number,
@@ -212,11 +249,11 @@ export function deadSign(
 ): readonly Mark[] {
   const id = `message:${flight.id}`
   const tilt = (flight.id % 2 === 0 ? 20 : -20) * fallen
-  const glyph = placed(glyphMarks(flight), at.x, at.y + FALL_PX * fallen * scale, scale).map((mark) =>
-    turned(mark, { x: at.x, y: at.y + FALL_PX * fallen * scale }, tilt),
+  const glyph = transformMarks(messageGlyphMarks(flight), at.x, at.y + FALL_PX * fallen * scale, scale).map(
+    (mark) => rotateAround(mark, { x: at.x, y: at.y + FALL_PX * fallen * scale }, tilt),
   )
   return [
-    shape(`${id}:died`, 'M-5-5L5 5M5-5L-5 5', {
+    shapeMark(`${id}:died`, 'M-5-5L5 5M5-5L-5 5', {
       layer: 'moving',
       z: 44,
       ...at,
@@ -228,7 +265,7 @@ export function deadSign(
   ]
 }
 
-function turned(mark: Mark, round: Point, degrees: number): Mark {
+function rotateAround(mark: Mark, round: Point, degrees: number): Mark {
   const a = (degrees * Math.PI) / 180
   const [dx, dy] = [mark.x - round.x, mark.y - round.y]
   return {
@@ -239,36 +276,52 @@ function turned(mark: Mark, round: Point, degrees: number): Mark {
   }
 }
 
-/** Says what it is, while few messages talk at once, it was asked for, or it is a refusal. */
+/** Labels a message if few others have labels, if it is selected or highlighted, or if it is a rejection. */
 function labelMarks(
   flight: Flight,
-  words: string,
+  content: string,
   point: Point,
   track: Line,
-  crowd: Crowd,
-  input: FlightInput,
+  occupancy: Occupancy,
+  input: FlightDrawInput,
 ): readonly Mark[] {
-  const { talk } = crowd
-  const asked = input.named.has(flight.id)
-  if (words === '' || (!asked && (input.k < 0.55 || talk > 40 || (talk > 3 && !flight.reject)))) return []
+  const { labelCount } = occupancy
+  const isForced = input.labeledIds.has(flight.id)
+  if (
+    content === '' ||
+    (!isForced && (input.k < 0.55 || labelCount > 40 || (labelCount > 3 && !flight.reject)))
+  )
+    return []
   const steep = Math.abs(track.y2 - track.y1) > Math.abs(track.x2 - track.x1)
-  return besideMarks(`message:${flight.id}:label`, words, point, steep ? 0 : 1, 1, flight, crowd, input)
+  return placeMessageLabel(
+    `message:${flight.id}:label`,
+    content,
+    point,
+    steep ? 0 : 1,
+    1,
+    flight,
+    occupancy,
+    input,
+  )
 }
 
-/** A label at the first free side of a glyph, or none. `first`: 0 begins left and right, 1 above and below. */
-function besideMarks(
+/**
+ * Places a label on the first free side of a glyph, if any. `first` is 0 to try left and right first, 1 for above and
+ * below.
+ */
+function placeMessageLabel(
   id: string,
-  words: string,
+  content: string,
   point: Point,
   first: 0 | 1,
   opacity: number,
   flight: Flight,
-  crowd: Crowd,
-  input: FlightInput,
+  occupancy: Occupancy,
+  input: FlightDrawInput,
 ): readonly Mark[] {
-  const width = textWidth(words, 14, 560) + 4
-  const extent = glyphExtent(flight)
-  const scale = glyphScale(input.k)
+  const width = estimateTextWidth(content, 14, 560) + 4
+  const extent = messageGlyphExtent(flight)
+  const scale = messageGlyphScale(input.k)
   const [gx, gy] = [extent.x * scale + 7, extent.y * scale + 6]
   const boxes: readonly Box[] = [
     { x: point.x - gx - width, y: point.y - 9, width, height: 18 },
@@ -277,11 +330,11 @@ function besideMarks(
     { x: point.x - width / 2, y: point.y + gy, width, height: 18 },
   ]
   const order = first === 0 ? [0, 1, 2, 3] : [2, 3, 0, 1]
-  const box = order.map((i) => boxes[i]).find((spot) => spot !== undefined && isFree(spot, crowd, input))
+  const box = order.map((i) => boxes[i]).find((spot) => spot !== undefined && isFree(spot, occupancy, input))
   if (box === undefined) return []
-  crowd.taken.push(box)
+  occupancy.taken.push(box)
   return [
-    text(id, words, {
+    textMark(id, content, {
       layer: 'moving',
       z: 45,
       x: box.x + width / 2,
@@ -294,13 +347,13 @@ function besideMarks(
   ]
 }
 
-function isFree(box: Box, crowd: Crowd, input: FlightInput): boolean {
-  if (!inside(box, input.size, 2)) return false
-  if (crowd.taken.some((other) => overlap(box, other) > 0)) return false
+function isFree(box: Box, occupancy: Occupancy, input: FlightDrawInput): boolean {
+  if (!isBoxInside(box, input.size, 2)) return false
+  if (occupancy.taken.some((other) => overlapArea(box, other) > 0)) return false
   const reach = 80 * input.k
-  for (const spot of input.spots.values()) {
-    if (overlap(box, boxAround(spot, 2 * reach, 2 * reach)) > 0) return false
+  for (const spot of input.positions.values()) {
+    if (overlapArea(box, boxAround(spot, 2 * reach, 2 * reach)) > 0) return false
   }
-  const centre = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
-  return input.walls.every((wall) => distanceToLine(centre, wall) > 8 + box.height / 2)
+  const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
+  return input.partitionLines.every((wall) => distanceToLine(center, wall) > 8 + box.height / 2)
 }

@@ -19,13 +19,13 @@ export interface Line {
   readonly y2: number
 }
 
-/** A number as path data prints it. */
-export function n(value: number): string {
+/** Formats a coordinate for SVG path data, rounded to two decimals. */
+export function formatCoord(value: number): string {
   return String(Math.round(value * 100) / 100)
 }
 
-/** The point at `radius` and `angle`: degrees clockwise from 12 o'clock. */
-export function polar(radius: number, angle: number): Point {
+/** Converts polar coordinates to a point. `angle` is in degrees, clockwise from 12 o'clock. */
+export function polarToPoint(radius: number, angle: number): Point {
   const a = (angle * Math.PI) / 180
   return { x: radius * Math.sin(a), y: -radius * Math.cos(a) }
 }
@@ -37,14 +37,14 @@ export function circlePath(r: number, cx = 0, cy = 0): string {
   return path.toString()
 }
 
-/** An open arc, clockwise from `from` to `to` degrees. */
+/** Returns the SVG path of an open arc, clockwise from `from` to `to` degrees. */
 export function arcPath(r: number, from: number, to: number): string {
   const path = pathRound(2)
   path.arc(0, 0, r, (from - 90) * DEGREE, (to - 90) * DEGREE)
   return path.toString()
 }
 
-/** A closed piece of a ring, or all of it. */
+/** Returns the SVG path of a ring sector between two radii and two angles in degrees. */
 export function sectorPath(inner: number, outer: number, from: number, to: number): string {
   const angles = { startAngle: from * DEGREE, endAngle: to * DEGREE }
   sector ??= arc().digits(2)
@@ -54,13 +54,13 @@ export function sectorPath(inner: number, outer: number, from: number, to: numbe
 const DEGREE = Math.PI / 180
 let sector: Arc<unknown, DefaultArcObject> | null = null
 
-/** A line along the radius. */
+/** Returns the SVG path of a radial line between two radii. */
 export function spokePath(inner: number, outer: number, angle: number): string {
-  const [a, b] = [polar(inner, angle), polar(outer, angle)]
-  return `M${n(a.x)} ${n(a.y)}L${n(b.x)} ${n(b.y)}`
+  const [a, b] = [polarToPoint(inner, angle), polarToPoint(outer, angle)]
+  return `M${formatCoord(a.x)} ${formatCoord(a.y)}L${formatCoord(b.x)} ${formatCoord(b.y)}`
 }
 
-/** Slanted strokes that fill a sector: what a hatch looks like on a ring, without clipping. */
+/** Returns an SVG path of slanted strokes that hatch a ring sector without needing a clip path. */
 export function sectorHatchPath(inner: number, outer: number, from: number, to: number): string {
   const step = 4.6
   const slant = 9
@@ -69,42 +69,43 @@ export function sectorHatchPath(inner: number, outer: number, from: number, to: 
     const start = Math.max(0, (from - at) / slant)
     const end = Math.min(1, (to - at) / slant)
     if (end - start < 0.1) continue
-    const a = polar(inner + (outer - inner) * start, at + slant * start)
-    const b = polar(inner + (outer - inner) * end, at + slant * end)
-    strokes.push(`M${n(a.x)} ${n(a.y)}L${n(b.x)} ${n(b.y)}`)
+    const a = polarToPoint(inner + (outer - inner) * start, at + slant * start)
+    const b = polarToPoint(inner + (outer - inner) * end, at + slant * end)
+    strokes.push(`M${formatCoord(a.x)} ${formatCoord(a.y)}L${formatCoord(b.x)} ${formatCoord(b.y)}`)
   }
   return strokes.join('')
 }
 
 export function linePath({ x1, y1, x2, y2 }: Line): string {
-  return `M${n(x1)} ${n(y1)}L${n(x2)} ${n(y2)}`
+  return `M${formatCoord(x1)} ${formatCoord(y1)}L${formatCoord(x2)} ${formatCoord(y2)}`
 }
 
 export function boxPath({ x, y, width, height }: Box, r = 0): string {
-  const [w, h] = [n(width - 2 * r), n(height - 2 * r)]
-  const turn = (dx: number, dy: number): string => (r === 0 ? '' : `a${r} ${r} 0 0 1 ${n(dx)} ${n(dy)}`)
-  return `M${n(x + r)} ${n(y)}h${w}${turn(r, r)}v${h}${turn(-r, r)}h-${w}${turn(-r, -r)}v-${h}${turn(r, -r)}Z`
+  const [w, h] = [formatCoord(width - 2 * r), formatCoord(height - 2 * r)]
+  const turn = (dx: number, dy: number): string =>
+    r === 0 ? '' : `a${r} ${r} 0 0 1 ${formatCoord(dx)} ${formatCoord(dy)}`
+  return `M${formatCoord(x + r)} ${formatCoord(y)}h${w}${turn(r, r)}v${h}${turn(-r, r)}h-${w}${turn(-r, -r)}v-${h}${turn(r, -r)}Z`
 }
 
-/** The one selection sign: four corner brackets round a box. */
+/** Returns the SVG path of four corner brackets around a box, which mark a selection. */
 export function bracketsPath({ x, y, width, height }: Box, arm: number): string {
   const [x2, y2] = [x + width, y + height]
   return (
-    `M${n(x)} ${n(y + arm)}V${n(y)}H${n(x + arm)}M${n(x2 - arm)} ${n(y)}H${n(x2)}V${n(y + arm)}` +
-    `M${n(x2)} ${n(y2 - arm)}V${n(y2)}H${n(x2 - arm)}M${n(x + arm)} ${n(y2)}H${n(x)}V${n(y2 - arm)}`
+    `M${formatCoord(x)} ${formatCoord(y + arm)}V${formatCoord(y)}H${formatCoord(x + arm)}M${formatCoord(x2 - arm)} ${formatCoord(y)}H${formatCoord(x2)}V${formatCoord(y + arm)}` +
+    `M${formatCoord(x2)} ${formatCoord(y2 - arm)}V${formatCoord(y2)}H${formatCoord(x2 - arm)}M${formatCoord(x + arm)} ${formatCoord(y2)}H${formatCoord(x)}V${formatCoord(y2 - arm)}`
   )
 }
 
-export function boxAround(centre: Point, width: number, height: number): Box {
-  return { x: centre.x - width / 2, y: centre.y - height / 2, width, height }
+export function boxAround(center: Point, width: number, height: number): Box {
+  return { x: center.x - width / 2, y: center.y - height / 2, width, height }
 }
 
-export function grown(box: Box, by: number): Box {
+export function inflateBox(box: Box, by: number): Box {
   return { x: box.x - by, y: box.y - by, width: box.width + 2 * by, height: box.height + 2 * by }
 }
 
-/** The box moved as little as it takes to lie in a stage of this size. */
-export function within(
+/** Moves a box the shortest distance that puts it inside a stage of the given size. */
+export function clampBoxToStage(
   box: Box,
   { width, height }: { readonly width: number; readonly height: number },
 ): Box {
@@ -115,21 +116,21 @@ export function within(
   }
 }
 
-/** Area that two boxes share. */
-export function overlap(a: Box, b: Box): number {
+/** Returns the area of the intersection of two boxes. */
+export function overlapArea(a: Box, b: Box): number {
   const w = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)
   const h = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y)
   return w > 0 && h > 0 ? w * h : 0
 }
 
-/** How far a disc reaches into a box; 0 or less when they are apart. */
-export function discDepth(box: Box, centre: Point, radius: number): number {
-  const dx = centre.x - Math.min(Math.max(centre.x, box.x), box.x + box.width)
-  const dy = centre.y - Math.min(Math.max(centre.y, box.y), box.y + box.height)
+/** Returns how far a circle penetrates a box, or zero or less if they do not overlap. */
+export function circleOverlapDepth(box: Box, center: Point, radius: number): number {
+  const dx = center.x - Math.min(Math.max(center.x, box.x), box.x + box.width)
+  const dy = center.y - Math.min(Math.max(center.y, box.y), box.y + box.height)
   return radius - Math.hypot(dx, dy)
 }
 
-export function inside(
+export function isBoxInside(
   box: Box,
   size: { readonly width: number; readonly height: number },
   margin = 0,
@@ -142,8 +143,8 @@ export function inside(
   )
 }
 
-/** Length of the part of a line that lies in a box. */
-export function lineInBox(line: Line, box: Box): number {
+/** Returns the length of the part of a line segment that lies inside a box. */
+export function lineLengthInBox(line: Line, box: Box): number {
   const [right, bottom] = [box.x + box.width, box.y + box.height]
   if (line.x1 < box.x && line.x2 < box.x) return 0
   if (line.x1 > right && line.x2 > right) return 0
@@ -175,8 +176,8 @@ export function distanceToLine(p: Point, line: Line): number {
   return Math.hypot(p.x - line.x1 - t * dx, p.y - line.y1 - t * dy)
 }
 
-/** Where two segments cross, as a share of the first; null when they do not. */
-export function crossing(a: Line, b: Line): number | null {
+/** Returns where two segments intersect, as a fraction of the first one's length, or null if they do not. */
+export function segmentIntersection(a: Line, b: Line): number | null {
   const [ax, ay, bx, by] = [a.x2 - a.x1, a.y2 - a.y1, b.x2 - b.x1, b.y2 - b.y1]
   const cross = ax * by - ay * bx
   if (Math.abs(cross) < 1e-9) return null

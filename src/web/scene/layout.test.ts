@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
-import { discDepth, distanceToLine } from './geometry.ts'
+import { circleOverlapDepth, distanceToLine } from './geometry.ts'
 import { layoutStage, type StageLayout } from './layout.ts'
-import { apart } from './free-space.ts'
+import { minMemberDistance } from './layout-constraints.ts'
 
 const SIZES = [
   { width: 390, height: 351 },
@@ -12,7 +12,9 @@ const SIZES = [
 ]
 const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`)
 
-/** Two-group partitions of n1 … n: every subset for few members, a spread of them for many. */
+/**
+ * Returns one side of each two-way partition of n1 to n`count`: all of them for up to five members, a sample for more.
+ */
 function sides(count: number): string[][] {
   const all = names(count)
   const step = count <= 5 ? 1 : count <= 7 ? 9 : 71
@@ -31,37 +33,43 @@ function laidOut(count: number, size: (typeof SIZES)[number], groups: string[][]
   return layoutStage({ members: names(count), groups, size, reserved })
 }
 
-/** What is wrong with a layout, in words. */
-function flaws(layout: StageLayout): string[] {
+/** Returns a description of each problem in a layout. */
+function layoutProblems(layout: StageLayout): string[] {
   const found: string[] = []
-  const spots = [...layout.spots]
+  const spots = [...layout.positions]
   const { k, size } = layout
   spots.forEach(([name, p], i) => {
     for (const [other, q] of spots.slice(i + 1)) {
-      if (Math.hypot(p.x - q.x, p.y - q.y) < apart(k) - 2) found.push(`${name} and ${other} are too near`)
+      if (Math.hypot(p.x - q.x, p.y - q.y) < minMemberDistance(k) - 2)
+        found.push(`${name} and ${other} are too near`)
     }
     const reach = 76 * k
     if (p.x < reach || p.y < reach || p.x > size.width - reach || p.y > size.height - reach) {
       found.push(`${name} leaves the stage`)
     }
-    if (layout.reserved.some((box) => discDepth(box, p, reach) > 0)) found.push(`${name} is under buttons`)
-    if (layout.walls.some((wall) => distanceToLine(p, wall) < reach + 6)) found.push(`${name} is in a wall`)
+    if (layout.reserved.some((box) => circleOverlapDepth(box, p, reach) > 0))
+      found.push(`${name} is under buttons`)
+    if (layout.partitionLines.some((wall) => distanceToLine(p, wall) < reach + 6))
+      found.push(`${name} is in a wall`)
   })
   return found
 }
 
 describe.each(SIZES)('on a stage of $width × $height', (size) => {
-  test.each([3, 4, 5, 6, 7, 8, 9])('%i members of a whole network stand apart and inside', (count) => {
-    const layout = laidOut(count, size, null)
-    expect(flaws(layout)).toEqual([])
-    expect(layout.k).toBeGreaterThan(0.27)
-  })
+  test.each([3, 4, 5, 6, 7, 8, 9])(
+    '%i members without a partition stay apart and inside the stage',
+    (count) => {
+      const layout = laidOut(count, size, null)
+      expect(layoutProblems(layout)).toEqual([])
+      expect(layout.k).toBeGreaterThan(0.27)
+    },
+  )
 
-  test.each([3, 4, 5, 6, 7, 8, 9])('%i members keep clear of every wall between two groups', (count) => {
+  test.each([3, 4, 5, 6, 7, 8, 9])('%i members stay clear of the line of any two-way partition', (count) => {
     for (const side of sides(count)) {
       const rest = names(count).filter((name) => !side.includes(name))
       const layout = laidOut(count, size, [rest, side])
-      expect({ side, flaws: flaws(layout), walls: layout.walls.length }).toEqual({
+      expect({ side, flaws: layoutProblems(layout), walls: layout.partitionLines.length }).toEqual({
         side,
         flaws: [],
         walls: 1,
@@ -71,14 +79,14 @@ describe.each(SIZES)('on a stage of $width × $height', (size) => {
   })
 })
 
-test('each group stands on its own side of the wall', () => {
+test('each group is on its own side of the partition line', () => {
   const layout = laidOut(5, { width: 872, height: 500 }, [
     ['n2', 'n4', 'n5'],
     ['n1', 'n3'],
   ])
-  const wall = layout.walls[0]!
+  const wall = layout.partitionLines[0]!
   const side = (name: string): number => {
-    const p = layout.spots.get(name)!
+    const p = layout.positions.get(name)!
     return Math.sign((wall.x2 - wall.x1) * (p.y - wall.y1) - (wall.y2 - wall.y1) * (p.x - wall.x1))
   }
   expect(new Set([side('n1'), side('n3')]).size).toBe(1)
@@ -86,39 +94,39 @@ test('each group stands on its own side of the wall', () => {
   expect(side('n1')).toBe(-side('n2'))
 })
 
-test('three groups are parted by three walls that meet', () => {
+test('three groups are separated by three lines that meet at one point', () => {
   const layout = laidOut(5, { width: 872, height: 500 }, [['n1'], ['n2', 'n3'], ['n4', 'n5']])
-  expect(layout.walls).toHaveLength(3)
-  expect(new Set(layout.walls.map((wall) => `${wall.x1} ${wall.y1}`)).size).toBe(1)
-  expect(flaws(layout)).toEqual([])
+  expect(layout.partitionLines).toHaveLength(3)
+  expect(new Set(layout.partitionLines.map((wall) => `${wall.x1} ${wall.y1}`)).size).toBe(1)
+  expect(layoutProblems(layout)).toEqual([])
 })
 
-test('five members on a large stage are drawn at full detail, nine on a phone small', () => {
-  expect(laidOut(5, { width: 872, height: 500 }, null).detail).toBe('full')
-  expect(laidOut(9, { width: 390, height: 351 }, null).detail).toBe('small')
+test('five members on a large stage get full glyphs, and nine on a phone get small ones', () => {
+  expect(laidOut(5, { width: 872, height: 500 }, null).sizeClass).toBe('full')
+  expect(laidOut(9, { width: 390, height: 351 }, null).sizeClass).toBe('small')
 })
 
 test.each([
   { width: 840, height: 524 },
   { width: 390, height: 345 },
-])('on $width × $height a wall between neighbours leaves everybody in their place', (size) => {
+])('on $width × $height, partitioning off neighbors keeps every member in position', (size) => {
   const home = laidOut(5, size, null)
   const parts = names(5).flatMap((name, i) => [[name], [name, `n${((i + 1) % 5) + 1}`]])
   for (const side of parts) {
     const layout = laidOut(5, size, [names(5).filter((name) => !side.includes(name)), side])
     const swapped = names(5).filter((name) => {
-      const p = layout.spots.get(name)!
-      const nearest = [...home.spots].sort(
+      const p = layout.positions.get(name)!
+      const nearest = [...home.positions].sort(
         ([, a], [, b]) => Math.hypot(a.x - p.x, a.y - p.y) - Math.hypot(b.x - p.x, b.y - p.y),
       )[0]
       return nearest?.[0] !== name
     })
-    expect({ side, swapped, detail: layout.detail }).toEqual({ side, swapped: [], detail: home.detail })
+    expect({ side, swapped, detail: layout.sizeClass }).toEqual({ side, swapped: [], detail: home.sizeClass })
   }
 })
 
-test('in a lecture hall the dials are larger than on the page of the same screen, never smaller', () => {
-  // As `Room.module.css` has it; a row of the log and two lines stand under the picture.
+test('presentation mode draws members larger than the normal layout on the same screen', () => {
+  // Matches the zoom of the presentation view, which has a log row and two caption lines below the stage.
   const zoom = 1.926
   const hall = { width: 1366 / zoom, height: 516 / zoom, hall: true }
   const page = { width: 746, height: 503 }

@@ -1,125 +1,164 @@
 import type { Name } from '../../model/input/input.ts'
-import { abreast } from './abreast.ts'
+import { arrangeInLine } from './inline-layout.ts'
 import type { Box, Line, Point } from './geometry.ts'
-import { arrangeTwo, partInPlace } from './partition-layout.ts'
-import { ring } from './ring-layout.ts'
-import { fits, liftsOf, type Arrangement, type LayoutInput, type StageSize } from './free-space.ts'
+import { arrangeTwoGroups, partitionInPlace } from './partition-layout.ts'
+import { arrangeInRing } from './ring-layout.ts'
+import {
+  membersFit,
+  ringTopOffsets,
+  type MemberPlacement,
+  type LayoutInput,
+  type StageSize,
+} from './layout-constraints.ts'
 import { arrangeSpokes } from './spokes-layout.ts'
 
-/** Where everything stands. Pure in its input; the same question gives the same answer. */
+/** Positions and scale of the members and partition lines on the stage. A pure function of `LayoutInput`. */
 export interface StageLayout {
   readonly size: StageSize
-  /** Scale of the instruments: 1 is a dial of radius 74. */
+  /** Scale of the member glyphs. At 1, a glyph has a radius of 74 px. */
   readonly k: number
-  readonly spots: ReadonlyMap<Name, Point>
-  /** The partition's walls, from edge to edge, or from the hub to an edge. */
-  readonly walls: readonly Line[]
-  /** What nothing may cover: buttons of the page that float over the stage. */
+  readonly positions: ReadonlyMap<Name, Point>
+  /** Partition lines, running from edge to edge, or from a central hub to an edge. */
+  readonly partitionLines: readonly Line[]
+  /** Boxes covered by the buttons that float over the stage. Nothing may be placed there. */
   readonly reserved: readonly Box[]
-  readonly detail: Detail
-  /** Of a letter in a dial: no smaller than so many px. */
-  readonly letters: number
+  readonly sizeClass: GlyphSizeClass
+  /** Minimum font size in pixels for text inside a member glyph. */
+  readonly minFontSize: number
 }
 
-/** In a lecture hall these are 26 px on the wall. */
-const LETTERS = { page: 11.5, hall: 14 }
+/** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
+const MIN_FONT_SIZE = { page: 11.5, hall: 14 }
 
-/** How much an instrument of this size tells: everything; no facts beside it; a core, a ring and a tail. */
-export type Detail = 'full' | 'plain' | 'small'
+/**
+ * Size class of a member glyph: `full` shows everything, `plain` omits the label's details, `small` has only the core,
+ * ring and last entries.
+ */
+export type GlyphSizeClass = 'full' | 'plain' | 'small'
 
 const K_MIN = 0.2
 const K_STEP = 0.025
-/** From this scale on an instrument tells everything, or no facts beside it. */
-const FULL = 0.8
-const PLAIN = 0.55
-/** This much smaller a dial is worth a picture in which no link runs through a third member. */
-const TIDY = 0.82
-/** And this much smaller a dial one in which everybody keeps their place. */
-const STAY = 0.78
+/** Minimum scales for the `full` and `plain` size classes. */
+const MIN_FULL_SCALE = 0.8
+const MIN_PLAIN_SCALE = 0.55
+/** Glyphs may shrink by up to this factor so that no link passes through a third member. */
+const SHRINK_TO_UNCROSS = 0.82
+/** Glyphs may shrink by up to this factor so that members keep their positions when partitioned. */
+const SHRINK_TO_STAY = 0.78
 
-/** Instruments grow with the stage, but slower: 1 at 872 × 520. Bare discs grow further. */
-function kMax({ width, height, bare, stand }: StageSize): number {
+/**
+ * Returns the maximum glyph scale, which is 1 at 872 × 520 and grows with the square root of the stage area. Simplified
+ * discs may grow larger.
+ */
+function maxScale({ width, height, isSimplified, arrangement }: StageSize): number {
   const usual = Math.sqrt((width * height) / (872 * 520))
-  return Math.min(bare === true ? 2 : 1.4, Math.max(1, stand === 'apart' ? 0.84 * usual : usual))
+  return Math.min(
+    isSimplified === true ? 2 : 1.4,
+    Math.max(1, arrangement === 'apart' ? 0.84 * usual : usual),
+  )
 }
 
-export function detailOf(k: number): Detail {
-  return k >= FULL ? 'full' : k >= PLAIN ? 'plain' : 'small'
+export function sizeClassForScale(k: number): GlyphSizeClass {
+  return k >= MIN_FULL_SCALE ? 'full' : k >= MIN_PLAIN_SCALE ? 'plain' : 'small'
 }
 
 export function layoutStage(input: LayoutInput): StageLayout {
   const groups = groupsOf(input)
-  const line = input.size.stand === 'abreast' ? abreast(input.members.length, groups, input.size) : null
-  if (line !== null) return placed(input, line, line.k)
-  let k = groups.length === 1 ? kMax(input.size) : layoutStage({ ...input, groups: null }).k
+  const line =
+    input.size.arrangement === 'abreast' ? arrangeInLine(input.members.length, groups, input.size) : null
+  if (line !== null) return toStageLayout(input, line, line.k)
+  let k = groups.length === 1 ? maxScale(input.size) : layoutStage({ ...input, groups: null }).k
   const still = groups.length === 2 ? inPlace(input, groups, k) : null
   if (still !== null) return still
-  let found: Arrangement | null = null
+  let found: MemberPlacement | null = null
   let foundAt = K_MIN
   for (; k > K_MIN; k -= K_STEP) {
-    const made = arrange(input, groups, k)
-    if (made !== null && (found === null || made.crossed === 0)) [found, foundAt] = [made, k]
-    if (found !== null && (found.crossed === 0 || k < foundAt * TIDY)) break
+    const placement = arrange(input, groups, k)
+    if (placement !== null && (found === null || placement.crossed === 0)) [found, foundAt] = [placement, k]
+    if (found !== null && (found.crossed === 0 || k < foundAt * SHRINK_TO_UNCROSS)) break
   }
   k = foundAt
-  const made = found ?? { spots: ring(input.members.length, input, K_MIN), walls: [], crossed: 0 }
-  return placed(input, made, k)
+  const placement = found ?? {
+    positions: arrangeInRing(input.members.length, input, K_MIN),
+    partitionLines: [],
+    crossed: 0,
+  }
+  return toStageLayout(input, placement, k)
 }
 
-/** Members part of the way from one layout to another. */
-export function layoutBetween(from: StageLayout, to: StageLayout, share: number): StageLayout {
+/** Interpolates member positions and scale between two layouts. `share` runs from 0 to 1. */
+export function interpolateLayout(from: StageLayout, to: StageLayout, share: number): StageLayout {
   const between = (start: number, end: number): number => start * (1 - share) + end * share
-  const spots = new Map(
-    [...to.spots].map(([name, end]) => {
-      const start = from.spots.get(name) ?? end
+  const positions = new Map(
+    [...to.positions].map(([name, end]) => {
+      const start = from.positions.get(name) ?? end
       return [name, { x: between(start.x, end.x), y: between(start.y, end.y) }]
     }),
   )
-  return { ...to, spots, k: between(from.k, to.k) }
+  return { ...to, positions, k: between(from.k, to.k) }
 }
 
-function placed({ members, size, reserved }: LayoutInput, made: Arrangement, k: number): StageLayout {
-  const spots = new Map(members.map((name, i) => [name, made.spots[i] ?? middle(size)]))
-  const letters = size.hall === true ? LETTERS.hall : LETTERS.page
-  return { size, k, spots, walls: made.walls, reserved, detail: detailOf(k), letters }
+function toStageLayout(
+  { members, size, reserved }: LayoutInput,
+  placement: MemberPlacement,
+  k: number,
+): StageLayout {
+  const positions = new Map(members.map((name, i) => [name, placement.positions[i] ?? middle(size)]))
+  const minFontSize = size.isPresenting === true ? MIN_FONT_SIZE.hall : MIN_FONT_SIZE.page
+  return {
+    size,
+    k,
+    positions,
+    partitionLines: placement.partitionLines,
+    reserved,
+    sizeClass: sizeClassForScale(k),
+    minFontSize,
+  }
 }
 
-/** A wall among members who stay where they are: worth a somewhat smaller dial, but not one that tells less. */
+/**
+ * Tries to fit a partition line without reordering the members. Glyphs may shrink a little, but not to a lower size
+ * class.
+ */
 function inPlace(
   input: LayoutInput,
   groups: readonly (readonly number[])[],
   from: number,
 ): StageLayout | null {
-  // A lesson's discs tell the same at any size, and have no links that could cross.
-  const isCalm = input.size.stand !== undefined
-  const tells = [FULL, PLAIN].find((one) => from >= one && !isCalm) ?? K_MIN
-  const least = Math.max(from * STAY, tells)
-  for (let k = from; ; k = Math.max(least, k - K_STEP)) {
-    const made = partInPlace(groups, input, k)
-    if (made !== null && (made.crossed === 0 || isCalm)) return placed(input, made, k)
-    if (k <= least) return null
+  // A lesson's discs show the same content at any size and have no links that could cross.
+  const isLesson = input.size.arrangement !== undefined
+  const classThreshold = [MIN_FULL_SCALE, MIN_PLAIN_SCALE].find((one) => from >= one && !isLesson) ?? K_MIN
+  const minScale = Math.max(from * SHRINK_TO_STAY, classThreshold)
+  for (let k = from; ; k = Math.max(minScale, k - K_STEP)) {
+    const placement = partitionInPlace(groups, input, k)
+    if (placement !== null && (placement.crossed === 0 || isLesson)) return toStageLayout(input, placement, k)
+    if (k <= minScale) return null
   }
 }
 
-function arrange(input: LayoutInput, groups: readonly (readonly number[])[], k: number): Arrangement | null {
-  if (groups.length === 2) return arrangeTwo(groups, input, k)
+function arrange(
+  input: LayoutInput,
+  groups: readonly (readonly number[])[],
+  k: number,
+): MemberPlacement | null {
+  if (groups.length === 2) return arrangeTwoGroups(groups, input, k)
   if (groups.length > 2) return arrangeSpokes(groups, input, k)
-  for (const lift of liftsOf(input)) {
-    const spots = ring(input.members.length, input, k, lift)
-    if (fits(spots, input, k)) return { spots, walls: [], crossed: 0 }
+  for (const lift of ringTopOffsets(input)) {
+    const positions = arrangeInRing(input.members.length, input, k, lift)
+    if (membersFit(positions, input, k)) return { positions, partitionLines: [], crossed: 0 }
   }
   return null
 }
 
-/** The groups as positions in `members`; one group when the network is whole. */
+/** Returns the partition groups as indexes into `members`, or a single group if there is no partition. */
 function groupsOf({ members, groups }: LayoutInput): readonly (readonly number[])[] {
-  const whole = [members.map((_, i) => i)]
-  if (groups === null) return whole
+  const singleGroup = [members.map((_, i) => i)]
+  if (groups === null) return singleGroup
   const known = groups.map((group) => group.map((name) => members.indexOf(name)).filter((i) => i >= 0))
   const named = new Set(known.flat())
   const rest = members.map((_, i) => i).filter((i) => !named.has(i))
   const parts = [...known, rest].filter((group) => group.length > 0)
-  return parts.length < 2 ? whole : parts
+  return parts.length < 2 ? singleGroup : parts
 }
 
 function middle(size: StageSize): Point {

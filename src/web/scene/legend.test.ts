@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 
-import { glyphOf } from './glyphs.ts'
-import { dialSigns, fateSigns, messageSigns } from './legend.ts'
-import { TEXTS } from '../../../tests/support/worlds.ts'
+import { getMessageGlyph } from './message-glyphs.ts'
+import { memberLegendEntries, faultLegendIcons, messageLegendEntries } from './legend.ts'
+import { FIXTURE_SCENE_TEXTS } from '../../../tests/support/worlds.ts'
 
-test('every state of a member has a sign of its own', () => {
-  const signs = dialSigns(TEXTS)
-  const drawn = signs.map(({ marks }) => JSON.stringify(marks.map((mark) => ({ ...mark, id: '' }))))
-  expect(new Set(drawn).size).toBe(signs.length)
-  expect(signs.map(({ role }) => role)).toEqual(
+test('every member state has a distinct legend icon', () => {
+  const icons = memberLegendEntries(FIXTURE_SCENE_TEXTS)
+  const drawn = icons.map(({ marks }) => JSON.stringify(marks.map((mark) => ({ ...mark, id: '' }))))
+  expect(new Set(drawn).size).toBe(icons.length)
+  expect(icons.map(({ role }) => role)).toEqual(
     expect.arrayContaining(['leader', 'follower', 'candidate', 'learner', 'paused', 'down', 'removed']),
   )
 })
 
-test('every glyph that a message can be drawn as is in the legend', () => {
+test('every message glyph appears in the legend', () => {
   const kinds = [
     'MsgHeartbeat',
     'MsgApp',
@@ -24,14 +24,14 @@ test('every glyph that a message can be drawn as is in the legend', () => {
     'MsgTimeoutNow',
     'ClientRequest',
   ] as const
-  const glyphs = new Set(kinds.map((type) => glyphOf({ type, reads: false }).glyph))
-  const signs = messageSigns()
-  expect(glyphs.size).toBe(signs.length)
-  expect(signs.every(({ marks }) => marks.every((one) => one.length > 0))).toBe(true)
+  const glyphs = new Set(kinds.map((type) => getMessageGlyph({ type, reads: false }).glyph))
+  const icons = messageLegendEntries()
+  expect(glyphs.size).toBe(icons.length)
+  expect(icons.every(({ marks }) => marks.every((one) => one.length > 0))).toBe(true)
 })
 
-test('a message that died is told from one that is held back', () => {
-  const { delayed, dropped } = fateSigns()
+test('a dropped message looks different from a delayed one', () => {
+  const { delayed, dropped } = faultLegendIcons()
   expect(dropped.some((mark) => mark.rotate !== 0)).toBe(true)
   expect(delayed.some((mark) => mark.id.endsWith('clock'))).toBe(true)
 })

@@ -1,25 +1,25 @@
 import type { Flight, MemberView } from '../../model/protocol/view/world.ts'
-import { deadSign } from './flights.ts'
-import { delayMarks, glyphMarks } from './glyphs.ts'
+import { droppedMessageIcon } from './flights.ts'
+import { delayBadgeMarks, messageGlyphMarks } from './message-glyphs.ts'
 import type { Mark } from './mark.ts'
-import { memberMarks } from './member-dial.ts'
-import { timerMarks } from './ring.ts'
+import { memberGlyphMarks } from './member-marks.ts'
+import { timerMarks } from './role-ring.ts'
 import type { SceneTexts } from './scene-texts.ts'
-import { NO_ENTRIES } from './entry-at.ts'
-import { SIGNS } from '../../model/protocol/view/signs.ts'
+import { EMPTY_ENTRY_LOOKUP } from './entry-lookup.ts'
+import { LAYERS } from '../../model/protocol/view/layers.ts'
 
 /**
- * The signs of the stage, one by one, for a list that explains them. Drawn by the very functions that draw the stage,
- * from views like the worker's: what the legend shows is what a reader meets.
+ * Legend entry for one member state. It is drawn by the same code and from the same kind of data as the stage, so the
+ * two always match.
  */
-export interface DialSign {
+export interface MemberLegendEntry {
   readonly role: (typeof ROLES)[number]
   readonly marks: readonly Mark[]
 }
 
-export interface MessageSign {
+export interface MessageLegendEntry {
   readonly message: (typeof MESSAGES)[number]
-  /** Request, answer, refusal, as far as the message has them. */
+  /** Icons for the request, response and rejection, where the message type has them. */
   readonly marks: readonly (readonly Mark[])[]
 }
 
@@ -47,50 +47,53 @@ const MESSAGES = [
 
 const TERM = 4
 const ELECTION = 1_000_000
-/** Half a dial's extent with crown and notch, at scale 1. */
-export const DIAL_REACH = 92
+/** Half the size in pixels of a member glyph at scale 1, including its leader icon and quorum notch. */
+export const MEMBER_GLYPH_EXTENT = 92
 
-export function dialSigns(texts: SceneTexts): readonly DialSign[] {
+export function memberLegendEntries(texts: SceneTexts): readonly MemberLegendEntry[] {
   return ROLES.map((role) => {
-    const member = aMember(role)
-    const dial = {
+    const member = sampleMember(role)
+    const glyph = {
       member,
       hi: HI,
-      layout: { k: 0.6, detail: 'plain' as const, letters: 11.5 },
+      layout: { k: 0.6, sizeClass: 'plain' as const, minFontSize: 11.5 },
       texts,
-      rush: false,
-      signs: SIGNS,
-      own: [],
-      entryAt: NO_ENTRIES,
+      isHighRate: false,
+      layers: LAYERS,
+      userKeys: [],
+      entryAt: EMPTY_ENTRY_LOOKUP,
       badge: null,
     }
     const moving = role === 'removed' ? [] : timerMarks(member, 0, ELECTION)
-    return { role, marks: [...memberMarks(dial), ...moving] }
+    return { role, marks: [...memberGlyphMarks(glyph), ...moving] }
   })
 }
 
-export function messageSigns(): readonly MessageSign[] {
+export function messageLegendEntries(): readonly MessageLegendEntry[] {
   return MESSAGES.map((message, i) => ({
     message,
-    marks: KINDS[message].map((change, k) => glyphMarks({ ...FLIGHT, id: i * 10 + k, ...change })),
+    marks: KINDS[message].map((change, k) => messageGlyphMarks({ ...FLIGHT, id: i * 10 + k, ...change })),
   }))
 }
 
-/** What a fault does to a message: one that is held back, and one that died. */
-export function fateSigns(): { readonly delayed: readonly Mark[]; readonly dropped: readonly Mark[] } {
+/** Returns the legend icons for a delayed and a dropped message. */
+export function faultLegendIcons(): { readonly delayed: readonly Mark[]; readonly dropped: readonly Mark[] } {
   const append: Flight = { ...FLIGHT, id: 900, type: 'MsgApp', entries: 1, entriesTerm: TERM }
   return {
-    delayed: [...glyphMarks(append), ...delayMarks('legend:delayed')],
-    dropped: deadSign({ ...append, id: 901 }, { x: 0, y: -14 }, 1, 1, 1),
+    delayed: [...messageGlyphMarks(append), ...delayBadgeMarks('legend:delayed')],
+    dropped: droppedMessageIcon({ ...append, id: 901 }, { x: 0, y: -14 }, 1, 1, 1),
   }
 }
 
 const HI = 9
 
-/** Nine entries of three terms; the last two are not committed, the very last is not on the disk. */
-function aMember(role: DialSign['role']): MemberView {
+/**
+ * Builds a sample member with nine entries in three terms. The last two are uncommitted, and the last is not yet on
+ * disk.
+ */
+function sampleMember(role: MemberLegendEntry['role']): MemberView {
   const leads = role === 'leader' || role === 'alone'
-  const stands = role === 'candidate' || role === 'preCandidate'
+  const isCampaigning = role === 'candidate' || role === 'preCandidate'
   return {
     name: 'n1',
     id: '1',
@@ -117,13 +120,13 @@ function aMember(role: DialSign['role']): MemberView {
     firstIndex: 1,
     transferee: null,
     believesItLeads: false,
-    halves: [],
+    voterSets: [],
     last: { index: HI, term: TERM },
     durable: HI - 1,
     commit: HI - 2,
     applied: HI - 2,
     revision: 1,
-    list: { words: [], more: 0 },
+    list: { items: [], more: 0 },
     timer: leads || role === 'down' ? null : { startedAt: -700_000, firesAt: 700_000 },
     quorumCheck: leads
       ? {
@@ -133,7 +136,7 @@ function aMember(role: DialSign['role']): MemberView {
           quorum: 2,
         }
       : null,
-    ballots: stands
+    ballots: isCampaigning
       ? {
           pre: role === 'preCandidate',
           term: TERM,
@@ -169,11 +172,11 @@ const FLIGHT: Flight = {
   request: 0,
   sent: { at: 0, seq: 0 },
   arrivesAt: 1,
-  died: null,
+  dropped: null,
   delayed: false,
 }
 
-const KINDS: Readonly<Record<MessageSign['message'], readonly Partial<Flight>[]>> = {
+const KINDS: Readonly<Record<MessageLegendEntry['message'], readonly Partial<Flight>[]>> = {
   heartbeat: [{ type: 'MsgHeartbeat' }, { type: 'MsgHeartbeatResp' }],
   append: [
     { type: 'MsgApp', entries: 3, entriesTerm: TERM },

@@ -1,34 +1,34 @@
-import { isOpen } from '../../model/protocol/view/reach.ts'
+import { isLinkOpen } from '../../model/protocol/view/reachability.ts'
 import type { LinksView } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import { linePath, type Line, type Point } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import { shape, type Mark } from './mark.ts'
-import { TRACK_END } from './free-space.ts'
+import { shapeMark, type Mark } from './mark.ts'
+import { TRACK_END_RADIUS } from './layout-constraints.ts'
 
-/** The line between two dials; each pair once. */
-export interface Link {
+/** The line drawn between two members. There is one per pair. */
+export interface StageLink {
   readonly a: Name
   readonly b: Name
   readonly line: Line
 }
 
-export function linksOf(layout: StageLayout): readonly Link[] {
-  const names = [...layout.spots.keys()]
+export function buildStageLinks(layout: StageLayout): readonly StageLink[] {
+  const names = [...layout.positions.keys()]
   return names.flatMap((a, i) =>
     names.slice(i + 1).flatMap((b) => {
-      const line = between(layout.spots.get(a), layout.spots.get(b), TRACK_END * layout.k)
+      const line = between(layout.positions.get(a), layout.positions.get(b), TRACK_END_RADIUS * layout.k)
       return line === null ? [] : [{ a, b, line }]
     }),
   )
 }
 
-export function linkMarks(link: Link, links: LinksView): readonly Mark[] {
+export function linkMarks(link: StageLink, links: LinksView): readonly Mark[] {
   const { a, b, line } = link
   const id = `link:${a}:${b}`
-  const there = isOpen(links, a, b)
-  const back = isOpen(links, b, a)
-  const hair = shape(id, linePath(line), {
+  const there = isLinkOpen(links, a, b)
+  const back = isLinkOpen(links, b, a)
+  const hair = shapeMark(id, linePath(line), {
     z: 5,
     stroke: there && back ? 'l2' : 'l3',
     width: there && back ? 1 : 1.2,
@@ -45,10 +45,10 @@ function isCut(links: LinksView, from: Name, to: Name): boolean {
   return links.cuts.some((cut) => cut.from === from && cut.to === to)
 }
 
-/** A bar across the link with the head of the arrow that does not get through, nearer to the receiver. */
+/** Draws a one-way cut as a bar across the link with a blocked arrowhead, nearer to the receiver. */
 function cutMark(id: string, line: Line, share: number): Mark {
   const angle = (Math.atan2(line.y2 - line.y1, line.x2 - line.x1) * 180) / Math.PI
-  return shape(id, 'M0-9V9M-13-5L-6 0L-13 5', {
+  return shapeMark(id, 'M0-9V9M-13-5L-6 0L-13 5', {
     x: line.x1 + (line.x2 - line.x1) * share,
     y: line.y1 + (line.y2 - line.y1) * share,
     rotate: share > 0.5 ? angle : angle + 180,

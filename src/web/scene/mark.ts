@@ -1,7 +1,7 @@
-import type { Sign } from '../../model/protocol/view/signs.ts'
+import type { Layer } from '../../model/protocol/view/layers.ts'
 
-/** A colour by its name in `tokens.css`, without the dashes: `t3`, `bg1`. */
-export type ColourToken =
+/** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
+export type ColorToken =
   | `t${number}`
   | `f${number}`
   | 'bg0'
@@ -20,35 +20,35 @@ export type ColourToken =
   | 'bad'
 
 /**
- * One thing on the stage. Flat and serialisable: React SVG, canvas and the export paint the same list.
- * `still` marks change with an event, `moving` ones with the playhead.
+ * A shape or text on the stage. Marks are flat and serializable, so the SVG, canvas and export renderers paint the same
+ * list. `still` marks change on events, `moving` marks with the playhead.
  */
 export type Mark = ShapeMark | TextMark
 
 interface MarkBase {
-  /** Unique in its scene. */
+  /** Identifier that is unique within the scene. */
   readonly id: string
   readonly layer: 'still' | 'moving'
-  /** Painted in rising order; from `OVER` on, above the canvas. */
+  /** Paint order, lowest first. Marks at `OVERLAY_Z` or higher are painted above the canvas. */
   readonly z: number
   readonly x: number
   readonly y: number
-  /** Degrees, clockwise. */
+  /** Rotation in degrees, clockwise. */
   readonly rotate: number
   readonly scale: number
   readonly opacity: number
-  /** What it is, for people who do not see it; '' where a neighbour says it. */
+  /** Accessible description, or '' if a neighboring mark provides it. */
   readonly label: string
 }
 
 export interface ShapeMark extends MarkBase {
   readonly kind: 'shape'
-  /** SVG path data; `Path2D` takes the same. */
+  /** SVG path data, also accepted by `Path2D`. */
   readonly d: string
-  readonly fill: ColourToken | null
-  readonly stroke: ColourToken | null
+  readonly fill: ColorToken | null
+  readonly stroke: ColorToken | null
   readonly width: number
-  /** Lengths of strokes and gaps; empty for a solid line. */
+  /** Alternating dash and gap lengths. Empty for a solid line. */
   readonly dash: readonly number[]
   readonly round: boolean
 }
@@ -60,13 +60,15 @@ export interface TextMark extends MarkBase {
   readonly weight: number
   readonly mono: boolean
   readonly anchor: 'start' | 'middle' | 'end'
-  readonly fill: ColourToken
-  /** A casing in the ground's colour, so that a line under it does not cross the letters. */
-  readonly halo: ColourToken | null
+  readonly fill: ColorToken
+  /**
+   * Color of an outline that keeps lines beneath from crossing the text, normally the background color. Null for none.
+   */
+  readonly halo: ColorToken | null
 }
 
-/** Marks from this z on lie above the moving ones. */
-export const OVER = 50
+/** Lowest `z` of the marks that are painted above the moving layer. */
+export const OVERLAY_Z = 50
 
 type Common = Partial<Omit<MarkBase, 'id'>>
 
@@ -81,7 +83,7 @@ const BASE: Omit<MarkBase, 'id'> = {
   label: '',
 }
 
-export function shape(
+export function shapeMark(
   id: string,
   d: string,
   paint: Common & Partial<Pick<ShapeMark, 'fill' | 'stroke' | 'width' | 'dash' | 'round'>>,
@@ -100,16 +102,15 @@ export function shape(
   }
 }
 
-export function text(
+export function textMark(
   id: string,
-  words: string,
+  content: string,
   paint: Common & Partial<Pick<TextMark, 'size' | 'weight' | 'mono' | 'anchor' | 'fill' | 'halo'>>,
 ): TextMark {
-  const plain = { size: 14, weight: 420, mono: false, anchor: 'middle', fill: 'i1', halo: null } as const
-  return { ...BASE, kind: 'text', id, text: words, ...plain, ...paint }
+  const defaults = { size: 14, weight: 420, mono: false, anchor: 'middle', fill: 'i1', halo: null } as const
+  return { ...BASE, kind: 'text', id, text: content, ...defaults, ...paint }
 }
 
-/** Whether nothing of a mark changed. */
 export function isSameMark(a: Mark, b: Mark): boolean {
   if (a === b) return true
   const other: object = b
@@ -119,8 +120,8 @@ export function isSameMark(a: Mark, b: Mark): boolean {
   return same && (a.kind === 'text' || (b.kind === 'shape' && a.dash.join() === b.dash.join()))
 }
 
-/** Marks drawn round 0,0, moved to a place and scaled. */
-export function placed(marks: readonly Mark[], x: number, y: number, scale: number): readonly Mark[] {
+/** Scales marks drawn around the origin and translates them to (`x`, `y`). */
+export function transformMarks(marks: readonly Mark[], x: number, y: number, scale: number): readonly Mark[] {
   return marks.map((mark) => ({
     ...mark,
     x: x + mark.x * scale,
@@ -129,17 +130,17 @@ export function placed(marks: readonly Mark[], x: number, y: number, scale: numb
   }))
 }
 
-/** The line tone of a term: marks, outlines, numbers. Eight hues, then again. */
-export function lineOf(term: number): ColourToken {
+/** Returns the color of a term for lines, outlines and numbers. The eight hues repeat. */
+export function termLineColor(term: number): ColorToken {
   return term < 1 ? 'i3' : `t${((term - 1) % 8) + 1}`
 }
 
-/** The line tone of a term, once colours are known; ink before. */
-export function hueIn(signs: readonly Sign[], term: number): ColourToken {
-  return signs.includes('term') ? lineOf(term) : 'i1'
+/** Returns a term's line color if the `term` layer is shown, or else the neutral text color. */
+export function termColorIfShown(layers: readonly Layer[], term: number): ColorToken {
+  return layers.includes('term') ? termLineColor(term) : 'i1'
 }
 
-/** The fill tone of a term: large areas under text. */
-export function fillOf(term: number): ColourToken {
+/** Returns the color of a term for large filled areas behind text. */
+export function termFillColor(term: number): ColorToken {
   return term < 1 ? 'bg3' : `f${((term - 1) % 8) + 1}`
 }

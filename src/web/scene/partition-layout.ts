@@ -1,61 +1,66 @@
-import { discDepth, type Line, type Point } from './geometry.ts'
+import { circleOverlapDepth, type Line, type Point } from './geometry.ts'
 import {
-  apart,
-  bottomOf,
-  CLEAR,
-  crossedDials,
-  fits,
-  topOf,
-  type Arrangement,
+  minMemberDistance,
+  spaceBelowMember,
+  MEMBER_CLEARANCE,
+  countLinksThroughMembers,
+  membersFit,
+  spaceAboveMember,
+  type MemberPlacement,
   type LayoutInput,
-} from './free-space.ts'
-import { ring } from './ring-layout.ts'
+} from './layout-constraints.ts'
+import { arrangeInRing } from './ring-layout.ts'
 
-interface Candidate extends Arrangement {
-  /** How far the members have to go from where they stand in a whole network. */
+interface Candidate extends MemberPlacement {
+  /** Total distance in pixels that the members move from their unpartitioned positions. */
   readonly moved: number
 }
 
 /**
- * Two groups that are neighbours on the ring as it is: everybody keeps their seat, and a wall comes between. null when
- * they are not, or when that does not fit at this scale.
+ * Puts a partition line between two groups without reordering the ring. Returns null if the groups are not contiguous
+ * or do not fit at this scale.
  */
-export function partInPlace(
+export function partitionInPlace(
   groups: readonly (readonly number[])[],
   input: LayoutInput,
   k: number,
-): Arrangement | null {
+): MemberPlacement | null {
   const [a = [], b = []] = groups
-  const home = ring(input.members.length, input, k)
+  const home = arrangeInRing(input.members.length, input, k)
   const seams = home.filter((_, i) => a.includes(i) !== a.includes((i + 1) % home.length)).length
-  return seams === 2 ? settle(home, a, b, input, k, 300) : null
+  return seams === 2 ? relax(home, a, b, input, k, 300) : null
 }
 
 /**
- * Two groups, each contiguous on the ring, with one straight wall between them. Of all ways round the ring the one
- * that moves the members least; null when none fits at this scale.
+ * Reorders the ring so that two groups are contiguous, with a straight partition line between them. Picks the rotation
+ * with the fewest crossed members and the least movement. Returns null if none fits at this scale.
  */
-export function arrangeTwo(
+export function arrangeTwoGroups(
   groups: readonly (readonly number[])[],
   input: LayoutInput,
   k: number,
-): Arrangement | null {
+): MemberPlacement | null {
   const [a = [], b = []] = groups
-  const home = ring(input.members.length, input, k)
+  const home = arrangeInRing(input.members.length, input, k)
   let best: Candidate | null = null
   for (let start = 0; start < home.length; start++) {
-    const made = settle(seated(a, b, home, start), a, b, input, k)
-    if (made === null) continue
-    const moved = made.spots.reduce((sum, p, i) => sum + distance(p, home[i] ?? p), 0)
+    const placement = relax(assignPositions(a, b, home, start), a, b, input, k)
+    if (placement === null) continue
+    const moved = placement.positions.reduce((sum, p, i) => sum + distance(p, home[i] ?? p), 0)
     const better =
-      best === null || made.crossed < best.crossed || (made.crossed === best.crossed && moved < best.moved)
-    if (better) best = { ...made, moved }
+      best === null ||
+      placement.crossed < best.crossed ||
+      (placement.crossed === best.crossed && moved < best.moved)
+    if (better) best = { ...placement, moved }
   }
   return best
 }
 
-/** Group `a` on consecutive seats from `start`, `b` on the rest; each in the order that crosses over least. */
-function seated(
+/**
+ * Assigns group `a` to consecutive ring positions from `start` and group `b` to the rest, each rotated to minimize
+ * movement.
+ */
+function assignPositions(
   a: readonly number[],
   b: readonly number[],
   home: readonly Point[],
@@ -63,7 +68,7 @@ function seated(
 ): readonly Point[] {
   const count = home.length
   const seats = Array.from({ length: count }, (_, i) => (start + i) % count)
-  const spots: Point[] = Array.from({ length: count }, () => ({ x: 0, y: 0 }))
+  const positions: Point[] = Array.from({ length: count }, () => ({ x: 0, y: 0 }))
   for (const [group, own] of [
     [a, seats.slice(0, a.length)],
     [b, seats.slice(a.length)],
@@ -75,24 +80,27 @@ function seated(
       const cost = turned.reduce((sum, m, i) => sum + gap(home, m, own[i] ?? 0), 0)
       if (cost < least) [least, order] = [cost, turned]
     }
-    order.forEach((m, i) => (spots[m] = home[own[i] ?? 0] ?? { x: 0, y: 0 }))
+    order.forEach((m, i) => (positions[m] = home[own[i] ?? 0] ?? { x: 0, y: 0 }))
   }
-  return spots
+  return positions
 }
 
-/** Pushes dials apart, off the wall and into the stage until nothing touches; null when they cannot. */
-function settle(
+/**
+ * Iteratively pushes members apart, away from the partition line and into the stage. Returns null if they still
+ * collide.
+ */
+function relax(
   from: readonly Point[],
   a: readonly number[],
   b: readonly number[],
   input: LayoutInput,
   k: number,
   rounds = 90,
-): Arrangement | null {
-  const spots = from.map((p) => ({ ...p }))
+): MemberPlacement | null {
+  const positions = from.map((p) => ({ ...p }))
   const u = normal(from, a, b)
-  const clear = CLEAR * k + 12
-  const along = (i: number): number => (spots[i]?.x ?? 0) * u.x + (spots[i]?.y ?? 0) * u.y
+  const clear = MEMBER_CLEARANCE * k + 12
+  const along = (i: number): number => (positions[i]?.x ?? 0) * u.x + (positions[i]?.y ?? 0) * u.y
   for (let round = 0; round < rounds; round++) {
     const low = Math.min(...a.map(along))
     const high = Math.max(...b.map(along))
@@ -104,29 +112,33 @@ function settle(
     ] as const) {
       for (const i of group) {
         const short = clear - sign * (along(i) - wall)
-        const p = spots[i]
+        const p = positions[i]
         if (short <= 0 || p === undefined) continue
         p.x += u.x * sign * short
         p.y += u.y * sign * short
         pushed = Math.max(pushed, short)
       }
     }
-    pushed = Math.max(pushed, spread(spots, input, k), confine(spots, input, k))
+    pushed = Math.max(pushed, spread(positions, input, k), confine(positions, input, k))
     if (pushed < 0.4) break
     if (round === (rounds >> 2) + 2 && pushed > 5) return null
   }
   const low = Math.min(...a.map(along))
   const high = Math.max(...b.map(along))
-  if (high - low > -2 * clear + 3 || !fits(spots, input, k)) return null
-  return { spots, walls: [wallAt(u, (low + high) / 2, input.size)], crossed: crossedDials(spots, k) }
+  if (high - low > -2 * clear + 3 || !membersFit(positions, input, k)) return null
+  return {
+    positions,
+    partitionLines: [partitionLineAt(u, (low + high) / 2, input.size)],
+    crossed: countLinksThroughMembers(positions, k),
+  }
 }
 
-/** One round of pushing pairs apart; the largest push. */
-function spread(spots: { x: number; y: number }[], { size }: LayoutInput, k: number): number {
-  const wanted = apart(k, size) + 1
+/** Pushes overlapping pairs of members apart once. Returns the largest displacement. */
+function spread(positions: { x: number; y: number }[], { size }: LayoutInput, k: number): number {
+  const wanted = minMemberDistance(k, size) + 1
   let pushed = 0
-  spots.forEach((p, i) => {
-    for (const q of spots.slice(i + 1)) {
+  positions.forEach((p, i) => {
+    for (const q of positions.slice(i + 1)) {
       const d = distance(p, q)
       if (d >= wanted) continue
       const [dx, dy] = d < 0.01 ? [1, 0] : [(q.x - p.x) / d, (q.y - p.y) / d]
@@ -141,36 +153,36 @@ function spread(spots: { x: number; y: number }[], { size }: LayoutInput, k: num
   return pushed
 }
 
-/** Back into the stage and off the reserved boxes; the largest push. */
-function confine(spots: { x: number; y: number }[], { size, reserved }: LayoutInput, k: number): number {
+/** Moves members inside the stage and off the reserved boxes. Returns the largest displacement. */
+function confine(positions: { x: number; y: number }[], { size, reserved }: LayoutInput, k: number): number {
   const side = 80 * k + 4
   let pushed = 0
-  for (const p of spots) {
+  for (const p of positions) {
     const before = { ...p }
     for (const box of reserved) {
-      const depth = discDepth(box, p, CLEAR * k + 1)
+      const depth = circleOverlapDepth(box, p, MEMBER_CLEARANCE * k + 1)
       if (depth > 0) p.y += depth
     }
     p.x = Math.min(Math.max(p.x, side), size.width - side)
-    p.y = Math.min(Math.max(p.y, topOf(k, size)), size.height - bottomOf(k, size))
+    p.y = Math.min(Math.max(p.y, spaceAboveMember(k, size)), size.height - spaceBelowMember(k, size))
     pushed = Math.max(pushed, distance(p, before))
   }
   return pushed
 }
 
-/** Unit vector from the second group to the first. */
-function normal(spots: readonly Point[], a: readonly number[], b: readonly number[]): Point {
+/** Returns the unit vector from the center of the second group to the center of the first. */
+function normal(positions: readonly Point[], a: readonly number[], b: readonly number[]): Point {
   const mean = (group: readonly number[]): Point => ({
-    x: group.reduce((sum, i) => sum + (spots[i]?.x ?? 0), 0) / group.length,
-    y: group.reduce((sum, i) => sum + (spots[i]?.y ?? 0), 0) / group.length,
+    x: group.reduce((sum, i) => sum + (positions[i]?.x ?? 0), 0) / group.length,
+    y: group.reduce((sum, i) => sum + (positions[i]?.y ?? 0), 0) / group.length,
   })
   const [p, q] = [mean(a), mean(b)]
   const d = distance(p, q)
   return d < 0.01 ? { x: 1, y: 0 } : { x: (p.x - q.x) / d, y: (p.y - q.y) / d }
 }
 
-/** The line on which a point's share of `u` is `at`, from edge to edge. */
-function wallAt(u: Point, at: number, size: LayoutInput['size']): Line {
+/** Returns the edge-to-edge line of points whose projection onto `u` equals `at`. */
+function partitionLineAt(u: Point, at: number, size: LayoutInput['size']): Line {
   const ends: Point[] = []
   for (const x of [0, size.width]) {
     const y = (at - u.x * x) / u.y

@@ -1,9 +1,9 @@
 import { bisectLeft, extent } from 'd3'
 
 import type { Point } from './geometry.ts'
-import { bottomOf, topOf, type LayoutInput, type StageSize } from './free-space.ts'
+import { spaceBelowMember, spaceAboveMember, type LayoutInput, type StageSize } from './layout-constraints.ts'
 
-/** The ellipse that members stand on. */
+/** The ellipse along which members are placed. */
 export interface Ellipse {
   readonly cx: number
   readonly cy: number
@@ -11,46 +11,53 @@ export interface Ellipse {
   readonly ry: number
 }
 
-/** Members on an ellipse, equally far along it, the first at (odd) or left of (even) the top. */
-export function ring(count: number, input: LayoutInput, k: number, lift = 0): readonly Point[] {
+/**
+ * Spaces members evenly along an ellipse. The first is at the top for an odd count and left of the top for an even one.
+ */
+export function arrangeInRing(count: number, input: LayoutInput, k: number, topOffset = 0): readonly Point[] {
   const turns = Array.from({ length: count }, (_, i) => (i - (count % 2 === 0 ? 0.5 : 0)) / count)
-  return pointsAt(turns, ellipse(turns, input, k, lift))
+  return pointsOnEllipse(turns, fitEllipse(turns, input, k, topOffset))
 }
 
-/** The ellipse on which these shares of its length fill the room that the stage has at scale k. */
-export function ellipse(turns: readonly number[], input: LayoutInput, k: number, lift: number): Ellipse {
+/** Fits an ellipse so that members at the given fractions of its perimeter fill the stage at scale `k`. */
+export function fitEllipse(
+  turns: readonly number[],
+  input: LayoutInput,
+  k: number,
+  topOffset: number,
+): Ellipse {
   let oval: Ellipse = { cx: 0, cy: 0, rx: 1, ry: 1 }
   for (let round = 0; round < 5; round++) {
     const { cx, cy, rx, ry } = oval
-    const unit = pointsAt(turns, oval).map((p) => ({ x: (p.x - cx) / rx, y: (p.y - cy) / ry }))
-    oval = fitted(unit, input.size, k, lift)
+    const unit = pointsOnEllipse(turns, oval).map((p) => ({ x: (p.x - cx) / rx, y: (p.y - cy) / ry }))
+    oval = fitted(unit, input.size, k, topOffset)
   }
   return oval
 }
 
-function fitted(unit: readonly Point[], size: StageSize, k: number, lift: number): Ellipse {
-  const port = portMargin(size)
+function fitted(unit: readonly Point[], size: StageSize, k: number, topOffset: number): Ellipse {
+  const cardMargin = clientCardMargin(size)
   const [left = 0, right = 0] = extent(unit, (p) => p.x)
   const [top = 0, bottom = 0] = extent(unit, (p) => p.y)
-  const wide = size.width - 2 * (80 * k + 8) - port
-  const high = size.height - topOf(k, size) - bottomOf(k, size) - lift
+  const wide = size.width - 2 * (80 * k + 8) - cardMargin
+  const high = size.height - spaceAboveMember(k, size) - spaceBelowMember(k, size) - topOffset
   const ry = high / Math.max(0.5, bottom - top)
-  // Two discs belong together, however wide the stage is.
-  const most = size.bare === true && unit.length === 2 ? 190 * k : Infinity
-  const widest = Math.min(most, wide / Math.max(0.5, right - left))
-  const rx = size.hall === true ? widest : Math.min(widest, Math.max(1.42 * ry, 0.31 * size.width))
+  // Keep two members close together, however wide the stage is.
+  const maxRadius = size.isSimplified === true && unit.length === 2 ? 190 * k : Infinity
+  const widest = Math.min(maxRadius, wide / Math.max(0.5, right - left))
+  const rx = size.isPresenting === true ? widest : Math.min(widest, Math.max(1.42 * ry, 0.31 * size.width))
   const round = Math.min(ry, rx * 1.25)
   const slack = high - round * (bottom - top)
   return {
-    cx: (size.width - port) / 2 - (rx * (left + right)) / 2,
-    cy: topOf(k, size) + lift + slack / 2 - round * top,
+    cx: (size.width - cardMargin) / 2 - (rx * (left + right)) / 2,
+    cy: spaceAboveMember(k, size) + topOffset + slack / 2 - round * top,
     rx,
     ry: round,
   }
 }
 
-/** Points on the ellipse at shares of its length, clockwise from the top. */
-export function pointsAt(turns: readonly number[], { cx, cy, rx, ry }: Ellipse): readonly Point[] {
+/** Returns the points at the given fractions of an ellipse's perimeter, clockwise from the top. */
+export function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: Ellipse): readonly Point[] {
   const steps = 120
   const at = (i: number): Point => {
     const a = (i / steps) * 2 * Math.PI
@@ -61,16 +68,16 @@ export function pointsAt(turns: readonly number[], { cx, cy, rx, ry }: Ellipse):
     const [p, q] = [at(i - 1), at(i)]
     lengths.push((lengths[i - 1] ?? 0) + Math.hypot(p.x - q.x, p.y - q.y))
   }
-  const whole = lengths[steps] ?? 1
+  const perimeter = lengths[steps] ?? 1
   return turns.map((turn) => {
-    const wanted = (((turn % 1) + 1) % 1) * whole
+    const wanted = (((turn % 1) + 1) % 1) * perimeter
     const i = Math.max(0, bisectLeft(lengths, wanted) - 1)
-    const [a, b] = [lengths[i] ?? 0, lengths[i + 1] ?? whole]
+    const [a, b] = [lengths[i] ?? 0, lengths[i + 1] ?? perimeter]
     return at(i + (b > a ? (wanted - a) / (b - a) : 0))
   })
 }
 
-/** Room at the right edge for the clients' cards. */
-export function portMargin({ width, hall, bare, portless }: StageSize): number {
-  return width >= 640 && hall !== true && bare !== true && portless !== true ? 116 : 0
+/** Returns the width in pixels reserved at the right edge of the stage for client cards. */
+export function clientCardMargin({ width, isPresenting, isSimplified, hasNoCards }: StageSize): number {
+  return width >= 640 && isPresenting !== true && isSimplified !== true && hasNoCards !== true ? 116 : 0
 }

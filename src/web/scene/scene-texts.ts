@@ -1,61 +1,75 @@
-import type { WriteCame } from '../../model/claims/claim.ts'
+import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { ClusterView, Flight, MemberView, RequestView } from '../../model/protocol/view/world.ts'
-import type { Explained, Sign } from '../../model/protocol/view/signs.ts'
+import type { CalloutTarget, Layer } from '../../model/protocol/view/layers.ts'
 
-/** The words of the picture, in the reader's language. The scene knows facts and places; the page brings these. */
+/** Localized texts for the stage. The UI supplies them, so scene code deals only with data and geometry. */
 export interface SceneTexts {
-  /** `term 3` and `t3`. */
+  /** Formats a term: `term 3` in the long form and `t3` in the short one. */
   termLong(term: number): string
   termShort(term: number): string
-  /** `follower`; `leader, cut off`; `candidate`; `down`. */
+  /** Formats a member's role: `follower`, `leader, cut off`, `candidate`, `down`. */
   role(member: MemberView, cutOff: boolean): string
-  /** `last 3·21 · voted n4`, `2 of 3 votes`, `hears 2 of 5`; '' for none. */
-  facts(member: MemberView, heard: number, cluster: Pick<ClusterView, 'leader' | 'voters' | 'quorum'>): string
-  /** `commit 8`: said where the dial has no needle for it. */
+  /**
+   * Formats the details line of a member label, such as `last 3·21 · voted n4` or `2 of 3 votes`. Empty if there is
+   * none.
+   */
+  details(
+    member: MemberView,
+    heard: number,
+    cluster: Pick<ClusterView, 'leader' | 'voters' | 'quorum'>,
+  ): string
+  /** Formats a commit index, such as `commit 8`, for when it is outside the glyph's log window. */
   commit(index: number): string
-  /** What a message is, in two words: `append 22`, `vote refused`; '' for a heartbeat. */
+  /** Returns a short label for a message, such as `append 22` or `vote refused`. Empty for a heartbeat. */
   flight(flight: Flight): string
   dropped: string
   heartbeat: string
-  /** What asks for a vote, and what a vote says. */
+  /** Labels for a vote request and its two possible responses. */
   vote: string
   yes: string
   no: string
-  wall: string
-  /** On a disc whose server has no process. */
+  partition: string
+  /** Label on the disc of a member whose process is not running. */
   down: string
-  /** Of one side of a wall: `2 of 3`, `go on`. */
+  /** Returns the labels for one side of a partition: its size (`2 of 3`) and whether it can proceed (`go on`). */
   brace(here: number, of: number, isEnough: boolean): readonly [count: string, does: string]
-  /** What the run goes without, the longest words first; none when it keeps every rule. */
+  /** Text variants that name the disabled safety rules, longest first. Empty if no rule is off. */
   rulesOff: readonly string[]
   client: string
-  /** In its place, while its process stands still. */
+  /** Label that replaces "client" on a card while that client is stalled. */
   stalled: string
-  /** How a client is called: the reader is *you*. */
+  /** Returns a client's display name, which is "you" for the user. */
   clientName(name: Name): string
   noRequests: string
-  /** `2 wait`: how many requests have no answer, where there is no room for more. */
+  /** Formats the number of pending requests for a compact chip, such as `2 wait`. */
   waits(requests: number): string
-  /** `put a=1`. */
+  /** Formats a request, such as `put a=1`. */
   request(request: RequestView): string
-  /** `waiting 0.56 s of 5 s`, `ok, revision 7`, `outcome unknown`. */
+  /** Formats a request's status: `waiting 0.56 s of 5 s`, `ok, revision 7`, `outcome unknown`. */
   state(request: RequestView, at: number): string
-  /** The same in a word, for whoever knows no revisions: `ok`, `waits`, `no answer`. */
-  answer(request: RequestView): string
-  /** The word of a sign beside the member that shows it, and a line of facts: `votes`, `1 of 5, needs 3`; '' for none. */
-  sign(sign: Sign, member: MemberView): readonly [word: string, facts: string]
-  /** What a sign means, for a story that brings it: a word, and a line or two under it; '' for none. */
-  meaning(sign: Explained): readonly [word: string, more: string]
-  /** What became of a write that had no answer, in two lines: `it was committed,` `revision 9`. */
-  fate(came: WriteCame): readonly [string, string]
+  /** Formats a request's status for beginners, without revisions: `ok`, `waits`, `no answer`. */
+  simpleState(request: RequestView): string
+  /**
+   * Returns the callout for a layer on a member: a name and a details line, such as `votes` and `1 of 5, needs 3`.
+   * Either may be empty.
+   */
+  layerCallout(layerCallout: Layer, member: MemberView): readonly [word: string, facts: string]
+  /**
+   * Returns the annotation with which a story introduces a stage element: a name and up to two lines of explanation.
+   * Either may be empty.
+   */
+  annotation(layerCallout: CalloutTarget): readonly [word: string, more: string]
+  /**
+   * Formats the eventual outcome of a write that got no response, in two lines: `it was committed,` and `revision 9`.
+   */
+  writeOutcome(outcome: WriteOutcome): readonly [string, string]
 }
 
-/** Those of what moves. */
-export type MovingTexts = Pick<
+export type MovingSceneTexts = Pick<
   SceneTexts,
   'flight' | 'dropped' | 'state' | 'heartbeat' | 'vote' | 'yes' | 'no'
 >
 
-/** How a member is called aloud: `n2, leader, term 3, log to 22, commit 21`. */
-export type MemberLabel = (member: MemberView) => string
+/** Returns a member's accessible name, such as `n2, leader, term 3, log to 22, commit 21`. */
+export type MemberAriaLabel = (member: MemberView) => string

@@ -1,12 +1,12 @@
 import type { Name } from '../../model/input/input.ts'
-import { boxAround, bracketsPath, grown, linePath, type Box, type Point } from './geometry.ts'
+import { boxAround, bracketsPath, inflateBox, linePath, type Box, type Point } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import type { Link } from './links.ts'
-import { OVER, shape, type Mark } from './mark.ts'
-import type { Port } from './ports.ts'
-import type { StageSize } from './free-space.ts'
+import type { StageLink } from './links.ts'
+import { OVERLAY_Z, shapeMark, type Mark } from './mark.ts'
+import type { ClientCard } from './client-cards.ts'
+import type { StageSize } from './layout-constraints.ts'
 
-/** What can be selected on the stage; the store's selection is wider. */
+/** Something that can be selected on the stage. A subset of the store's selection type. */
 export type StageTarget =
   | { readonly kind: 'member'; readonly member: Name }
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
@@ -14,38 +14,41 @@ export type StageTarget =
   | { readonly kind: 'client'; readonly client: Name }
   | { readonly kind: 'wall' }
 
-/** Selected, or lit by a sentence: 2 px brackets; linked (the same thing is looked at elsewhere): 1 px. */
-export type Emphasis = 'selected' | 'linked' | 'lit'
+/**
+ * Reason for drawing brackets around a target: it is selected, hovered in another view (`linked`) or highlighted by a
+ * caption (`lit`).
+ */
+export type BracketEmphasis = 'selected' | 'linked' | 'lit'
 
-/** The brackets round what stands still: a member, a link, a client, a wall. */
-export function targetMarks(
+/** Draws selection brackets around a static target: a member, a link, a client or the partition. */
+export function selectionBracketMarks(
   target: StageTarget,
-  emphasis: Emphasis,
+  emphasis: BracketEmphasis,
   layout: StageLayout,
-  links: readonly Link[],
-  ports: readonly Port[],
-  wallLabel: Box | null,
+  links: readonly StageLink[],
+  cards: readonly ClientCard[],
+  partitionLabel: Box | null,
 ): readonly Mark[] {
-  const around = boxOf(target, layout, links, ports, wallLabel)
+  const around = stageTargetBox(target, layout, links, cards, partitionLabel)
   if (around === null) return []
-  const box = inSight(around, layout.size)
+  const box = clipToStage(around, layout.size)
   const arm = Math.min(16, Math.max(7, box.width / 10))
   const line = target.kind === 'link' ? links.find((link) => isPair(link, target.a, target.b)) : undefined
   return [
     ...(line === undefined || emphasis === 'linked'
       ? []
-      : [shape('selection:line', linePath(line.line), { z: 14, stroke: 'i1', width: 2 })]),
-    shape(`selection:${emphasis}`, bracketsPath(box, arm), {
-      // Under the plates: their words stay whole.
-      z: OVER + 3,
+      : [shapeMark('selection:line', linePath(line.line), { z: 14, stroke: 'i1', width: 2 })]),
+    shapeMark(`selection:${emphasis}`, bracketsPath(box, arm), {
+      // Below the member labels, so that their text is not crossed.
+      z: OVERLAY_Z + 3,
       stroke: 'i1',
       width: emphasis === 'selected' ? 2 : 1,
     }),
   ]
 }
 
-/** A box no larger than the stage: its corners are seen. */
-function inSight(box: Box, size: StageSize): Box {
+/** Clips a box to the stage so that its corners stay visible. */
+function clipToStage(box: Box, size: StageSize): Box {
   const edge = 3
   const [x, y] = [Math.max(edge, box.x), Math.max(edge, box.y)]
   return {
@@ -56,10 +59,10 @@ function inSight(box: Box, size: StageSize): Box {
   }
 }
 
-/** The brackets round a message move with it. */
-export function messageBrackets(message: number, at: Point, scale: number, emphasis: Emphasis): Mark {
+/** Draws the selection brackets that move with a message. */
+export function messageBrackets(message: number, at: Point, scale: number, emphasis: BracketEmphasis): Mark {
   const id = emphasis === 'lit' ? `lit:message:${message}` : `selection:${emphasis}`
-  return shape(id, bracketsPath(boxAround(at, 36 * scale, 34 * scale), 8), {
+  return shapeMark(id, bracketsPath(boxAround(at, 36 * scale, 34 * scale), 8), {
     layer: 'moving',
     z: 48,
     stroke: 'i1',
@@ -67,44 +70,44 @@ export function messageBrackets(message: number, at: Point, scale: number, empha
   })
 }
 
-export function boxOf(
+export function stageTargetBox(
   target: StageTarget,
   layout: StageLayout,
-  links: readonly Link[],
-  ports: readonly Port[],
-  wallLabel: Box | null,
+  links: readonly StageLink[],
+  cards: readonly ClientCard[],
+  partitionLabel: Box | null,
 ): Box | null {
   switch (target.kind) {
     case 'member': {
-      const spot = layout.spots.get(target.member)
+      const spot = layout.positions.get(target.member)
       return spot === undefined ? null : boxAround(spot, 172 * layout.k, 172 * layout.k)
     }
     case 'link': {
       const link = links.find((one) => isPair(one, target.a, target.b))
-      return link === undefined ? null : boxAround(middleOf(link), 26, 26)
+      return link === undefined ? null : boxAround(linkMidpoint(link), 26, 26)
     }
     case 'client': {
-      const port = ports.find((one) => one.client === target.client)
-      return port === undefined ? null : grown(port.box, 5)
+      const card = cards.find((one) => one.client === target.client)
+      return card === undefined ? null : inflateBox(card.box, 5)
     }
     case 'wall':
-      return wallLabel ?? wallMiddle(layout)
+      return partitionLabel ?? partitionCenterBox(layout)
     case 'message':
       return null
   }
 }
 
-export function middleOf({ line }: Link): Point {
+export function linkMidpoint({ line }: StageLink): Point {
   return { x: (line.x1 + line.x2) / 2, y: (line.y1 + line.y2) / 2 }
 }
 
-function wallMiddle({ walls }: StageLayout): Box | null {
-  const [wall] = walls
+function partitionCenterBox({ partitionLines }: StageLayout): Box | null {
+  const [wall] = partitionLines
   return wall === undefined
     ? null
     : boxAround({ x: (wall.x1 + wall.x2) / 2, y: (wall.y1 + wall.y2) / 2 }, 30, 30)
 }
 
-function isPair(link: Link, a: Name, b: Name): boolean {
+function isPair(link: StageLink, a: Name, b: Name): boolean {
   return (link.a === a && link.b === b) || (link.a === b && link.b === a)
 }

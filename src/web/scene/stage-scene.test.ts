@@ -1,11 +1,25 @@
 import { describe, expect, test } from 'vitest'
 
-import { discDepth, distanceToLine, overlap, type Box } from './geometry.ts'
-import { crownBox } from './ring.ts'
-import { isCutOff, movingScene, planStage, stageScene, stillMarks, type StagePlan } from './stage-scene.ts'
-import { aFlight, aMember, aStage, aWorld, AT, calmWorld } from '../../../tests/support/worlds.ts'
-import { textWidth } from './text-width.ts'
-import { toSvgString } from './to-svg-string.ts'
+import { circleOverlapDepth, distanceToLine, overlapArea, type Box } from './geometry.ts'
+import { leaderIconBox } from './role-ring.ts'
+import {
+  isLeaderCutOff,
+  buildMovingMarks,
+  planStage,
+  buildStageScene,
+  buildStaticMarks,
+  type StagePlan,
+} from './stage-scene.ts'
+import {
+  aFlight,
+  aMember,
+  aStage,
+  aWorld,
+  FIXTURE_TIME,
+  healthyWorld,
+} from '../../../tests/support/worlds.ts'
+import { estimateTextWidth } from './text-width.ts'
+import { marksToSvg } from './to-svg-string.ts'
 
 const SIZES = [
   { width: 390, height: 351 },
@@ -13,95 +27,106 @@ const SIZES = [
   { width: 720, height: 360 },
 ]
 
-function crownOf({ layout }: StagePlan, leader: string): Box {
-  return crownBox(layout.spots.get(leader)!, layout.k)
+function leaderIconOf({ layout }: StagePlan, leader: string): Box {
+  return leaderIconBox(layout.positions.get(leader)!, layout.k)
 }
 
-function crowding(plan: StagePlan): string[] {
+function findOverlaps(plan: StagePlan): string[] {
   const found: string[] = []
   const { layout } = plan
   const boxes: [string, Box][] = [
-    ...plan.plates.map((plate): [string, Box] => [`plate ${plate.words.member}`, plate.box]),
-    ...plan.ports.map((port): [string, Box] => [`port ${port.client}`, port.box]),
+    ...plan.memberLabels.map((memberLabel): [string, Box] => [
+      `plate ${memberLabel.content.member}`,
+      memberLabel.box,
+    ]),
+    ...plan.cards.map((card): [string, Box] => [`port ${card.client}`, card.box]),
   ]
   boxes.forEach(([name, box], i) => {
     for (const [other, second] of boxes.slice(i + 1)) {
-      if (overlap(box, second) > 0) found.push(`${name} covers ${other}`)
+      if (overlapArea(box, second) > 0) found.push(`${name} covers ${other}`)
     }
-    for (const [member, spot] of layout.spots) {
-      if (discDepth(box, spot, 74 * layout.k) > 0) found.push(`${name} covers the dial of ${member}`)
+    for (const [member, spot] of layout.positions) {
+      if (circleOverlapDepth(box, spot, 74 * layout.k) > 0)
+        found.push(`${name} covers the glyph of ${member}`)
     }
-    for (const leader of plan.crowned)
-      if (overlap(box, crownOf(plan, leader)) > 0) found.push(`${name} covers the crown of ${leader}`)
+    for (const leader of plan.leaders)
+      if (overlapArea(box, leaderIconOf(plan, leader)) > 0)
+        found.push(`${name} covers the leader icon of ${leader}`)
     const { x, y, width, height } = box
     if (x < 0 || y < 0 || x + width > layout.size.width || y + height > layout.size.height) {
       found.push(`${name} leaves the stage`)
     }
     const middle = { x: x + width / 2, y: y + height / 2 }
-    if (layout.walls.some((wall) => distanceToLine(middle, wall) < height / 2))
-      found.push(`${name} is on a wall`)
+    if (layout.partitionLines.some((wall) => distanceToLine(middle, wall) < height / 2))
+      found.push(`${name} is on a partition line`)
   })
   return found
 }
 
 describe.each(SIZES)('on a stage of $width × $height', (size) => {
-  test.each([3, 4, 5, 7, 9])('plates and ports of %i members cover nothing', (count) => {
-    const all = calmWorld(count).members.map((member) => member.name)
+  test.each([3, 4, 5, 7, 9])('the labels and client cards of %i members cover nothing', (count) => {
+    const all = healthyWorld(count).members.map((member) => member.name)
     const walls = [null, ['n2'], ['n1', 'n3'], all.slice(0, Math.ceil(count / 2)), ['n2', `n${count}`]]
     for (const side of walls) {
       const groups = side === null ? null : [all.filter((name) => !side.includes(name)), side]
-      const plan = planStage(aStage(calmWorld(count, groups), { size }))
-      expect({ side, found: crowding(plan) }).toEqual({ side, found: [] })
+      const plan = planStage(aStage(healthyWorld(count, groups), { size }))
+      expect({ side, found: findOverlaps(plan) }).toEqual({ side, found: [] })
     }
   })
 })
 
 test.each(SIZES)(
-  'a rule that is off is written in the picture itself, over nothing ($width × $height)',
+  'a disabled rule is noted on the stage without covering anything ($width × $height)',
   (size) => {
-    const calm = aStage(calmWorld(5), { size })
+    const base = aStage(healthyWorld(5), { size })
     const words = ['Rule off: more than half must agree', 'A rule is off']
-    const stage = { ...calm, texts: { ...calm.texts, rulesOff: words } }
+    const stage = { ...base, texts: { ...base.texts, rulesOff: words } }
     const plan = planStage(stage)
-    expect(crowding(plan)).toEqual([])
-    for (const spot of plan.layout.spots.values())
-      expect(discDepth(plan.note!.box, spot, 74 * plan.layout.k)).toBeLessThanOrEqual(0)
-    expect(toSvgString(stageScene(stage), size, (token) => token)).toContain(words[0])
+    expect(findOverlaps(plan)).toEqual([])
+    for (const spot of plan.layout.positions.values())
+      expect(circleOverlapDepth(plan.note!.box, spot, 74 * plan.layout.k)).toBeLessThanOrEqual(0)
+    expect(marksToSvg(buildStageScene(stage), size, (token) => token)).toContain(words[0])
   },
 )
 
-test('a message’s name keeps off the crown, wherever the message is', () => {
+test('a message label never covers the leader icon', () => {
   const tenths = [1, 2, 3, 4, 5, 6, 7, 8, 9]
   const covering = [3, 4, 5, 6, 7, 9].flatMap((count) => {
-    const world = calmWorld(count)
+    const world = healthyWorld(count)
     const ways = world.members.flatMap(({ name }) => [
       { from: 'c1', to: name },
       { from: name, to: 'c1' },
     ])
     return ways.flatMap((way) =>
       tenths.filter((tenth) => {
-        const sent = { at: AT - 1400 * tenth, seq: 1 }
+        const sent = { at: FIXTURE_TIME - 1400 * tenth, seq: 1 }
         const flight = aFlight(1, { ...way, type: 'MsgAppResp', sent, arrivesAt: sent.at + 14_000 })
         const input = aStage(world, { flights: [flight], selection: { kind: 'message', id: 1 } })
         const plan = planStage(input)
-        const label = movingScene(input, plan).find(({ id }) => id === 'message:1:label')
+        const label = buildMovingMarks(input, plan).find(({ id }) => id === 'message:1:label')
         if (label?.kind !== 'text') return false
-        const width = textWidth(label.text, 14, 560)
+        const width = estimateTextWidth(label.text, 14, 560)
         const box = { x: label.x - width / 2, y: label.y - 14, width, height: 18 }
-        return overlap(box, crownOf(plan, 'n2')) > 0
+        return overlapArea(box, leaderIconOf(plan, 'n2')) > 0
       }),
     )
   })
   expect(covering).toEqual([])
 })
 
-test('every member of five has its plate on a large stage', () => {
-  const plan = planStage(aStage(calmWorld(5)))
-  expect(plan.plates.map((plate) => plate.words.member).sort()).toEqual(['n1', 'n2', 'n3', 'n4', 'n5'])
-  expect(plan.plates.every((plate) => plate.words.facts !== '')).toBe(true)
+test('all five members get a label on a large stage', () => {
+  const plan = planStage(aStage(healthyWorld(5)))
+  expect(plan.memberLabels.map((memberLabel) => memberLabel.content.member).sort()).toEqual([
+    'n1',
+    'n2',
+    'n3',
+    'n4',
+    'n5',
+  ])
+  expect(plan.memberLabels.every((memberLabel) => memberLabel.content.details !== '')).toBe(true)
 })
 
-test('no two marks of a moment share an id, and the export holds every one that the screen holds', () => {
+test('mark ids are unique, and the SVG export contains every mark on the screen', () => {
   const ballots = {
     pre: false,
     term: 4,
@@ -118,7 +143,7 @@ test('no two marks of a moment share an id, and the export holds every one that 
   const flights = [
     aFlight(1),
     aFlight(2, { type: 'MsgVoteResp', from: 'n3', to: 'n1', reject: true }),
-    aFlight(3, { type: 'MsgApp', died: { at: AT - 1000, why: 'loss' } }),
+    aFlight(3, { type: 'MsgApp', dropped: { at: FIXTURE_TIME - 1000, why: 'loss' } }),
   ]
   const input = aStage(world, {
     flights,
@@ -126,35 +151,35 @@ test('no two marks of a moment share an id, and the export holds every one that 
     hover: { kind: 'member', member: 'n1' },
   })
   const plan = planStage(input)
-  const ids = [...stillMarks(input, plan), ...movingScene(input, plan)].map((mark) => mark.id)
+  const ids = [...buildStaticMarks(input, plan), ...buildMovingMarks(input, plan)].map((mark) => mark.id)
   expect(new Set(ids).size).toBe(ids.length)
-  const svg = toSvgString(stageScene(input), input.size, (token) => `var(--${token})`)
+  const svg = marksToSvg(buildStageScene(input), input.size, (token) => `var(--${token})`)
   expect(ids.filter((id) => !svg.includes(`id="${id}"`))).toEqual([])
 })
 
-test('what moves with the playhead is in the moving layer and nothing else is', () => {
-  const input = aStage(calmWorld(3), { flights: [aFlight(1)] })
+test('exactly the marks that follow the playhead are in the moving layer', () => {
+  const input = aStage(healthyWorld(3), { flights: [aFlight(1)] })
   const plan = planStage(input)
-  expect(stillMarks(input, plan).every((mark) => mark.layer === 'still')).toBe(true)
-  expect(movingScene(input, plan).every((mark) => mark.layer === 'moving')).toBe(true)
+  expect(buildStaticMarks(input, plan).every((mark) => mark.layer === 'still')).toBe(true)
+  expect(buildMovingMarks(input, plan).every((mark) => mark.layer === 'moving')).toBe(true)
 })
 
-test('the leader in the minority is cut off, the same one in the majority is not', () => {
-  const leader = calmWorld(5).members[1]!
-  expect(isCutOff(leader, calmWorld(5))).toBe(false)
+test('a leader is cut off on the minority side of a partition but not on the majority side', () => {
+  const leader = healthyWorld(5).members[1]!
+  expect(isLeaderCutOff(leader, healthyWorld(5))).toBe(false)
   expect(
-    isCutOff(
+    isLeaderCutOff(
       leader,
-      calmWorld(5, [
+      healthyWorld(5, [
         ['n1', 'n2'],
         ['n3', 'n4', 'n5'],
       ]),
     ),
   ).toBe(true)
   expect(
-    isCutOff(
+    isLeaderCutOff(
       leader,
-      calmWorld(5, [
+      healthyWorld(5, [
         ['n1', 'n2', 'n3'],
         ['n4', 'n5'],
       ]),
@@ -162,40 +187,42 @@ test('the leader in the minority is cut off, the same one in the majority is not
   ).toBe(false)
 })
 
-test('asking again for the same moment gives the same plan', () => {
-  const input = aStage(calmWorld(5))
+test('planning the same moment twice returns the same object', () => {
+  const input = aStage(healthyWorld(5))
   expect(planStage(input)).toBe(planStage({ ...input }))
 })
 
-test('only a broken promise is vermilion, and it stands on the members that it names', () => {
-  const vermilion = (violations: Parameters<typeof aWorld>[1]): string[] =>
-    stageScene(aStage(aWorld(calmWorld(3).members, violations)))
+test('the violation color appears only on the members involved in a violation', () => {
+  const violationMarkIds = (violations: Parameters<typeof aWorld>[1]): string[] =>
+    buildStageScene(aStage(aWorld(healthyWorld(3).members, violations)))
       .filter((mark) => mark.kind === 'shape' && mark.fill === 'bad')
       .map((mark) => mark.id)
-  expect(vermilion({})).toEqual([])
-  const broken = { claim: 'election safety', at: AT, members: ['n1', 'n2'], detail: '' }
-  expect(vermilion({ violations: [broken] })).toEqual(['violation:n1', 'violation:n2'])
+  expect(violationMarkIds({})).toEqual([])
+  const broken = { claim: 'election safety', at: FIXTURE_TIME, members: ['n1', 'n2'], detail: '' }
+  expect(violationMarkIds({ violations: [broken] })).toEqual(['violation:n1', 'violation:n2'])
 })
 
-test('a commit that the dial’s window does not show is printed on the plate', () => {
-  const members = calmWorld(3).members.map((member) =>
+test('a commit index outside the glyph’s log window is shown in the member label', () => {
+  const members = healthyWorld(3).members.map((member) =>
     member.name === 'n3' ? { ...member, commit: 2 } : member,
   )
   const plan = planStage(aStage(aWorld(members)))
-  const facts = plan.plates.map((plate) => `${plate.words.member} ${plate.words.facts}`)
+  const facts = plan.memberLabels.map(
+    (memberLabel) => `${memberLabel.content.member} ${memberLabel.content.details}`,
+  )
   expect(facts).toContain('n3 last 3·19 · commit 2')
   expect(facts).toContain('n1 last 3·19')
 })
 
-test('a removed member is a ghost, and no link leads to it', () => {
-  const members = calmWorld(3).members.map((member) =>
+test('a removed member is faded and has no links', () => {
+  const members = healthyWorld(3).members.map((member) =>
     member.name === 'n3' ? { ...member, isVoter: false, status: 'down' as const } : member,
   )
-  const marks = stageScene(aStage(aWorld(members)))
+  const marks = buildStageScene(aStage(aWorld(members)))
   const ghost = marks.filter(({ id }) => id.startsWith('member:n3:'))
   expect(ghost.length).toBeGreaterThan(3)
   expect(ghost.filter(({ kind }) => kind === 'shape').every(({ opacity }) => opacity < 0.5)).toBe(true)
-  // Its name can still be read.
+  // Its name stays readable.
   expect(ghost.filter((mark) => mark.kind === 'text').every(({ opacity }) => opacity === 1)).toBe(true)
   expect(marks.filter(({ id }) => id.startsWith('link:')).map(({ id }) => id)).toEqual(['link:n1:n2'])
 })

@@ -1,445 +1,508 @@
-import { ownHalves } from '../../model/protocol/view/halves.ts'
-import { reachedBy } from '../../model/protocol/view/reach.ts'
+import { memberVoterSets } from '../../model/protocol/view/voter-sets.ts'
+import { reachableVoters } from '../../model/protocol/view/reachability.ts'
 import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { READER } from '../../model/input/client-name.ts'
-import { braceMarks, cableMarks } from './braces.ts'
-import { calloutMarks } from './callouts.ts'
-import { cutsMark, needleAngle } from './dial.ts'
-import { firstFlights } from './first-flights.ts'
-import { flightMarks, isSeen, type FlightInput } from './flights.ts'
-import { boxAround, boxPath, distanceToLine, grown, type Box, type Point } from './geometry.ts'
-import { meaningMarks } from './meanings.ts'
-import { Memo } from './memo.ts'
-import { layoutBetween, layoutStage, type StageLayout } from './layout.ts'
-import { isWorthTelling, type Light } from './light.ts'
-import { litMarks } from './lit-marks.ts'
-import { linkMarks, linksOf, type Link } from './links.ts'
-import { placed, shape, type Mark } from './mark.ts'
-import { highestIndex, isRemoved, memberMarks } from './member-dial.ts'
-import { badgeBox, badgeOf } from './release-badge.ts'
-import type { LabelRoom } from './place-label.ts'
-import { placePlates, plateMarks, plateRoom, worded, type Plate, type PlateWords } from './plates.ts'
-import { dockPorts, portMarks, portRoom, waitMarks, type Port } from './ports.ts'
-import { crownBox, timerMarks, type TimedMember } from './ring.ts'
-import type { StageSize } from './free-space.ts'
-import { placeRuleNote, ruleNoteMarks, type RuleNote } from './rule-note.ts'
-import { type MovingTexts, type SceneTexts } from './scene-texts.ts'
-import { messageBrackets, targetMarks, type Emphasis, type StageTarget } from './selection.ts'
-import { NO_ENTRIES, type EntryAt } from './entry-at.ts'
-import { isWhole, type Shown } from '../../model/protocol/view/signs.ts'
-import { flightPoint, glyphScale } from './tracks.ts'
-import { askedLine, askedMark, spokenClients } from './word-card.ts'
-import { wallLabel, wallLabelSpot, wallMarks, weakGround, type WallLabel } from './walls.ts'
+import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { partitionBraceMarks, neighborLinkMarks } from './braces.ts'
+import { layerCalloutMarks } from './callouts.ts'
+import { crashedDiscMark, commitNeedleAngle } from './member-glyph.ts'
+import { simpleFlightMarks } from './simple-flights.ts'
+import { flightMarks, isFlightVisible, type FlightDrawInput } from './flights.ts'
+import { boxAround, boxPath, distanceToLine, inflateBox, type Box, type Point } from './geometry.ts'
+import { annotationMarks } from './annotations.ts'
+import { MemoCache } from './memo-cache.ts'
+import { interpolateLayout, layoutStage, type StageLayout } from './layout.ts'
+import { isRelevantToCaption, type Highlights } from './highlights.ts'
+import { highlightMarks } from './highlight-marks.ts'
+import { linkMarks, buildStageLinks, type StageLink } from './links.ts'
+import { transformMarks, shapeMark, type Mark } from './mark.ts'
+import { highestLogIndex, isRemovedMember, memberGlyphMarks } from './member-marks.ts'
+import { releaseBadgeBox, getReleaseBadge } from './release-badge.ts'
+import type { LabelSpace } from './place-label.ts'
+import {
+  placeMemberLabels,
+  memberLabelMarks,
+  memberLabelCacheKey,
+  withUpdatedLabelText,
+  type MemberLabel,
+  type MemberLabelText,
+} from './member-labels.ts'
+import {
+  placeClientCards,
+  clientCardMarks,
+  clientCardCacheKey,
+  pendingRequestMarks,
+  type ClientCard,
+} from './client-cards.ts'
+import { leaderIconBox, timerMarks, type MemberTimerState } from './role-ring.ts'
+import type { StageSize } from './layout-constraints.ts'
+import {
+  placeDisabledRulesNote,
+  disabledRulesNoteMarks,
+  type DisabledRulesNote,
+} from './disabled-rules-note.ts'
+import { type MovingSceneTexts, type SceneTexts } from './scene-texts.ts'
+import {
+  messageBrackets,
+  selectionBracketMarks,
+  type BracketEmphasis,
+  type StageTarget,
+} from './selection.ts'
+import { EMPTY_ENTRY_LOOKUP, type EntryLookup } from './entry-lookup.ts'
+import { isFullDetail, type DetailLevel } from '../../model/protocol/view/layers.ts'
+import { flightPosition, messageGlyphScale } from './tracks.ts'
+import { clientRequestLine, clientRequestLineMark, clientsWithSimpleCards } from './simple-client-card.ts'
+import {
+  partitionLabelMarks,
+  placePartitionLabel,
+  partitionLineMarks,
+  minorityShadingMarks,
+  type PartitionLabel,
+} from './partition-marks.ts'
 
-/** What the still half of the stage is drawn from. */
-export interface StillInput {
+/** Input for the static layer of the stage, which changes only on events. */
+export interface StaticSceneInput {
   readonly world: World
   readonly size: StageSize
-  /** Boxes that the page's own buttons cover. */
+  /** Boxes covered by the buttons that float over the stage. */
   readonly reserved: readonly Box[]
-  /** Groups of a partition that is only being planned; null draws the network as it is. */
-  readonly planned: readonly (readonly Name[])[] | null
+  /** Groups of a partition that the user is still choosing, or null to draw the actual network. */
+  readonly plannedGroups: readonly (readonly Name[])[] | null
   readonly selection: StageTarget | null
   readonly hover: StageTarget | null
-  readonly light: Light | null
-  /** Over 30 new entries a viewer's second. */
-  readonly rush: boolean
-  /** How much of the cluster is drawn. */
-  readonly shown: Shown
-  readonly entryAt: EntryAt
+  readonly highlights: Highlights | null
+  /** Whether more than 30 entries are appended per second of playback. */
+  readonly isHighRate: boolean
+  /** The layers to draw. */
+  readonly detail: DetailLevel
+  readonly entryAt: EntryLookup
   readonly texts: SceneTexts
 }
 
-/** Of a world what moves with the playhead. */
-export interface MovingWorld {
-  readonly members: readonly TimedMember[]
+/** The parts of the world state that the moving layer needs. */
+export interface MovingSceneWorld {
+  readonly members: readonly MemberTimerState[]
   readonly clients: World['clients']
-  /** For whoever draws later than he was told: clients are so up to then, and wait no longer as far as he knows. */
+  /**
+   * Simulated time up to which `clients` is known to be current. A renderer that runs ahead of its data caps wait times
+   * here.
+   */
   readonly clientsUntil?: SimMicros
 }
 
-/** What the moving half needs beside the still one's plan. */
-export interface MovingInput {
-  readonly world: MovingWorld
+/** Input for the moving layer of the stage, in addition to the `StagePlan`. */
+export interface MovingSceneInput {
+  readonly world: MovingSceneWorld
   readonly flights: readonly Flight[]
   readonly at: SimMicros
   readonly electionMicros: SimMicros
   readonly viewMs: (at: SimMicros) => number
   readonly selection: StageTarget | null
   readonly hover: StageTarget | null
-  readonly light: Light | null
-  /** Asked while only some signs are drawn. */
-  readonly entryAt?: EntryAt
-  readonly texts: MovingTexts
+  readonly highlights: Highlights | null
+  /** Looks up entry contents, to label messages in the simplified view and to filter them during a caption. */
+  readonly entryAt?: EntryLookup
+  readonly texts: MovingSceneTexts
 }
 
-export type StageInput = StillInput & MovingInput
+export type StageSceneInput = StaticSceneInput & MovingSceneInput
 
-/** Everything that has a place, before anything is drawn. */
+/** Positions of everything on the stage, computed before drawing. */
 export interface StagePlan {
   readonly layout: StageLayout
-  readonly links: readonly Link[]
-  readonly ports: readonly Port[]
-  readonly plates: readonly Plate[]
-  /** Leaders: nothing is written over a crown. */
-  readonly crowned: readonly Name[]
-  readonly label: WallLabel | null
-  readonly note: RuleNote | null
-  readonly shown: Shown
+  readonly links: readonly StageLink[]
+  readonly cards: readonly ClientCard[]
+  readonly memberLabels: readonly MemberLabel[]
+  /** Members that show the leader icon, which labels must not cover. */
+  readonly leaders: readonly Name[]
+  readonly partitionLabel: PartitionLabel | null
+  readonly note: DisabledRulesNote | null
+  readonly detail: DetailLevel
 }
 
-/** A moment of the cluster as one flat list, still and moving, in painting order. */
-export function stageScene(input: StageInput): readonly Mark[] {
-  return drawnScene(input, planStage(input))
+/** Builds all marks, static and moving, for one moment of the cluster, in paint order. */
+export function buildStageScene(input: StageSceneInput): readonly Mark[] {
+  return buildSceneFromPlan(input, planStage(input))
 }
 
-/** The same from a plan that stands, as one that is on its way to another. */
-export function drawnScene(input: StageInput, plan: StagePlan): readonly Mark[] {
-  return [...stillMarks(input, plan), ...movingScene(input, plan)].sort((a, b) => a.z - b.z)
+/** Builds all marks from an existing plan, such as one interpolated during a layout transition. */
+export function buildSceneFromPlan(input: StageSceneInput, plan: StagePlan): readonly Mark[] {
+  return [...buildStaticMarks(input, plan), ...buildMovingMarks(input, plan)].sort((a, b) => a.z - b.z)
 }
 
-/** Where everything goes. Asked at every event; answered anew only when something has to move. */
-export function planStage(input: StillInput): StagePlan {
-  const { world, planned, texts, shown } = input
-  const whole = isWhole(shown)
+/** Computes the position of everything on the stage. Called on every event, but cached until something has to move. */
+export function planStage(input: StaticSceneInput): StagePlan {
+  const { world, plannedGroups, texts, detail } = input
+  const isFull = isFullDetail(detail)
   const size = {
     ...input.size,
-    ...(!whole && { bare: true }),
-    ...(shown.stand !== undefined && { stand: shown.stand }),
-    ...(whole && world.clients.length === 0 && { portless: true }),
+    ...(!isFull && { isSimplified: true }),
+    ...(detail.arrangement !== undefined && { arrangement: detail.arrangement }),
+    ...(isFull && world.clients.length === 0 && { hasNoCards: true }),
   }
-  const clients = whole ? world.clients : spokenClients(world, size, shown)
-  const note = placeRuleNote(texts.rulesOff, size, input.reserved)
+  const clients = isFull ? world.clients : clientsWithSimpleCards(world, size, detail)
+  const note = placeDisabledRulesNote(texts.rulesOff, size, input.reserved)
   const reserved = note === null ? input.reserved : [...input.reserved, note.box]
   const members = world.members.map((member) => member.name)
-  const ask = { members, groups: planned ?? world.links.groups, size, reserved }
-  const place = JSON.stringify(ask)
-  const layout = layouts.of(place, () => layoutStage(ask))
-  const words = whole ? plateWords(world, layout, texts) : []
-  const rows = clients.map(portRoom)
-  const crowned = world.members.filter(wearsCrown).map(({ name }) => name)
+  const layoutInput = { members, groups: plannedGroups ?? world.links.groups, size, reserved }
+  const layoutKey = JSON.stringify(layoutInput)
+  const layout = layouts.getOrCompute(layoutKey, () => layoutStage(layoutInput))
+  const labelTexts = isFull ? memberLabelTexts(world, layout, texts) : []
+  const rows = clients.map(clientCardCacheKey)
+  const leaders = world.members.filter(showsLeaderIcon).map(({ name }) => name)
   const badged = members.flatMap((name): readonly Badged[] => {
-    const badge = badgeOf(world, name)
+    const badge = getReleaseBadge(world, name)
     return badge === null ? [] : [[name, badge.release]]
   })
-  const room = JSON.stringify([
-    place,
-    words.map(plateRoom),
+  const planKey = JSON.stringify([
+    layoutKey,
+    labelTexts.map(memberLabelCacheKey),
     rows,
-    crowned,
+    leaders,
     badged,
-    texts.wall,
-    note?.words,
-    shown,
+    texts.partition,
+    note?.content,
+    detail,
   ])
-  const plan = places.of(room, () => {
-    const links = linksOf(layout)
-    const ports = dockPorts(layout, clients)
+  const plan = places.getOrCompute(planKey, () => {
+    const links = buildStageLinks(layout)
+    const cards = placeClientCards(layout, clients)
     const boxes = [
-      ...ports.map((port) => port.box),
-      ...crownBoxes(crowned, layout),
+      ...cards.map((card) => card.box),
+      ...leaderIconBoxes(leaders, layout),
       ...badgeBoxes(badged, layout),
     ]
     const lines = links.map((link) => link.line)
-    const plates = placePlates(words, layout, boxes, lines)
-    const taken = [...reserved, ...boxes, ...plates.map((plate) => plate.box)]
+    const memberLabels = placeMemberLabels(labelTexts, layout, boxes, lines)
+    const taken = [...reserved, ...boxes, ...memberLabels.map((memberLabel) => memberLabel.box)]
     return {
       layout,
       links,
-      ports,
-      plates,
-      crowned,
+      cards,
+      memberLabels,
+      leaders,
       note,
-      shown,
-      // On a narrow stage the braces have its place.
-      label:
-        !whole && shown.signs.includes('brace') && size.width < 560
+      detail,
+      // On a narrow stage, the braces take the partition label's space.
+      partitionLabel:
+        !isFull && detail.layers.includes('brace') && size.width < 560
           ? null
-          : wallLabelSpot(texts.wall, layout, taken),
+          : placePartitionLabel(texts.partition, layout, taken),
     }
   })
-  return plans.of(JSON.stringify([room, words]), () => ({
+  return plans.getOrCompute(JSON.stringify([planKey, labelTexts]), () => ({
     ...plan,
-    plates: plan.plates.map((plate) => worded(plate, words)),
+    memberLabels: plan.memberLabels.map((memberLabel) => withUpdatedLabelText(memberLabel, labelTexts)),
   }))
 }
 
-function wearsCrown(member: MemberView): boolean {
-  return member.role === 'leader' && member.status !== 'down' && !isRemoved(member)
+function showsLeaderIcon(member: MemberView): boolean {
+  return member.role === 'leader' && member.status !== 'down' && !isRemovedMember(member)
 }
 
-function crownBoxes(crowned: readonly Name[], { spots, k }: StageLayout): readonly Box[] {
+function leaderIconBoxes(crowned: readonly Name[], { positions, k }: StageLayout): readonly Box[] {
   return crowned.flatMap((name) => {
-    const spot = spots.get(name)
-    return spot === undefined ? [] : [crownBox(spot, k)]
+    const spot = positions.get(name)
+    return spot === undefined ? [] : [leaderIconBox(spot, k)]
   })
 }
 
 type Badged = readonly [name: Name, release: string]
 
-function badgeBoxes(badged: readonly Badged[], { spots, k, letters }: StageLayout): readonly Box[] {
+function badgeBoxes(badged: readonly Badged[], { positions, k, minFontSize }: StageLayout): readonly Box[] {
   return badged.flatMap(([name, release]) => {
-    const spot = spots.get(name)
-    return spot === undefined ? [] : [badgeBox(release, spot, k, letters)]
+    const spot = positions.get(name)
+    return spot === undefined ? [] : [releaseBadgeBox(release, spot, k, minFontSize)]
   })
 }
 
-const layouts = new Memo<StageLayout>(24)
-const places = new Memo<StagePlan>(48)
-const plans = new Memo<StagePlan>(48)
+const layouts = new MemoCache<StageLayout>(24)
+const places = new MemoCache<StagePlan>(48)
+const plans = new MemoCache<StagePlan>(48)
 
-/** The same plan with its members part of the way from where they stood: links, plates and dials go along. */
-export function planBetween(from: StageLayout, plan: StagePlan, share: number): StagePlan {
+/**
+ * Interpolates a plan from an earlier layout, moving links and member labels along with the members. `share` runs from
+ * 0 to 1.
+ */
+export function interpolatePlan(from: StageLayout, plan: StagePlan, share: number): StagePlan {
   if (share >= 1) return plan
-  const layout = layoutBetween(from, plan.layout, share)
-  const { spots } = layout
-  const plates = plan.plates.map((plate) => {
-    const [home, now] = [plan.layout.spots.get(plate.words.member), spots.get(plate.words.member)]
+  const layout = interpolateLayout(from, plan.layout, share)
+  const { positions } = layout
+  const memberLabels = plan.memberLabels.map((memberLabel) => {
+    const [home, now] = [
+      plan.layout.positions.get(memberLabel.content.member),
+      positions.get(memberLabel.content.member),
+    ]
     const [dx, dy] = [(now?.x ?? 0) - (home?.x ?? 0), (now?.y ?? 0) - (home?.y ?? 0)]
-    return { ...plate, box: { ...plate.box, x: plate.box.x + dx, y: plate.box.y + dy } }
+    return {
+      ...memberLabel,
+      box: { ...memberLabel.box, x: memberLabel.box.x + dx, y: memberLabel.box.y + dy },
+    }
   })
-  return { ...plan, layout, plates, links: linksOf(layout) }
+  return { ...plan, layout, memberLabels, links: buildStageLinks(layout) }
 }
 
-export function stillMarks(input: StillInput, plan: StagePlan): readonly Mark[] {
+export function buildStaticMarks(input: StaticSceneInput, plan: StagePlan): readonly Mark[] {
   const { world, texts } = input
   const { layout } = plan
-  const marks: Mark[] = [...groundScene(input, plan)]
-  const hi = highestIndex(world)
-  const own = ownWords(world)
+  const marks: Mark[] = [...buildBackgroundMarks(input, plan)]
+  const hi = highestLogIndex(world)
+  const userKeys = keysWrittenByUser(world)
   for (const member of world.members) {
-    const spot = layout.spots.get(member.name)
+    const spot = layout.positions.get(member.name)
     if (spot === undefined) continue
     const how = {
-      own,
-      signs: plan.shown.signs,
+      userKeys,
+      layers: plan.detail.layers,
       entryAt: input.entryAt,
-      rush: input.rush,
-      badge: badgeOf(world, member.name),
+      isHighRate: input.isHighRate,
+      badge: getReleaseBadge(world, member.name),
     }
-    const dial = { member, hi, layout, texts, ...how }
-    marks.push(...placed(memberMarks(dial), spot.x, spot.y, layout.k))
+    const glyph = { member, hi, layout, texts, ...how }
+    marks.push(...transformMarks(memberGlyphMarks(glyph), spot.x, spot.y, layout.k))
   }
-  return [...marks, ...overScene(input, plan)]
+  return [...marks, ...buildOverlayMarks(input, plan)]
 }
 
-/** Keys that the reader wrote. */
-export function ownWords({ clients }: Pick<World, 'clients'>): readonly string[] {
-  const reader = clients.find(({ name }) => name === READER)
-  return (reader?.requests ?? []).flatMap(({ what }) => (what.verb === 'put' ? [what.key] : []))
+/** Returns the keys that the user has written. */
+export function keysWrittenByUser({ clients }: Pick<World, 'clients'>): readonly string[] {
+  const user = clients.find(({ name }) => name === USER_CLIENT)
+  return (user?.requests ?? []).flatMap(({ what }) => (what.verb === 'put' ? [what.key] : []))
 }
 
-/** What lies under the dials: the weak sides' ground, links, walls, ports. */
-export function groundScene(input: StillInput, plan: StagePlan): readonly Mark[] {
-  const { world, texts, planned } = input
-  const whole = isWhole(plan.shown)
-  // Among few signs the grey ground comes with the words that say what it means.
-  const braces = !whole && plan.shown.signs.includes('brace') ? braceMarks(world, plan.layout, texts) : []
+/** Builds the marks below the members: minority shading, links, partition lines and client cards. */
+export function buildBackgroundMarks(input: StaticSceneInput, plan: StagePlan): readonly Mark[] {
+  const { world, texts, plannedGroups } = input
+  const isFull = isFullDetail(plan.detail)
+  // In the simplified view, shade the minority side only when the braces explain it.
+  const braces =
+    !isFull && plan.detail.layers.includes('brace') ? partitionBraceMarks(world, plan.layout, texts) : []
   const marks: Mark[] = [
-    ...(whole || braces.length > 0 ? weakGround(plan.layout, weakSides(world, plan, planned)) : []),
-    ...(plan.shown.stand === 'abreast' ? cableMarks(world, plan.layout) : []),
+    ...(isFull || braces.length > 0
+      ? minorityShadingMarks(plan.layout, minoritySidePoints(world, plan, plannedGroups))
+      : []),
+    ...(plan.detail.arrangement === 'abreast' ? neighborLinkMarks(world, plan.layout) : []),
     ...braces,
   ]
-  const gone = new Set(world.members.filter(isRemoved).map(({ name }) => name))
-  for (const link of whole ? plan.links : [])
+  const gone = new Set(world.members.filter(isRemovedMember).map(({ name }) => name))
+  for (const link of isFull ? plan.links : [])
     if (!gone.has(link.a) && !gone.has(link.b)) marks.push(...linkMarks(link, world.links))
-  plan.layout.walls.forEach((wall, i) => marks.push(...wallMarks(wall, i, planned !== null)))
-  for (const port of plan.ports) {
-    const client = world.clients.find((one) => one.name === port.client)
+  plan.layout.partitionLines.forEach((wall, i) =>
+    marks.push(...partitionLineMarks(wall, i, plannedGroups !== null)),
+  )
+  for (const card of plan.cards) {
+    const client = world.clients.find((one) => one.name === card.client)
     if (client === undefined) continue
-    marks.push(...portMarks(port, client, texts, plan.shown.signs))
-    if (!whole) marks.push(...asks(port, client, world, plan))
+    marks.push(...clientCardMarks(card, client, texts, plan.detail.layers))
+    if (!isFull) marks.push(...requestLineMarks(card, client, world, plan))
   }
   return marks.sort((a, b) => a.z - b.z)
 }
 
-/** The line between a client and the server that it asked, unless there is none any more, or the answer never comes. */
-function asks(
-  { box }: Port,
+/**
+ * Draws the line from a client to the member it last contacted, unless that member is down, the request timed out or
+ * another member is in the way.
+ */
+function requestLineMarks(
+  { box }: ClientCard,
   client: World['clients'][number],
   { members }: World,
   { layout }: StagePlan,
 ): readonly Mark[] {
   const request = client.requests.at(-1)
-  const asked = members.find(({ name }) => name === request?.to)
-  const spot = layout.spots.get(request?.to ?? '')
-  if (spot === undefined || asked?.status === 'down' || request?.state === 'timeout') return []
-  const line = askedLine(box, spot, layout.k)
+  const target = members.find(({ name }) => name === request?.to)
+  const spot = layout.positions.get(request?.to ?? '')
+  if (spot === undefined || target?.status === 'down' || request?.state === 'timeout') return []
+  const line = clientRequestLine(box, spot, layout.k)
   if (line === null) return []
-  const isBehind = [...layout.spots].some(
-    ([name, other]) => name !== asked?.name && distanceToLine(other, line) < 76 * layout.k,
+  const isBehind = [...layout.positions].some(
+    ([name, other]) => name !== target?.name && distanceToLine(other, line) < 76 * layout.k,
   )
-  return isBehind ? [] : [askedMark(client.name, line)]
+  return isBehind ? [] : [clientRequestLineMark(client.name, line)]
 }
 
-/** What lies over everything: plates, the wall's name, the selection's brackets. */
-export function overScene(input: StillInput, plan: StagePlan): readonly Mark[] {
-  const { texts, planned, selection, hover, light } = input
-  const marks: Mark[] = plan.plates.flatMap(plateMarks)
-  if (plan.label !== null && planned === null)
-    marks.push(...wallLabel(texts.wall, plan.label.at, plan.label.rotate))
-  if (plan.note !== null) marks.push(...ruleNoteMarks(plan.note))
-  // A lesson says in words what went wrong.
-  if (plan.shown.stand === undefined) marks.push(...brokenMarks(input.world, plan.layout))
-  if (!isWhole(plan.shown)) marks.push(...pressMarks(hover, input.world, plan.layout))
+/** Builds the marks above everything else: member labels, the partition label, selection brackets and annotations. */
+export function buildOverlayMarks(input: StaticSceneInput, plan: StagePlan): readonly Mark[] {
+  const { texts, plannedGroups, selection, hover, highlights } = input
+  const marks: Mark[] = plan.memberLabels.flatMap(memberLabelMarks)
+  if (plan.partitionLabel !== null && plannedGroups === null)
+    marks.push(...partitionLabelMarks(texts.partition, plan.partitionLabel.at, plan.partitionLabel.rotate))
+  if (plan.note !== null) marks.push(...disabledRulesNoteMarks(plan.note))
+  // Lessons describe violations in the caption instead.
+  if (plan.detail.arrangement === undefined) marks.push(...violationMarks(input.world, plan.layout))
+  if (!isFullDetail(plan.detail)) marks.push(...crashPreviewMarks(hover, input.world, plan.layout))
   else {
-    marks.push(...emphasised(selection, 'selected', plan))
-    if (!sameTarget(selection, hover)) marks.push(...emphasised(hover, 'linked', plan))
-    marks.push(...litMarks(light, input.world, plan, labelBox(plan)))
+    marks.push(...emphasisMarks(selection, 'selected', plan))
+    if (!isSameTarget(selection, hover)) marks.push(...emphasisMarks(hover, 'linked', plan))
+    marks.push(...highlightMarks(highlights, input.world, plan, labelBox(plan)))
   }
-  if (!isWhole(plan.shown)) {
-    const boxes = plan.ports.map(({ box }) => box)
-    marks.push(...calloutMarks(input.world, plan.layout, plan.shown, boxes, texts, input.entryAt))
+  if (!isFullDetail(plan.detail)) {
+    const boxes = plan.cards.map(({ box }) => box)
+    marks.push(...layerCalloutMarks(input.world, plan.layout, plan.detail, boxes, texts, input.entryAt))
   }
-  if (plan.shown.explains !== undefined || !isWhole(plan.shown))
-    marks.push(...meaningMarks(input.world, plan.shown, roomOf(plan, input.world), texts, input.entryAt))
+  if (plan.detail.explains !== undefined || !isFullDetail(plan.detail))
+    marks.push(
+      ...annotationMarks(input.world, plan.detail, labelSpaceOf(plan, input.world), texts, input.entryAt),
+    )
   return marks.sort((a, b) => a.z - b.z)
 }
 
-/** What a label has to keep clear of. */
-function roomOf(plan: StagePlan, { clients, members }: World): LabelRoom {
-  const { layout, ports, links } = plan
-  const asked = ports.flatMap(({ client, box }) => {
-    const spot = layout.spots.get(clients.find(({ name }) => name === client)?.requests.at(-1)?.to ?? '')
-    return (spot === undefined ? null : askedLine(box, spot, layout.k)) ?? []
+/** Returns the boxes and message routes that an annotation must avoid. */
+function labelSpaceOf(plan: StagePlan, { clients, members }: World): LabelSpace {
+  const { layout, cards, links } = plan
+  const requestLines = cards.flatMap(({ client, box }) => {
+    const spot = layout.positions.get(clients.find(({ name }) => name === client)?.requests.at(-1)?.to ?? '')
+    return (spot === undefined ? null : clientRequestLine(box, spot, layout.k)) ?? []
   })
-  // Followers send nothing to each other.
-  const talk = members.filter(({ role }) => role !== 'follower').map(({ name }) => name)
-  const ways = links.filter(({ a, b }) => talk.includes(a) || talk.includes(b)).map(({ line }) => line)
-  return { layout, taken: takenBoxes(plan), lines: [...ways, ...asked] }
+  // Followers do not message each other.
+  const senders = members.filter(({ role }) => role !== 'follower').map(({ name }) => name)
+  const ways = links.filter(({ a, b }) => senders.includes(a) || senders.includes(b)).map(({ line }) => line)
+  return { layout, taken: takenBoxes(plan), lines: [...ways, ...requestLines] }
 }
 
-function takenBoxes({ plates, ports, crowned, layout, label }: StagePlan): readonly Box[] {
+function takenBoxes({ memberLabels, cards, leaders, layout, partitionLabel }: StagePlan): readonly Box[] {
   return [
-    ...plates.map((plate) => plate.box),
-    ...ports.map((port) => port.box),
-    ...crownBoxes(crowned, layout),
+    ...memberLabels.map((memberLabel) => memberLabel.box),
+    ...cards.map((card) => card.box),
+    ...leaderIconBoxes(leaders, layout),
     ...layout.reserved,
-    ...(label === null ? [] : [label.covers]),
+    ...(partitionLabel === null ? [] : [partitionLabel.covers]),
   ]
 }
 
-export function movingScene(input: MovingInput, plan: StagePlan): readonly Mark[] {
+export function buildMovingMarks(input: MovingSceneInput, plan: StagePlan): readonly Mark[] {
   const { world, at, electionMicros, texts } = input
   const { layout } = plan
   const marks: Mark[] = []
   for (const member of world.members) {
-    const spot = layout.spots.get(member.name)
-    if (spot === undefined || isRemoved(member)) continue
-    const timer = timerMarks(member, at, electionMicros, plan.shown.signs)
-    marks.push(...placed(timer, spot.x, spot.y, layout.k))
+    const spot = layout.positions.get(member.name)
+    if (spot === undefined || isRemovedMember(member)) continue
+    const timer = timerMarks(member, at, electionMicros, plan.detail.layers)
+    marks.push(...transformMarks(timer, spot.x, spot.y, layout.k))
   }
-  const flying = flightInput(input, plan)
-  if (isWhole(plan.shown)) marks.push(...flightMarks(toldFlights(input, flying.named), flying))
+  const flying = toFlightDrawInput(input, plan)
+  if (isFullDetail(plan.detail))
+    marks.push(...flightMarks(filterFlightsForCaption(input, flying.labeledIds), flying))
   else {
     const down = world.members.filter(({ status }) => status === 'down').map(({ name }) => name)
     const first = {
       ...flying,
-      shown: plan.shown,
+      detail: plan.detail,
       clients: world.clients,
       down,
       candidates: world.members.filter(({ role }) => role.endsWith('candidate')).map(({ name }) => name),
-      entryAt: input.entryAt ?? NO_ENTRIES,
-      wallLabel: plan.label?.covers ?? null,
+      entryAt: input.entryAt ?? EMPTY_ENTRY_LOOKUP,
+      partitionLabel: plan.partitionLabel?.covers ?? null,
     }
-    marks.push(...firstFlights(input.flights, first))
+    marks.push(...simpleFlightMarks(input.flights, first))
   }
-  for (const port of plan.ports) {
-    const client = world.clients.find((one) => one.name === port.client)
+  for (const card of plan.cards) {
+    const client = world.clients.find((one) => one.name === card.client)
     if (client !== undefined)
-      marks.push(...waitMarks(port, client, Math.min(at, world.clientsUntil ?? at), texts))
+      marks.push(...pendingRequestMarks(card, client, Math.min(at, world.clientsUntil ?? at), texts))
   }
-  // A message with a word on it needs no corners.
-  if (!isWhole(plan.shown)) return marks.sort((a, b) => a.z - b.z)
-  const lit = (input.light?.targets ?? []).filter((target) => !sameTarget(target, input.selection))
+  // Messages in the simplified view carry text and get no brackets.
+  if (!isFullDetail(plan.detail)) return marks.sort((a, b) => a.z - b.z)
+  const highlighted = (input.highlights?.targets ?? []).filter(
+    (target) => !isSameTarget(target, input.selection),
+  )
   for (const [target, emphasis] of [
     [input.selection, 'selected'],
     [input.hover, 'linked'],
-    ...lit.map((target) => [target, 'lit'] as const),
+    ...highlighted.map((target) => [target, 'lit'] as const),
   ] as const) {
-    if (target?.kind !== 'message' || (emphasis === 'linked' && sameTarget(target, input.selection))) continue
+    if (target?.kind !== 'message' || (emphasis === 'linked' && isSameTarget(target, input.selection)))
+      continue
     const flight = input.flights.find((one) => one.id === target.id)
-    const point = flight !== undefined && isSeen(flight, flying) ? flightPoint(flight, flying) : null
-    if (point !== null) marks.push(messageBrackets(target.id, point, glyphScale(layout.k), emphasis))
+    const point =
+      flight !== undefined && isFlightVisible(flight, flying) ? flightPosition(flight, flying) : null
+    if (point !== null) marks.push(messageBrackets(target.id, point, messageGlyphScale(layout.k), emphasis))
   }
   return marks.sort((a, b) => a.z - b.z)
 }
 
-/** While a sentence stands, what it cannot be about is left out, unless it is lit or selected. */
-export function toldFlights(
-  { flights, light, entryAt, at, world }: MovingInput,
+/** Filters out messages that are irrelevant to the current caption, except selected or highlighted ones. */
+export function filterFlightsForCaption(
+  { flights, highlights, entryAt, at, world }: MovingSceneInput,
   named: ReadonlySet<number>,
 ): readonly Flight[] {
-  if (light === null || entryAt === undefined) return flights
-  // What sets out at this very moment may belong to the next sentence.
+  if (highlights === null || entryAt === undefined) return flights
+  // A message sent at this exact moment may belong to the next caption.
   const meant = flights.filter(({ id }) => named.has(id)).map(({ type }) => type)
   return flights.filter(
     (one) =>
       named.has(one.id) ||
-      ((one.sent.at < at || meant.includes(one.type)) && isWorthTelling(one, at, world.members, entryAt)),
+      ((one.sent.at < at || meant.includes(one.type)) &&
+        isRelevantToCaption(one, at, world.members, entryAt)),
   )
 }
 
-/** What flights are placed and drawn with, for painters and for whoever asks what lies under a finger. */
-export function flightInput(input: MovingInput, plan: StagePlan): FlightInput {
+/** Builds the input for positioning and drawing messages. Used by both the renderers and hit testing. */
+export function toFlightDrawInput(input: MovingSceneInput, plan: StagePlan): FlightDrawInput {
   const { layout } = plan
-  const named = [input.selection, input.hover, ...(input.light?.targets ?? [])].flatMap((target) =>
+  const named = [input.selection, input.hover, ...(input.highlights?.targets ?? [])].flatMap((target) =>
     target?.kind === 'message' ? [target.id] : [],
   )
   return {
     at: input.at,
     k: layout.k,
-    spots: layout.spots,
-    ports: new Map(plan.ports.map((port) => [port.client, port.box])),
-    walls: layout.walls,
+    positions: layout.positions,
+    cards: new Map(plan.cards.map((card) => [card.client, card.box])),
+    partitionLines: layout.partitionLines,
     taken: takenBoxes(plan),
     size: layout.size,
     viewMs: input.viewMs,
-    named: new Set(named),
-    // The meaning of a sign may stand where their names would.
-    texts: plan.shown.explains === undefined ? input.texts : { ...input.texts, flight: () => '' },
+    labeledIds: new Set(named),
+    // Hide message labels while an annotation is shown, since they could collide with it.
+    texts: plan.detail.explains === undefined ? input.texts : { ...input.texts, flight: () => '' },
   }
 }
 
-/** A leader whom no quorum of its own list of members can hear and answer. */
-export function isCutOff(member: MemberView, world: World): boolean {
+/**
+ * Returns whether a member is a running leader that cannot exchange messages with a quorum of its own configuration.
+ */
+export function isLeaderCutOff(member: MemberView, world: World): boolean {
   if (member.role !== 'leader' || member.status !== 'running') return false
-  const halves = ownHalves(member, world)
-  const reached = reachedBy(member.name, world, halves)
-  return halves.some(({ names, quorum }) => names.filter((name) => reached.includes(name)).length < quorum)
+  const voterSets = memberVoterSets(member, world)
+  const reached = reachableVoters(member.name, world, voterSets)
+  return voterSets.some(({ names, quorum }) => names.filter((name) => reached.includes(name)).length < quorum)
 }
 
-function plateWords(world: World, layout: StageLayout, texts: SceneTexts): readonly PlateWords[] {
-  if (layout.detail === 'small') return []
-  const hi = highestIndex(world)
+function memberLabelTexts(world: World, layout: StageLayout, texts: SceneTexts): readonly MemberLabelText[] {
+  if (layout.sizeClass === 'small') return []
+  const hi = highestLogIndex(world)
   return world.members.flatMap((member) => {
-    if (isRemoved(member))
-      return [{ member: member.name, role: texts.role(member, false), facts: '', tall: false }]
-    const cutOff = isCutOff(member, world)
-    const halves = ownHalves(member, world)
-    const [{ names, quorum }] = halves
-    const own = { leader: world.cluster.leader, voters: names.length, quorum }
-    const facts = texts.facts(member, reachedBy(member.name, world, halves).length, own)
+    if (isRemovedMember(member))
+      return [{ member: member.name, role: texts.role(member, false), details: '', tall: false }]
+    const cutOff = isLeaderCutOff(member, world)
+    const voterSets = memberVoterSets(member, world)
+    const [{ names, quorum }] = voterSets
+    const quorumInfo = { leader: world.cluster.leader, voters: names.length, quorum }
+    const details = texts.details(member, reachableVoters(member.name, world, voterSets).length, quorumInfo)
     const tall = member.role !== 'follower' && member.status !== 'down'
     const role = texts.role(member, cutOff)
-    if (layout.detail === 'full' && layout.size.hall !== true) {
-      const unseen = member.commit > 0 && needleAngle(member.commit, hi) === null
-      const all = unseen ? `${facts} · ${texts.commit(member.commit)}` : facts
-      return [{ member: member.name, role, facts: all, tall }]
+    if (layout.sizeClass === 'full' && layout.size.isPresenting !== true) {
+      const unseen = member.commit > 0 && commitNeedleAngle(member.commit, hi) === null
+      const all = unseen ? `${details} · ${texts.commit(member.commit)}` : details
+      return [{ member: member.name, role, details: all, tall }]
     }
     const plain = member.role === 'follower' && member.status === 'running' && !member.isLearner
-    const stands = member.ballots !== null && facts !== ''
+    const isCampaigning = member.ballots !== null && details !== ''
     if (plain) return []
-    // On a phone one long line would reach across the ways of the messages that it speaks of.
-    if (stands && layout.size.hall !== true) return [{ member: member.name, role, facts, tall }]
-    return [{ member: member.name, role: stands ? `${role} · ${facts}` : role, facts: '', tall }]
+    // On a phone, use two lines: a single long one would cross the routes of the vote messages.
+    if (isCampaigning && layout.size.isPresenting !== true)
+      return [{ member: member.name, role, details, tall }]
+    return [{ member: member.name, role: isCampaigning ? `${role} · ${details}` : role, details: '', tall }]
   })
 }
 
-/** A point on each side of the one wall whose members are no quorum. */
-function weakSides(world: World, plan: StagePlan, planned: StillInput['planned']): readonly Point[] {
+/** Returns a point on the minority side of a two-way partition. Empty if both sides or neither have a quorum. */
+function minoritySidePoints(
+  world: World,
+  plan: StagePlan,
+  planned: StaticSceneInput['plannedGroups'],
+): readonly Point[] {
   const groups = planned ?? world.links.groups
   if (groups?.length !== 2) return []
   const voters = new Set(world.members.filter((member) => member.isVoter).map((member) => member.name))
@@ -448,50 +511,56 @@ function weakSides(world: World, plan: StagePlan, planned: StillInput['planned']
   )
   if (weak.length === 2) return []
   return weak.flatMap((group) => {
-    const spot = group.map((name) => plan.layout.spots.get(name)).find((one) => one !== undefined)
+    const spot = group.map((name) => plan.layout.positions.get(name)).find((one) => one !== undefined)
     return spot === undefined ? [] : [spot]
   })
 }
 
-/** A crossed square on every member that a broken promise names: the only vermilion on the stage. */
-function brokenMarks(world: World, layout: StageLayout): readonly Mark[] {
+/**
+ * Draws a crossed square on each member involved in an invariant violation. Nothing else on the stage uses this color.
+ */
+function violationMarks(world: World, layout: StageLayout): readonly Mark[] {
   const names = new Set(world.violations.flatMap((violation) => violation.members))
   return [...names].flatMap((name) => {
-    const spot = layout.spots.get(name)
+    const spot = layout.positions.get(name)
     if (spot === undefined) return []
     const side = 13 * Math.max(0.7, layout.k)
     const at = { x: spot.x + 58 * layout.k, y: spot.y - 58 * layout.k }
     const box = boxPath(boxAround({ x: 0, y: 0 }, 2 * side, 2 * side))
     const cross = `M${-side / 2} ${-side / 2}L${side / 2} ${side / 2}M${side / 2} ${-side / 2}L${-side / 2} ${side / 2}`
     return [
-      shape(`violation:${name}`, box, { ...at, z: 72, fill: 'bad', stroke: 'bg0', width: 2 }),
-      shape(`violation:${name}:cross`, cross, { ...at, z: 73, stroke: 'bg0', width: 3 }),
+      shapeMark(`violation:${name}`, box, { ...at, z: 72, fill: 'bad', stroke: 'bg0', width: 2 }),
+      shapeMark(`violation:${name}:cross`, cross, { ...at, z: 73, stroke: 'bg0', width: 3 }),
     ]
   })
 }
 
-/** What a press would do to a server, pale: the cuts of one that is down. */
-function pressMarks(
+/** Draws a faint crash mark on the hovered member, previewing what a click would do. */
+function crashPreviewMarks(
   hover: StageTarget | null,
   { members }: World,
-  { spots, k }: StageLayout,
+  { positions, k }: StageLayout,
 ): readonly Mark[] {
   const member = hover?.kind === 'member' ? members.find(({ name }) => name === hover.member) : undefined
-  const spot = spots.get(member?.name ?? '')
+  const spot = positions.get(member?.name ?? '')
   if (member === undefined || spot === undefined || member.status === 'down') return []
-  return placed([{ ...cutsMark(`press:${member.name}`), opacity: 0.4 }], spot.x, spot.y, k)
+  return transformMarks([{ ...crashedDiscMark(`press:${member.name}`), opacity: 0.4 }], spot.x, spot.y, k)
 }
 
-function emphasised(target: StageTarget | null, emphasis: Emphasis, plan: StagePlan): readonly Mark[] {
+function emphasisMarks(
+  target: StageTarget | null,
+  emphasis: BracketEmphasis,
+  plan: StagePlan,
+): readonly Mark[] {
   return target === null
     ? []
-    : targetMarks(target, emphasis, plan.layout, plan.links, plan.ports, labelBox(plan))
+    : selectionBracketMarks(target, emphasis, plan.layout, plan.links, plan.cards, labelBox(plan))
 }
 
-function labelBox({ label }: StagePlan): Box | null {
-  return label === null ? null : grown(label.box, 3)
+function labelBox({ partitionLabel }: StagePlan): Box | null {
+  return partitionLabel === null ? null : inflateBox(partitionLabel.box, 3)
 }
 
-export function sameTarget(a: StageTarget | null, b: StageTarget | null): boolean {
+export function isSameTarget(a: StageTarget | null, b: StageTarget | null): boolean {
   return a !== null && b !== null && JSON.stringify(a) === JSON.stringify(b)
 }

@@ -1,45 +1,45 @@
-import type { Still } from '../../model/protocol/view/guide.ts'
-import type { EntryAt } from './entry-at.ts'
+import type { StillFrame } from '../../model/protocol/view/guide.ts'
+import type { EntryLookup } from './entry-lookup.ts'
 import type { StageTarget } from './selection.ts'
-import type { Light } from './light.ts'
+import type { Highlights } from './highlights.ts'
 import type { Mark } from './mark.ts'
-import type { StageSize } from './free-space.ts'
+import type { StageSize } from './layout-constraints.ts'
 import type { SceneTexts } from './scene-texts.ts'
-import { EVERYTHING, type Shown } from '../../model/protocol/view/signs.ts'
-import { stageScene } from './stage-scene.ts'
-import { asLessonsShow } from './writes.ts'
+import { FULL_DETAIL, type DetailLevel } from '../../model/protocol/view/layers.ts'
+import { buildStageScene } from './stage-scene.ts'
+import { simplifyCommitsForLesson } from './write-ring.ts'
 
-/** Of the viewer's time, in ms a µs: as slow as the director plays an election. */
-const SLOW = 0.1
+/** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
+const PLAYBACK_MS_PER_MICRO = 0.1
 
-/** One moment, for paper and for pages where nothing runs: nobody acts there, so a client who asked for nothing is left out. */
-export function stillScene(
-  { world, flights, entries, at, electionMs }: Still,
-  light: Light | null,
+/** Builds the marks of a still frame for print and static pages. Clients that have sent no request are omitted. */
+export function buildStillFrameScene(
+  { world, flights, entries, at, electionMs }: StillFrame,
+  highlights: Highlights | null,
   size: StageSize,
   texts: SceneTexts,
-  shown: Shown = EVERYTHING,
-  more: { readonly selection?: StageTarget | null; readonly entryAt?: EntryAt } = {},
+  detail: DetailLevel = FULL_DETAIL,
+  more: { readonly selection?: StageTarget | null; readonly entryAt?: EntryLookup } = {},
 ): readonly Mark[] {
-  const told = new Map(entries.map((entry) => [`${entry.index}:${entry.term}`, entry]))
-  return stageScene({
+  const entriesByKey = new Map(entries.map((entry) => [`${entry.index}:${entry.term}`, entry]))
+  return buildStageScene({
     world: {
-      ...asLessonsShow(world, shown),
+      ...simplifyCommitsForLesson(world, detail),
       clients: world.clients.filter(({ requests }) => requests.length > 0),
     },
     flights,
     at,
     electionMicros: electionMs * 1000,
-    viewMs: (time) => time * SLOW,
+    viewMs: (time) => time * PLAYBACK_MS_PER_MICRO,
     size,
     reserved: [],
-    planned: null,
+    plannedGroups: null,
     selection: null,
     hover: null,
-    light,
-    rush: false,
-    shown,
-    entryAt: (index, term) => told.get(`${index}:${term}`),
+    highlights,
+    isHighRate: false,
+    detail,
+    entryAt: (index, term) => entriesByKey.get(`${index}:${term}`),
     texts,
     ...more,
   })

@@ -1,6 +1,6 @@
 /**
- * Advance widths of Inter at weight 420 with tabular figures, in thousandths of the size, for ASCII from the space
- * on. Enough to place labels without a page to measure in.
+ * Advance widths of the ASCII characters from space onward, in thousandths of an em, for Inter at weight 420 with
+ * tabular figures. Lets labels be placed without a DOM.
  */
 const ADVANCES: readonly number[] = [
   '278 291 472 634 643 984 646 302 366 366 505 663 291 460 291 362 640 640 640 640 640 640 640 640',
@@ -11,10 +11,10 @@ const ADVANCES: readonly number[] = [
 
 const FIRST = 32
 
-/** Width in px of a line of text; on the wide side rather than the narrow. */
-export function textWidth(words: string, size: number, weight = 420, mono = false): number {
+/** Estimates the width in pixels of a line of text, erring on the wide side. */
+export function estimateTextWidth(text: string, size: number, weight = 420, mono = false): number {
   let thousandths = 0
-  for (const letter of words) thousandths += advance(letter, mono)
+  for (const letter of text) thousandths += advance(letter, mono)
   return (thousandths * size * (weight > 550 && !mono ? 1.05 : 1)) / 1000
 }
 

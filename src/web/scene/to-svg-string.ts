@@ -1,33 +1,33 @@
-import type { Mark, ColourToken } from './mark.ts'
-import type { StageSize } from './free-space.ts'
+import type { Mark, ColorToken } from './mark.ts'
+import type { StageSize } from './layout-constraints.ts'
 
-/** How a token is written into the file: `#3a6ea5`. */
-export type PaintOf = (token: ColourToken) => string
+/** Resolves a color token to the CSS color written into the file, such as `#3a6ea5`. */
+export type ColorResolver = (token: ColorToken) => string
 
-export interface SvgFile {
-  /** Style rules for the whole file. */
+export interface SvgOptions {
+  /** CSS rules to embed in the SVG document. */
   readonly css?: string
-  /** Nobody takes it apart: without names and labels of its marks it is a third smaller. */
-  readonly bare?: boolean
-  /** What it shows, and what is said of it. */
-  readonly words?: { readonly title: string; readonly desc: string }
+  /** Whether to omit mark ids and labels, which makes the file about a third smaller. */
+  readonly minify?: boolean
+  /** Accessible title and description of the image. */
+  readonly metadata?: { readonly title: string; readonly desc: string }
 }
 
 const FONT = "'Inter V', Inter, 'Noto Sans CJK SC', system-ui, sans-serif"
 const MONO = "'JBM V', 'JetBrains Mono', ui-monospace, monospace"
 
-/** The whole scene as one SVG document: every mark that the screen holds, in painting order. */
-export function toSvgString(
+/** Serializes marks to a standalone SVG document, in paint order. */
+export function marksToSvg(
   marks: readonly Mark[],
   size: StageSize,
-  paint: PaintOf,
-  { css = '', bare = false, words }: SvgFile = {},
+  paint: ColorResolver,
+  { css = '', minify = false, metadata }: SvgOptions = {},
 ): string {
-  const shown = bare ? marks.map((mark) => ({ ...mark, id: '', label: '' })) : marks
+  const shown = minify ? marks.map((mark) => ({ ...mark, id: '', label: '' })) : marks
   const body = [...shown].sort((a, b) => a.z - b.z).map((mark) => element(mark, paint))
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${size.width}" height="${size.height}" viewBox="0 0 ${size.width} ${size.height}" font-family="${FONT}">`,
-    ...Object.entries(words ?? {}).map(([tag, text]) => `<${tag}>${escaped(text)}</${tag}>`),
+    ...Object.entries(metadata ?? {}).map(([tag, text]) => `<${tag}>${escapeXml(text)}</${tag}>`),
     ...(css === '' ? [] : [`<style>${css}</style>`]),
     `<rect width="100%" height="100%" fill="${paint('bg0')}"/>`,
     ...body,
@@ -35,7 +35,7 @@ export function toSvgString(
   ].join('\n')
 }
 
-function element(mark: Mark, paint: PaintOf): string {
+function element(mark: Mark, paint: ColorResolver): string {
   const turned = mark.rotate === 0 ? '' : ` rotate(${round(mark.rotate)})`
   const scaled = mark.scale === 1 ? '' : ` scale(${round(mark.scale, 4)})`
   const common = [
@@ -54,7 +54,7 @@ function element(mark: Mark, paint: PaintOf): string {
     ].join(' ')
     return mark.label === ''
       ? `<path ${drawn}/>`
-      : `<path ${drawn}><title>${escaped(mark.label)}</title></path>`
+      : `<path ${drawn}><title>${escapeXml(mark.label)}</title></path>`
   }
   const written = [
     ...common,
@@ -64,16 +64,16 @@ function element(mark: Mark, paint: PaintOf): string {
       ? []
       : [`stroke="${paint(mark.halo)}" stroke-width="5" stroke-linejoin="round" paint-order="stroke"`]),
   ].join(' ')
-  return `<text ${written}>${escaped(mark.text)}</text>`
+  return `<text ${written}>${escapeXml(mark.text)}</text>`
 }
 
 function round(value: number, digits = 2): number {
   return Math.round(value * 10 ** digits) / 10 ** digits
 }
 
-/** Words as they may stand in SVG or HTML. */
-export function escaped(words: string): string {
-  return words
+/** Escapes text for use in SVG or HTML content and double-quoted attributes. */
+export function escapeXml(text: string): string {
+  return text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')

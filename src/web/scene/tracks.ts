@@ -1,87 +1,98 @@
 import type { Flight } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { crossing, linePath, type Box, type Line, type Point } from './geometry.ts'
-import { glyphExtent } from './glyphs.ts'
-import { TRACK_END } from './free-space.ts'
+import { segmentIntersection, linePath, type Box, type Line, type Point } from './geometry.ts'
+import { messageGlyphExtent } from './message-glyphs.ts'
+import { TRACK_END_RADIUS } from './layout-constraints.ts'
 
-/** Radius of a dial's face with what its ring draws, at k = 1. */
-const FACE = 76
+/** Radius in pixels of a member glyph including its ring, at scale 1. */
+const GLYPH_RADIUS = 76
 
-/** What tracks run between. */
+/** Positions of the members and client cards that message tracks connect. */
 export interface TrackInput {
   readonly k: number
-  readonly spots: ReadonlyMap<Name, Point>
-  readonly ports: ReadonlyMap<Name, Box>
+  readonly positions: ReadonlyMap<Name, Point>
+  readonly cards: ReadonlyMap<Name, Box>
 }
 
-/** What a message's place on its track follows from. */
-export interface PlaceInput extends TrackInput {
+/** Input for computing a message's position along its track. */
+export interface FlightPositionInput extends TrackInput {
   readonly at: SimMicros
-  readonly walls: readonly Line[]
+  readonly partitionLines: readonly Line[]
 }
 
-/** The line that a message travels: from dial to dial, each direction on its own right-hand side. */
-export function trackOf(flight: Pick<Flight, 'from' | 'to' | 'type'>, input: TrackInput): Line | null {
-  const from = endOf(flight.from, flight.to, input)
-  const to = endOf(flight.to, flight.from, input)
+/**
+ * Returns the line along which a message travels, offset to the right so that opposite directions do not overlap. Null
+ * if an endpoint is not on the stage.
+ */
+export function getMessageTrack(
+  flight: Pick<Flight, 'from' | 'to' | 'type'>,
+  input: TrackInput,
+): Line | null {
+  const from = trackEndAt(flight.from, flight.to, input)
+  const to = trackEndAt(flight.to, flight.from, input)
   if (from === null || to === null) return null
-  const dx = to.centre.x - from.centre.x
-  const dy = to.centre.y - from.centre.y
+  const dx = to.center.x - from.center.x
+  const dy = to.center.y - from.center.y
   const d = Math.hypot(dx, dy)
   if (d < 1) return null
   const [ux, uy] = [dx / d, dy / d]
-  const side = laneOf(flight.type) * Math.max(0.6, Math.min(1, input.k))
+  const side = trackLaneOffset(flight.type) * Math.max(0.6, Math.min(1, input.k))
   return {
-    x1: from.centre.x + ux * from.reach - uy * side,
-    y1: from.centre.y + uy * from.reach + ux * side,
-    x2: to.centre.x - ux * to.reach - uy * side,
-    y2: to.centre.y - uy * to.reach + ux * side,
+    x1: from.center.x + ux * from.reach - uy * side,
+    y1: from.center.y + uy * from.reach + ux * side,
+    x2: to.center.x - ux * to.reach - uy * side,
+    y2: to.center.y - uy * to.reach + ux * side,
   }
 }
 
-/** Px beside the middle of the link: what goes to the leader with an answer has a lane of its own. */
-export function laneOf(type: Flight['type']): number {
+/**
+ * Returns a track's offset in pixels from the center of the link. Forwarded proposals and ReadIndex messages get their
+ * own lane.
+ */
+export function trackLaneOffset(type: Flight['type']): number {
   return type === 'MsgProp' || type === 'MsgReadIndex' || type === 'MsgReadIndexResp' ? 34 : 6
 }
 
-/** Where a message is at `at`; null when it has no place on this stage. */
-export function flightPoint(flight: Flight, input: PlaceInput): Point | null {
-  const track = trackOf(flight, input)
-  return track === null ? null : glyphPoint(flight, track, input)
+/** Returns a message's position at `at`, or null if it has no track on this stage. */
+export function flightPosition(flight: Flight, input: FlightPositionInput): Point | null {
+  const track = getMessageTrack(flight, input)
+  return track === null ? null : positionOnTrack(flight, track, input)
 }
 
-/** The share of its way on the part of the track where its glyph covers neither dial. */
-export function glyphPoint(
+/**
+ * Returns a message's position, mapping its progress onto the part of the track where its glyph covers neither member.
+ */
+export function positionOnTrack(
   flight: Flight,
   track: Line,
-  input: Pick<PlaceInput, 'at' | 'k' | 'walls'>,
-  /** Half the width and height of what is drawn there. */
+  input: Pick<FlightPositionInput, 'at' | 'k' | 'partitionLines'>,
+  /** Half the width and height of the drawn glyph. */
   extent: Point = scaledExtent(flight, input.k),
 ): Point {
-  const share = shareOf(flight, track, input)
-  if (flight.died?.why === 'cut') return along(track, share)
+  const share = progressOf(flight, track, input)
+  if (flight.dropped?.why === 'cut') return along(track, share)
   const length = Math.hypot(track.x2 - track.x1, track.y2 - track.y1)
   const [ux, uy] = [(track.x2 - track.x1) / length, (track.y2 - track.y1) / length]
   const half = Math.abs(ux) * extent.x + Math.abs(uy) * extent.y
-  const pad = Math.min(0.45, Math.max(0, half - (TRACK_END - FACE) * input.k) / length)
+  const pad = Math.min(0.45, Math.max(0, half - (TRACK_END_RADIUS - GLYPH_RADIUS) * input.k) / length)
   return along(track, pad + share * (1 - 2 * pad))
 }
 
 function scaledExtent(flight: Flight, k: number): Point {
-  const { x, y } = glyphExtent(flight)
-  return { x: x * glyphScale(k), y: y * glyphScale(k) }
+  const { x, y } = messageGlyphExtent(flight)
+  return { x: x * messageGlyphScale(k), y: y * messageGlyphScale(k) }
 }
 
-/** The line as path data, behind every dial that is not one of its ends: it lies under them. */
-export function openPath(
+/** Returns the SVG path of a track with gaps where it passes behind members other than its endpoints. */
+export function visibleTrackPath(
   line: Line,
   { from, to }: Pick<Flight, 'from' | 'to'>,
-  { spots, k }: TrackInput,
+  { positions, k }: TrackInput,
 ): string {
   const gaps: (readonly [number, number])[] = []
-  for (const [name, spot] of spots) {
-    const gap = name === from || name === to ? null : chord(line, spot, FACE * k)
+  for (const [name, spot] of positions) {
+    const gap = name === from || name === to ? null : chord(line, spot, GLYPH_RADIUS * k)
     if (gap !== null) gaps.push(gap)
   }
   if (gaps.length === 0) return linePath(line)
@@ -94,19 +105,20 @@ export function openPath(
   return d
 }
 
-/** Whether a dial that the message is not for hides this point of its track. */
-export function isHidden(
+/** Returns whether a point on a track is hidden behind a member other than the sender or receiver. */
+export function isBehindMember(
   point: Point,
   { from, to }: Pick<Flight, 'from' | 'to'>,
-  { spots, k }: TrackInput,
+  { positions, k }: TrackInput,
 ): boolean {
-  for (const [name, spot] of spots) {
-    if (name !== from && name !== to && Math.hypot(spot.x - point.x, spot.y - point.y) < FACE * k) return true
+  for (const [name, spot] of positions) {
+    if (name !== from && name !== to && Math.hypot(spot.x - point.x, spot.y - point.y) < GLYPH_RADIUS * k)
+      return true
   }
   return false
 }
 
-/** The part of a line within a circle, as shares of the line; null when it keeps clear. */
+/** Returns the part of a line inside a circle, as start and end fractions, or null if they do not intersect. */
 function chord({ x1, y1, x2, y2 }: Line, { x, y }: Point, r: number): readonly [number, number] | null {
   const [dx, dy] = [x2 - x1, y2 - y1]
   const length2 = dx * dx + dy * dy
@@ -124,26 +136,33 @@ function piece(line: Line, from: number, to: number): Line {
   return { x1: a.x, y1: a.y, x2: b.x, y2: b.y }
 }
 
-/** Share of the track that is behind it; a message that a cut kills gets no further than the wall. */
-function shareOf(flight: Flight, track: Line, { at, walls }: Pick<PlaceInput, 'at' | 'walls'>): number {
+/**
+ * Returns the fraction of its track that a message has covered. A message dropped by a partition stops at the partition
+ * line.
+ */
+function progressOf(
+  flight: Flight,
+  track: Line,
+  { at, partitionLines }: Pick<FlightPositionInput, 'at' | 'partitionLines'>,
+): number {
   const span = Math.max(1, flight.arrivesAt - flight.sent.at)
-  const died = flight.died
+  const died = flight.dropped
   if (died === null) return Math.min(1, Math.max(0, (at - flight.sent.at) / span))
-  const wall = died.why === 'cut' ? firstWall(track, walls) : null
+  const wall = died.why === 'cut' ? firstPartitionCrossing(track, partitionLines) : null
   const end =
     wall ?? (died.why === 'cut' ? 0.5 : Math.min(1, Math.max(0.08, (died.at - flight.sent.at) / span)))
   const life = Math.max(1, died.at - flight.sent.at)
   return end * Math.min(1, Math.max(0, (at - flight.sent.at) / life))
 }
 
-function firstWall(track: Line, walls: readonly Line[]): number | null {
-  const hits = walls.map((wall) => crossing(track, wall)).filter((share) => share !== null)
+function firstPartitionCrossing(track: Line, walls: readonly Line[]): number | null {
+  const hits = walls.map((wall) => segmentIntersection(track, wall)).filter((share) => share !== null)
   return hits.length === 0
     ? null
     : Math.max(0, Math.min(...hits) - 6 / Math.hypot(track.x2 - track.x1, track.y2 - track.y1))
 }
 
-export function glyphScale(k: number): number {
+export function messageGlyphScale(k: number): number {
   return 1.2 * Math.max(0.62, Math.min(1.15, k))
 }
 
@@ -151,29 +170,29 @@ function along({ x1, y1, x2, y2 }: Line, share: number): Point {
   return { x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share }
 }
 
-interface End {
-  readonly centre: Point
-  /** Distance from the centre at which the track begins. */
+interface TrackEnd {
+  readonly center: Point
+  /** Distance in pixels from the center at which the track starts. */
   readonly reach: number
 }
 
-function endOf(name: Name, other: Name, { k, spots, ports }: TrackInput): End | null {
-  const spot = spots.get(name)
-  if (spot !== undefined) return { centre: spot, reach: TRACK_END * k }
-  const port = ports.get(name)
-  const toward = spots.get(other)
-  if (port === undefined || toward === undefined) return null
-  const centre = {
-    x: Math.min(Math.max(toward.x, port.x + 8), port.x + port.width - 8),
-    y: Math.min(Math.max(toward.y, port.y + 8), port.y + port.height - 8),
+function trackEndAt(name: Name, other: Name, { k, positions, cards }: TrackInput): TrackEnd | null {
+  const spot = positions.get(name)
+  if (spot !== undefined) return { center: spot, reach: TRACK_END_RADIUS * k }
+  const card = cards.get(name)
+  const toward = positions.get(other)
+  if (card === undefined || toward === undefined) return null
+  const center = {
+    x: Math.min(Math.max(toward.x, card.x + 8), card.x + card.width - 8),
+    y: Math.min(Math.max(toward.y, card.y + 8), card.y + card.height - 8),
   }
-  const dx = Math.abs(toward.x - centre.x)
-  const dy = Math.abs(toward.y - centre.y)
+  const dx = Math.abs(toward.x - center.x)
+  const dy = Math.abs(toward.y - center.y)
   const d = Math.max(1, Math.hypot(dx, dy))
-  const edgeX = toward.x > centre.x ? port.x + port.width - centre.x : centre.x - port.x
-  const edgeY = toward.y > centre.y ? port.y + port.height - centre.y : centre.y - port.y
+  const edgeX = toward.x > center.x ? card.x + card.width - center.x : center.x - card.x
+  const edgeY = toward.y > center.y ? card.y + card.height - center.y : center.y - card.y
   return {
-    centre,
+    center,
     reach: Math.min(dx > 0 ? (edgeX * d) / dx : Infinity, dy > 0 ? (edgeY * d) / dy : Infinity) + 4,
   }
 }

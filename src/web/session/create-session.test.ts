@@ -1,18 +1,18 @@
 import { afterEach, expect, test } from 'vitest'
 
 import { createApi } from '../api/js-api.ts'
-import { chooseRun, parseHash } from '../api/url-state.ts'
+import { resolveRunFromHash, parseHash } from '../api/url-state.ts'
 import { defaultConfig } from '../../model/recording/config.ts'
-import { OPENING } from '../../model/recording/opening.ts'
-import { endOf, LONGEST_RUN, type Pos } from '../../model/position.ts'
+import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
+import { endOfInstant, MAX_RUN_MICROS, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import {
-  inProcessWorker,
+  createInProcessWorker,
   spawnInProcess,
   type InProcessWorker,
 } from '../../../tests/support/in-process-worker.ts'
 import { createSession } from './create-session.ts'
-import { playbackOf } from './machines/modes.ts'
+import { selectPlaybackMode } from './machines/modes.ts'
 import type { SessionOptions } from './session-options.ts'
 import type { Session } from './session.ts'
 
@@ -24,11 +24,11 @@ afterEach(() => {
 async function started(options: Partial<SessionOptions> = {}): Promise<Session> {
   const session = createSession({
     spawn: spawnInProcess,
-    recording: OPENING,
+    recording: DEFAULT_RECORDING,
     at: null,
     view: {},
     play: false,
-    page: 'https://example.org/',
+    pageUrl: 'https://example.org/',
     ...options,
   })
   open.push(session)
@@ -37,12 +37,12 @@ async function started(options: Partial<SessionOptions> = {}): Promise<Session> 
   return session
 }
 
-/** The worker lives in this thread's microtasks: a macrotask later it has done what it was asked. */
+/** Waits one macrotask, by which time the in-process worker, which runs on microtasks, has handled all requests. */
 function settled(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve))
 }
 
-/** Frames of `everyMs` viewer's milliseconds; the worker keeps up between them. */
+/** Plays animation frames of `everyMs` milliseconds each, letting the worker catch up in between. */
 async function watch(session: Session, frames: number, everyMs = 16): Promise<void> {
   const from = lastMs.get(session) ?? 0
   for (let i = 1; i <= frames; i++) {
@@ -53,11 +53,11 @@ async function watch(session: Session, frames: number, everyMs = 16): Promise<vo
 }
 const lastMs = new WeakMap<Session, number>()
 
-const mode = (session: Session) => playbackOf(session.modes.getSnapshot())
+const mode = (session: Session) => selectPlaybackMode(session.modes.getSnapshot())
 const world = (session: Session) => session.store.getState().moment?.world
-const seconds = (n: number): Pos => endOf(Math.round(n * 1_000_000))
+const seconds = (n: number): Pos => endOfInstant(Math.round(n * 1_000_000))
 
-test('it plays from the first frame, and the first leader stands after five to nine seconds of the viewer', async () => {
+test('playback starts at once, and the first leader is elected after five to nine seconds of playback', async () => {
   const session = await started({ play: true })
   let frames = 0
   while (world(session)?.cluster.leader === null && frames < 700) {
@@ -69,7 +69,7 @@ test('it plays from the first frame, and the first leader stands after five to n
   expect(frames * 16).toBeLessThan(9000)
 })
 
-test('the playhead never outruns the worker, and a paused one stands still', async () => {
+test('the playhead never passes the simulated time and does not move while paused', async () => {
   const session = await started({ play: true, speed: 20 })
   for (let i = 1; i < 24; i++) {
     session.frame(i * 16)
@@ -84,16 +84,16 @@ test('the playhead never outruns the worker, and a paused one stands still', asy
   expect(session.playhead()).toBe(at)
 })
 
-test('a fixed speed is virtual seconds a second', async () => {
+test('a fixed speed is in simulated seconds per real second', async () => {
   const session = await started({ play: true, speed: 0.5 })
   await watch(session, 50, 20)
   expect(session.playhead() / 1_000_000).toBeCloseTo(0.5 * 0.98, 2)
 })
 
 test.each([
-  ['an open form', (session: Session) => session.write(true)],
-  ['an armed tool', (session: Session) => session.arm({ kind: 'crash' })],
-])('%s holds the playhead and says so', async (_what, hold) => {
+  ['an open form', (session: Session) => session.setFormOpen(true)],
+  ['an armed tool', (session: Session) => session.armTool({ kind: 'crash' })],
+])('%s holds the playhead and reports the pace as held', async (_what, hold) => {
   const session = await started({ play: true })
   await watch(session, 8)
   hold(session)
@@ -101,13 +101,13 @@ test.each([
   await watch(session, 20)
   expect(session.playhead()).toBe(at)
   expect(session.store.getState().playback.pace.reason).toBe('held')
-  session.write(false)
-  session.arm(null)
+  session.setFormOpen(false)
+  session.armTool(null)
   await watch(session, 20)
   expect(session.playhead()).toBeGreaterThan(at)
 })
 
-test('whoever reads an answer or the help holds the playhead, each on their own', async () => {
+test('playback resumes only after every hold is released', async () => {
   const session = await started({ play: true, speed: 1 })
   const [one, other] = [session.hold(), session.hold()]
   const at = session.playhead()
@@ -122,7 +122,7 @@ test('whoever reads an answer or the help holds the playhead, each on their own'
   expect(session.playhead()).toBeGreaterThan(at)
 })
 
-test('back and forth over the tape the hash of a place stays what it is', async () => {
+test('seeking away and back restores the same trace hash and world', async () => {
   const session = await started()
   await session.seek(seconds(2))
   const hash = session.traceHash()
@@ -134,7 +134,7 @@ test('back and forth over the tape the hash of a place stays what it is', async 
   expect(world(session)).toEqual(there)
 })
 
-test('what was watched, sought and stepped to agree', async () => {
+test('playing, seeking and stepping to a position give the same state', async () => {
   const watched = await started({ play: true, speed: 1 })
   await watch(watched, 120)
   watched.pause()
@@ -142,7 +142,7 @@ test('what was watched, sought and stepped to agree', async () => {
   const pos = watched.store.getState().moment!.pos
   const sought = await started({ at: pos })
   expect(sought.traceHash()).toBe(watched.traceHash())
-  // The checkers are loaded beside the run: how many watch by now is nothing of the run's.
+  // Checkers load asynchronously, so their count is not part of the run's state.
   const uncounted = (session: Session) => ({
     ...world(session)!,
     cluster: { ...world(session)!.cluster, checkers: 0 },
@@ -153,7 +153,7 @@ test('what was watched, sought and stepped to agree', async () => {
   expect(sought.playhead()).toBeLessThanOrEqual(pos.at)
 })
 
-test('fast play folds steps, but whoever pauses stands at an exact place', async () => {
+test('fast playback batches steps, but pausing lands on an exact position', async () => {
   const session = await started({ play: true, speed: 10 })
   await watch(session, 20)
   session.pause()
@@ -163,7 +163,7 @@ test('fast play folds steps, but whoever pauses stands at an exact place', async
   expect(exact.traceHash()).toBe(session.traceHash())
 })
 
-test('an act changes the world at the playhead, undo takes it back, redo brings it again', async () => {
+test('an action changes the world at the playhead and can be undone and redone', async () => {
   const session = await started({ play: true })
   await session.seek(seconds(1.3))
   await session.act({ kind: 'crash', member: 'n3' })
@@ -178,7 +178,7 @@ test('an act changes the world at the playhead, undo takes it back, redo brings 
   expect(session.traceHash()).toBe(hash)
 })
 
-test('a run that was left by an act in the past comes back with what was seen of it, and the present one is left instead', async () => {
+test('a branch abandoned by acting in the past can be restored, and the current run becomes a branch', async () => {
   const session = await started()
   await session.seek(seconds(3))
   const future = session.traceHash()
@@ -188,17 +188,17 @@ test('a run that was left by an act in the past comes back with what was seen of
   const [left] = session.store.getState().run.branches
   expect(left?.seenTo).toBe(3_000_000)
   expect(session.recording().inputs).toHaveLength(1)
-  await session.returnTo(left!, 3_000_000)
+  await session.restoreBranch(left!, 3_000_000)
   expect(session.traceHash()).toBe(future)
   const { run } = session.store.getState()
   expect(run).toMatchObject({ seenTo: 3_000_000, undoable: false })
   expect(run.branches.map(({ recording }) => recording.inputs.length)).toEqual([1])
-  await session.returnTo(run.branches[0]!, null)
+  await session.restoreBranch(run.branches[0]!, null)
   expect(session.traceHash()).toBe(present)
   expect(session.store.getState().run.undoable).toBe(true)
 })
 
-test('a link opens the same moment of the same run elsewhere', async () => {
+test('a link opens the same moment of the same run in another session', async () => {
   const session = await started()
   await session.seek(seconds(1.5))
   await session.act({
@@ -210,9 +210,9 @@ test('a link opens the same moment of the same run elsewhere', async () => {
   })
   await session.seek(seconds(2.2))
   session.select({ kind: 'member', member: 'n3' })
-  const { state, refusals } = parseHash(new URL(session.link()).hash)
-  expect(refusals).toEqual([])
-  const run = chooseRun(state)
+  const { state, errors } = parseHash(new URL(session.link()).hash)
+  expect(errors).toEqual([])
+  const run = resolveRunFromHash(state)
   const elsewhere = await started({ recording: run.recording, at: run.at })
   expect(elsewhere.traceHash()).toBe(session.traceHash())
   expect(elsewhere.playhead()).toBe(session.playhead())
@@ -220,38 +220,38 @@ test('a link opens the same moment of the same run elsewhere', async () => {
   expect(state.selection).toEqual({ kind: 'member', member: 'n3' })
 })
 
-test('the client form sends to whoever leads, and says what it lacks', async () => {
+test('the client form sends to the leader and reports a missing key', async () => {
   const session = await started({ at: seconds(1.4) })
-  session.write(true)
+  session.setFormOpen(true)
   await session.sendForm()
   expect(session.store.getState().notice?.tone).toBe('refusal')
-  session.form({ key: 'colour', value: 'blue' })
+  session.updateForm({ key: 'colour', value: 'blue' })
   await session.sendForm()
   expect(session.modes.getSnapshot().value.form).toBe('closed')
   const request = world(session)?.clients[0]?.requests.at(-1)
   expect(request).toMatchObject({
     to: 'n3',
     what: { verb: 'put', key: 'colour', value: 'blue' },
-    byReader: true,
+    byUser: true,
   })
   expect(session.store.getState().view.clientForm).toMatchObject({ verb: 'put', key: '', value: '' })
 })
 
-test('where a run is not followed any further the page pauses, and says why', async () => {
-  const alone = { ...OPENING, config: defaultConfig(1), inputs: [] }
+test('playback pauses with a notice at the maximum run length', async () => {
+  const alone = { ...DEFAULT_RECORDING, config: defaultConfig(1), inputs: [] }
   const session = await started({
     recording: alone,
-    at: { at: LONGEST_RUN - 50_000, seq: 0 },
+    at: { at: MAX_RUN_MICROS - 50_000, seq: 0 },
     speed: 1,
     play: true,
   })
   await watch(session, 12)
   expect(mode(session)).toBe('paused')
-  expect(session.playhead()).toBe(LONGEST_RUN)
-  expect(session.store.getState().notice?.refusal).toEqual({ why: 'run-ends' })
+  expect(session.playhead()).toBe(MAX_RUN_MICROS)
+  expect(session.store.getState().notice?.error).toEqual({ why: 'run-ends' })
 })
 
-test('of two actions in quick succession neither takes the other back', async () => {
+test('two actions in quick succession are both recorded', async () => {
   const session = await started({ at: seconds(2) })
   await Promise.all([
     session.act({ kind: 'crash', member: 'n1' }),
@@ -261,7 +261,7 @@ test('of two actions in quick succession neither takes the other back', async ()
   expect(recording?.inputs.slice(-2).map(({ input }) => input.kind)).toEqual(['crash', 'pause'])
 })
 
-test('a refused recording is told, and the run that was there stays', async () => {
+test('loading an invalid recording shows an error and keeps the current run', async () => {
   const session = await started({ at: seconds(2) })
   const hash = session.traceHash()
   await session.load({ version: 1, seed: 'soup' }, null)
@@ -270,24 +270,24 @@ test('a refused recording is told, and the run that was there stays', async () =
   expect(session.traceHash()).toBe(hash)
 })
 
-test('a recording that is refused at the start is told as a failure', async () => {
-  const broken = { ...OPENING, config: { ...OPENING.config, electionMs: -1 } }
+test('an invalid initial recording sets the status to failed', async () => {
+  const broken = { ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, electionMs: -1 } }
   const session = createSession({ spawn: spawnInProcess, recording: broken, at: null, view: {}, play: false })
   open.push(session)
   await expect(createApi(session).ready()).rejects.toThrow(/\w/)
   expect(session.store.getState().status.kind).toBe('failed')
 })
 
-test('a worker that dies is told, and a new one shows the same moment', async () => {
+test('a worker crash halts the session, and a restart restores the same moment', async () => {
   const spawned: InProcessWorker[] = []
   const spawn = (): Promise<Worker> => {
-    spawned.push(inProcessWorker())
+    spawned.push(createInProcessWorker())
     return Promise.resolve(spawned.at(-1)!.worker)
   }
   const session = await started({ spawn, at: seconds(1.4), play: true })
   await session.act({ kind: 'crash', member: 'n3' })
   const hash = session.traceHash()
-  spawned[0]!.die('out of memory')
+  spawned[0]!.crash('out of memory')
   expect(session.store.getState().status).toMatchObject({ kind: 'halted', claim: 'out of memory' })
   expect(mode(session)).toBe('halted')
   await session.act({ kind: 'restart', member: 'n3' })
@@ -299,10 +299,10 @@ test('a worker that dies is told, and a new one shows the same moment', async ()
   expect(session.recording().inputs.at(-1)?.input.kind).toBe('crash')
 })
 
-test('where no worker starts, the page is told why', async () => {
+test('a worker that fails to start sets the status to failed with the reason', async () => {
   const session = createSession({
     spawn: () => Promise.reject(new Error('no worker here')),
-    recording: OPENING,
+    recording: DEFAULT_RECORDING,
     at: null,
     view: {},
     play: true,
@@ -312,7 +312,7 @@ test('where no worker starts, the page is told why', async () => {
   await expect.poll(status).toMatchObject({ kind: 'failed', reason: 'no worker here' })
 })
 
-test('scrubbing far away ends at the newest place asked for', async () => {
+test('scrubbing beyond the loaded frames ends at the last requested position', async () => {
   const session = await started({ play: true })
   session.scrubStart()
   for (const at of [3_000_000, 5_000_000, 4_000_000]) session.scrub(at)
@@ -329,7 +329,7 @@ const split: Recording = {
   inputs: [{ pos: { at: 500_000, seq: 0 }, input: { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] } }],
 }
 
-test('a broken promise stops the clock where it broke, and is told', async () => {
+test('an invariant violation pauses playback where it occurred', async () => {
   const session = await started({ recording: split, play: true, speed: 1, at: seconds(1.1) })
   await watch(session, 30)
   const { moment } = session.store.getState()
@@ -342,7 +342,7 @@ test('a broken promise stops the clock where it broke, and is told', async () =>
   expect(mode(session)).toBe('playing')
 })
 
-test('the next broken promise is a place to jump to', async () => {
+test('seekLandmark jumps to the next invariant violation', async () => {
   const session = await started({ recording: split })
   await session.seekLandmark('next', 'violation')
   expect(world(session)?.violations).toHaveLength(1)
@@ -353,7 +353,7 @@ test('the next broken promise is a place to jump to', async () => {
   })
 })
 
-test('view time and virtual time are inverse', async () => {
+test('viewMs and atViewMs are inverses', async () => {
   const quiet: Recording = { version: 1, seed: 3, config: defaultConfig(3), inputs: [] }
   const session = await started({ recording: quiet, at: seconds(2) })
   await settled()
@@ -362,18 +362,18 @@ test('view time and virtual time are inverse', async () => {
   }
 })
 
-/** Whether a promise has settled by now. */
-function outcomeOf<T>(promise: Promise<T>): { value: T | null } {
+/** Returns a box that holds the promise's value once it has resolved. */
+function trackPromise<T>(promise: Promise<T>): { value: T | null } {
   const box: { value: T | null } = { value: null }
   void promise.then((value) => (box.value = value))
   return box
 }
 
-test('a line that is watched is played at the reader’s pace, and answered when its end was seen', async () => {
+test('a watched line plays at normal pace and resolves when the playhead reaches its end', async () => {
   const session = await started({ play: false })
-  await session.line('wait until leader', false)
+  await session.runLine('wait until leader', false)
   const from = session.playhead()
-  const put = outcomeOf(session.line('etcdctl put a 1', true))
+  const put = trackPromise(session.runLine('etcdctl put a 1', true))
   await settled()
   expect(mode(session)).toBe('playing')
   expect(session.playhead()).toBe(from)
@@ -386,17 +386,17 @@ test('a line that is watched is played at the reader’s pace, and answered when
   expect(mode(session)).toBe('paused')
 })
 
-test('a watched line is left when the run goes elsewhere, and given up when it has not ended in time', async () => {
+test('a watched line is abandoned if the run changes, and times out if it never ends', async () => {
   const session = await started({ play: false })
-  await session.line('wait until leader', false)
-  const left = outcomeOf(session.line('etcdctl put a 1', true))
+  await session.runLine('wait until leader', false)
+  const left = trackPromise(session.runLine('etcdctl put a 1', true))
   await settled()
   await session.undo()
   await settled()
   expect(left.value).toEqual({ stdout: '', stderr: '', exit: 130 })
   session.setSpeed(100)
   const from = session.playhead()
-  const late = outcomeOf(session.line('etcdctl watch a', true))
+  const late = trackPromise(session.runLine('etcdctl watch a', true))
   await settled()
   while (late.value === null && session.playhead() < from + 70_000_000) await watch(session, 4)
   expect(late.value).toMatchObject({ exit: 124, stderr: expect.stringContaining('had not ended') as string })
@@ -405,7 +405,7 @@ test('a watched line is left when the run goes elsewhere, and given up when it h
 
 test('a seek right after an action waits for it, and is not undone by it', async () => {
   const session = await started({ at: seconds(3) })
-  // The page now holds frames past the target, so it could seek without asking the worker.
+  // The session now has frames past the target, so it could seek without a request to the worker.
   await watch(session, 8)
   await Promise.all([session.act({ kind: 'crash', member: 'n1' }), session.seek(seconds(3.5))])
   await settled()

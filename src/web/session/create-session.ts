@@ -4,35 +4,39 @@ import { createStore } from 'zustand/vanilla'
 import { assert } from '../../base/assert.ts'
 import { ok } from '../../base/result.ts'
 import { EngineClient, type EngineCrash } from './engine-client.ts'
-import type { GuideAnswer, GuideQuestion } from '../../model/protocol/view/guide.ts'
-import type { LensQuestion, AnswerOf } from '../../model/protocol/view/lens.ts'
-import { expectedOf } from '../../model/recording/expected.ts'
-import { endOf, type Pos, type SimMicros } from '../../model/position.ts'
+import type { GuideResponse, GuideQuery } from '../../model/protocol/view/guide.ts'
+import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
+import { computeFingerprint } from '../../model/recording/link-fingerprint.ts'
+import { endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { AppState } from './store/app-state.ts'
-import { initialState } from './store/initial-state.ts'
-import { hashOf, storyHash } from './store/share-state.ts'
-import { FramePlayer, type Leading } from './playback/frame-player.ts'
-import { modesMachine, playbackOf } from './machines/modes.ts'
+import { createInitialAppState } from './store/initial-state.ts'
+import { formatMomentHash, formatStoryHash } from './store/share-state.ts'
+import { FramePlayer, type PlayheadSource } from './playback/frame-player.ts'
+import { modesMachine, selectPlaybackMode } from './machines/modes.ts'
 import { NoticeBoard } from './notice-board.ts'
-import { watchPresence } from './presence.ts'
-import { runControls } from './run-controls.ts'
-import { RunLink } from './run-link.ts'
+import { watchUserActivity } from './user-activity.ts'
+import { createRunControls } from './run-controls.ts'
+import { RunClient } from './run-client.ts'
 import type { SessionOptions } from './session-options.ts'
-import { PRIVATE_OPEN, type Session } from './session.ts'
+import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from './session.ts'
 import { createStoryPlayer } from './story-player.ts'
-import { timeControls } from './time-controls.ts'
-import { viewControls } from './view-controls.ts'
+import { createTimeControls } from './time-controls.ts'
+import { createViewControls } from './view-controls.ts'
 import { createNavigation } from './navigation.ts'
 
-/** Starts a worker with the recording. The answer is usable at once; `store.status` tells when it is ready. */
+/**
+ * Creates a session and starts a worker with the recording. The session is usable at once; the store's `status` reports
+ * when it is ready.
+ */
 export function createSession(options: SessionOptions): Session {
-  const store = createStore<AppState>(() => initialState(options.view, options.speed))
-  const { beside } = options
-  const modes = beside?.modes ?? createActor(modesMachine)
+  const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed))
+  const { mainSession } = options
+  const modes = mainSession?.modes ?? createActor(modesMachine)
   const client = new EngineClient(options.spawn, {
-    report: (report) => (report.kind === 'window' ? frames.takeWindow(report) : frames.takeFrames(report)),
-    died: halt,
+    onFrames: (report) =>
+      report.kind === 'window' ? frames.receiveWindow(report) : frames.receiveFrames(report),
+    onCrash: halt,
   })
   const frames = new FramePlayer(
     store,
@@ -40,27 +44,27 @@ export function createSession(options: SessionOptions): Session {
     client,
     () => {
       modes.send({ type: 'PAUSE' })
-      notices.refuse({ why: 'run-ends' })
+      notices.showError({ why: 'run-ends' })
     },
-    beside === undefined ? null : leadingOf(beside),
+    mainSession === undefined ? null : playheadSourceOf(mainSession),
     catchUp,
   )
   const notices = new NoticeBoard(store)
-  const run = new RunLink(client, store, modes, notices)
+  const run = new RunClient(client, store, modes, notices)
   const recording = (): Recording => store.getState().run.recording ?? options.recording
 
-  let seeks = false
-  let mode = playbackOf(modes.getSnapshot())
-  const leaveModes = modes.subscribe((now) => {
+  let isSeeking = false
+  let mode = selectPlaybackMode(modes.getSnapshot())
+  const modesSubscription = modes.subscribe((now) => {
     const before = mode
-    mode = playbackOf(now)
-    frames.changeMode()
-    // Fast play folds steps; whoever stops to look gets every one again.
+    mode = selectPlaybackMode(now)
+    frames.handleModeChange()
+    // Fast playback batches steps, so reload them at full resolution on pause.
     if (mode === 'paused' && before === 'playing' && frames.isCoarse())
-      void run.seek({ kind: 'pos', pos: frames.here() })
+      void run.seek({ kind: 'pos', pos: frames.currentPos() })
   })
-  const leavePresence = beside === undefined ? begin() : () => undefined
-  const controls = runControls(store, frames, run, modes, notices, recording)
+  const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
+  const controls = createRunControls(store, frames, run, modes, notices, recording)
   const story = createStoryPlayer(store, frames, run, modes, client)
   const navigation = createNavigation(store, story, (next) => {
     const loaded = run.load(next, null)
@@ -74,22 +78,25 @@ export function createSession(options: SessionOptions): Session {
     store,
     modes,
     story,
-    ...timeControls(frames, run, modes),
+    ...createTimeControls(frames, run, modes),
     ...controls,
     ...navigation,
-    ...viewControls(store, modes),
-    askLens: async <Q extends LensQuestion>(question: Q, moment?: Pos) => {
+    ...createViewControls(store, modes),
+    queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {
       await run.opened()
-      const at = moment ?? frames.here()
-      const answer = await client.ask({ kind: 'lens', at, question })
-      if (!answer.ok) return answer
-      assert(answer.value.kind === 'lens' && answer.value.view.about === question.about, 'a look is answered')
-      return ok({ at, view: answer.value.view as AnswerOf<Q> })
+      const at = moment ?? frames.currentPos()
+      const response = await client.request({ kind: 'lens', at, query })
+      if (!response.ok) return response
+      assert(
+        response.value.kind === 'lens' && response.value.view.about === query.about,
+        'a panel query gets a response of the same kind',
+      )
+      return ok({ at, view: response.value.view as PanelResponseOf<Q> })
     },
-    askGuide: async <Q extends GuideQuestion>(question: Q) => {
+    queryGuide: async <Q extends GuideQuery>(query: Q) => {
       await run.opened()
-      const answer = await client.ask({ kind: 'guide', question })
-      return answer.ok && answer.value.kind === 'guide' ? (answer.value.view as GuideAnswer<Q>) : null
+      const response = await client.request({ kind: 'guide', query })
+      return response.ok && response.value.kind === 'guide' ? (response.value.view as GuideResponse<Q>) : null
     },
     compare: (change) => {
       const other = String(!recording().config.preVote)
@@ -99,78 +106,82 @@ export function createSession(options: SessionOptions): Session {
     restart: async () => {
       const { status, run: shown } = store.getState()
       const died = status.kind === 'halted' ? status.recording : null
-      await run.open(died ?? recording(), shown.recording === null ? options.at : frames.here(), shown.acts)
+      await run.open(
+        died ?? recording(),
+        shown.recording === null ? options.at : frames.currentPos(),
+        shown.userActions,
+      )
       if (store.getState().status.kind === 'ready') modes.send({ type: 'REVIVE' })
     },
     spawnWorker: () => options.spawn(),
-    say: (tone, text) => notices.say(tone, text),
-    refuse: (refusal) => notices.refuse(refusal),
+    showNotice: (tone, text) => notices.show(tone, text),
+    showError: (error) => notices.showError(error),
     dismissNotice: () => notices.dismiss(),
     link: (at) => {
       const { route, view, moment } = store.getState()
-      if (view.privateOpen) throw new Error(PRIVATE_OPEN)
-      const page = options.page ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
-      const told = story.getSnapshot()
-      const { source, behind } = told.context
-      const { step } = behind ?? told.context
+      if (view.hasPrivateFiles) throw new Error(PRIVATE_DATA_OPEN_MESSAGE)
+      const page = options.pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
+      const storyState = story.getSnapshot()
+      const { source, suspended } = storyState.context
+      const { step } = suspended ?? storyState.context
       const hash =
-        source !== null && told.hasTag('told')
-          ? storyHash(source, step)
-          : hashOf(
+        source !== null && storyState.hasTag('told')
+          ? formatStoryHash(source, step)
+          : formatMomentHash(
               { view, route },
               recording(),
-              at ?? frames.here(),
-              told.hasTag('tried') ? source : null,
-              at === undefined && moment !== null ? expectedOf(moment.world) : null,
+              at ?? frames.currentPos(),
+              storyState.hasTag('tried') ? source : null,
+              at === undefined && moment !== null ? computeFingerprint(moment.world) : null,
             )
       return `${page}#${hash}`
     },
     recording,
     traceHash: () => store.getState().moment?.hash ?? '',
     dispose: () => {
-      leavePresence()
-      leaveModes.unsubscribe()
+      stopActivityTracking()
+      modesSubscription.unsubscribe()
       story.stop()
-      if (beside === undefined) modes.stop()
+      if (mainSession === undefined) modes.stop()
       client.stop({ why: 'no-worker' })
     },
   }
 
-  /** Starts what the reader's hand moves. Of two runs only the first has a hand. */
-  function begin(): () => void {
+  /** Starts the modes machine and activity tracking. Of two side-by-side sessions, only the main one does this. */
+  function startModes(): () => void {
     modes.start()
     if (options.play) modes.send({ type: 'PLAY' })
-    return watchPresence({
-      sign: () => modes.send({ type: 'SIGN' }),
-      hidden: () => modes.send({ type: 'HIDE' }),
-      shown: () => modes.send({ type: 'SHOW' }),
+    return watchUserActivity({
+      onActivity: () => modes.send({ type: 'SIGN' }),
+      onHidden: () => modes.send({ type: 'HIDE' }),
+      onVisible: () => modes.send({ type: 'SHOW' }),
     })
   }
 
-  /** The other run was moved to where nothing is known of this one. */
+  /** Seeks this run when the main run has moved beyond the frames loaded for this one. */
   function catchUp(at: SimMicros): void {
-    if (seeks || store.getState().status.kind !== 'ready') return
-    seeks = true
-    void run.seek({ kind: 'pos', pos: endOf(at) }).finally(() => (seeks = false))
+    if (isSeeking || store.getState().status.kind !== 'ready') return
+    isSeeking = true
+    void run.seek({ kind: 'pos', pos: endOfInstant(at) }).finally(() => (isSeeking = false))
   }
 
-  function halt(death: EngineCrash): void {
-    const at = death.recording === null ? frames.micros() : death.at
-    const last = death.recording ?? store.getState().run.recording
-    store.setState({ status: { kind: 'halted', claim: death.claim, at, recording: last } })
-    if (beside === undefined) modes.send({ type: 'HALT' })
+  function halt(crash: EngineCrash): void {
+    const at = crash.recording === null ? frames.micros() : crash.at
+    const last = crash.recording ?? store.getState().run.recording
+    store.setState({ status: { kind: 'halted', claim: crash.claim, at, recording: last } })
+    if (mainSession === undefined) modes.send({ type: 'HALT' })
   }
 }
 
-function leadingOf(beside: Session): Leading {
+function playheadSourceOf(beside: Session): PlayheadSource {
   return {
     playhead: () => beside.playhead(),
     clock: () => beside.clock(),
     viewMs: (at) => beside.viewMs(at),
     atViewMs: (ms) => beside.atViewMs(ms),
-    // While it stands, as fast as it calmly would.
-    speed: () => beside.store.getState().playback.pace.speed || CALM,
+    // While the main run is paused, assume the idle speed.
+    speed: () => beside.store.getState().playback.pace.speed || IDLE_SPEED,
   }
 }
 
-const CALM = 0.1
+const IDLE_SPEED = 0.1

@@ -1,14 +1,14 @@
-import type { WorkerAnswer, WorkerReport, ToWorker } from '../../model/protocol/messages.ts'
+import type { WorkerResponse, WorkerMessage, WorkerRequest } from '../../model/protocol/messages.ts'
 import { PROTOCOL_VERSION } from '../../model/protocol/messages.ts'
-import { refuse, type Result, ok } from '../../base/result.ts'
+import { err, type Result, ok } from '../../base/result.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { Refusal } from '../../model/recording/refusal.ts'
+import type { UserError } from '../../model/recording/user-error.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 export type SpawnWorker = () => Promise<Worker>
 
-/** A question as its asker writes it: the client numbers it. */
-export type Question = WithoutRequest<Extract<ToWorker, { readonly request: number }>>
+/** A worker request before `EngineClient` has assigned its id. */
+export type EngineRequest = WithoutRequest<Extract<WorkerRequest, { readonly request: number }>>
 type WithoutRequest<T> = T extends unknown ? Omit<T, 'request'> : never
 
 export interface EngineCrash {
@@ -18,20 +18,20 @@ export interface EngineCrash {
 }
 
 export interface EngineListener {
-  /** Windows and frames, in the order they were sent. */
-  report(report: Extract<WorkerReport, { readonly kind: 'window' | 'frames' }>): void
-  /** The worker is gone: every open question was refused. */
-  died(death: EngineCrash): void
+  /** Receives windows and frame batches in the order the worker sent them. */
+  onFrames(report: Extract<WorkerMessage, { readonly kind: 'window' | 'frames' }>): void
+  /** Called when the worker has crashed, after all pending requests have failed. */
+  onCrash(crash: EngineCrash): void
 }
 
 /**
- * The page's end of the worker: numbers questions, hands out answers, tells a death once.
- * Invariant: every question ends, by an answer, a refusal or the worker's death.
+ * Main-thread client of the simulation worker. Assigns request ids, routes responses and reports a crash once. Every
+ * request settles, with a response or an error.
  */
 export class EngineClient {
   private worker: Worker | null = null
   private nextRequest = 1
-  private readonly open = new Map<number, (answer: Result<WorkerAnswer, Refusal>) => void>()
+  private readonly pending = new Map<number, (response: Result<WorkerResponse, UserError>) => void>()
   private readonly spawn: SpawnWorker
   private readonly listener: EngineListener
 
@@ -40,21 +40,22 @@ export class EngineClient {
     this.listener = listener
   }
 
-  /** Starts a worker, or a new one after a death. Rejects when none starts. */
+  /** Starts a worker, replacing any previous one. Rejects if it cannot be started. */
   async start(): Promise<void> {
     this.stop({ why: 'no-worker' })
     const worker = await this.spawn()
     this.worker = worker
-    worker.addEventListener('message', (event: MessageEvent<WorkerReport>) => {
-      if (this.worker === worker) this.take(event.data)
+    worker.addEventListener('message', (event: MessageEvent<WorkerMessage>) => {
+      if (this.worker === worker) this.handleMessage(event.data)
     })
     worker.addEventListener('error', (event) => {
       event.preventDefault()
       if (this.worker === worker)
-        this.die({ claim: event.message || 'the worker stopped', at: 0, recording: null })
+        this.handleCrash({ claim: event.message || 'the worker stopped', at: 0, recording: null })
     })
     worker.addEventListener('messageerror', () => {
-      if (this.worker === worker) this.die({ claim: 'a report could not be read', at: 0, recording: null })
+      if (this.worker === worker)
+        this.handleCrash({ claim: 'a report could not be read', at: 0, recording: null })
     })
   }
 
@@ -62,59 +63,63 @@ export class EngineClient {
     return this.worker !== null
   }
 
-  ask(question: Question): Promise<Result<WorkerAnswer, Refusal>> {
+  request(payload: EngineRequest): Promise<Result<WorkerResponse, UserError>> {
     const worker = this.worker
-    if (worker === null) return Promise.resolve(refuse({ why: 'no-worker' }))
+    if (worker === null) return Promise.resolve(err({ why: 'no-worker' }))
     const request = this.nextRequest++
     return new Promise((resolve) => {
-      this.open.set(request, resolve)
-      worker.postMessage({ ...question, request })
+      this.pending.set(request, resolve)
+      worker.postMessage({ ...payload, request })
     })
   }
 
-  watch(eye: Omit<Extract<ToWorker, { readonly kind: 'watch' }>, 'kind'>): void {
-    this.worker?.postMessage({ kind: 'watch', ...eye } satisfies ToWorker)
+  watch(range: Omit<Extract<WorkerRequest, { readonly kind: 'watch' }>, 'kind'>): void {
+    this.worker?.postMessage({ kind: 'watch', ...range } satisfies WorkerRequest)
   }
 
-  /** Ends the worker; open questions are refused with `refusal`. */
-  stop(refusal: Refusal): void {
+  /** Terminates the worker and fails all pending requests with `error`. */
+  stop(error: UserError): void {
     this.worker?.terminate()
     this.worker = null
-    const open = [...this.open.values()]
-    this.open.clear()
-    for (const settle of open) settle(refuse(refusal))
+    const pending = [...this.pending.values()]
+    this.pending.clear()
+    for (const settle of pending) settle(err(error))
   }
 
-  private take(report: WorkerReport): void {
+  private handleMessage(report: WorkerMessage): void {
     switch (report.kind) {
       case 'ready':
         if (report.version !== PROTOCOL_VERSION) {
-          this.die({ claim: 'page and worker are of one build', at: 0, recording: null })
+          this.handleCrash({
+            claim: 'the page and the worker must come from the same build',
+            at: 0,
+            recording: null,
+          })
         }
         return
       case 'window':
       case 'frames':
-        this.listener.report(report)
+        this.listener.onFrames(report)
         return
       case 'done':
-        this.settle(report.request, ok(report.answer))
+        this.settle(report.request, ok(report.response))
         return
       case 'refused':
-        this.settle(report.request, refuse(report.refusal))
+        this.settle(report.request, err(report.error))
         return
       case 'crashed':
-        this.die({ claim: report.claim, at: report.at, recording: report.recording })
+        this.handleCrash({ claim: report.claim, at: report.at, recording: report.recording })
     }
   }
 
-  private settle(request: number, answer: Result<WorkerAnswer, Refusal>): void {
-    const resolve = this.open.get(request)
-    this.open.delete(request)
-    resolve?.(answer)
+  private settle(request: number, response: Result<WorkerResponse, UserError>): void {
+    const resolve = this.pending.get(request)
+    this.pending.delete(request)
+    resolve?.(response)
   }
 
-  private die(death: EngineCrash): void {
-    this.stop({ why: 'worker-stopped', claim: death.claim })
-    this.listener.died(death)
+  private handleCrash(crash: EngineCrash): void {
+    this.stop({ why: 'worker-stopped', claim: crash.claim })
+    this.listener.onCrash(crash)
   }
 }

@@ -1,12 +1,12 @@
 import type { StoreApi } from 'zustand'
 
 import type { Recording } from '../../model/recording/recording.ts'
-import { EVERYTHING } from '../../model/protocol/view/signs.ts'
+import { FULL_DETAIL } from '../../model/protocol/view/layers.ts'
 import type { StorySource } from '../../model/story/source.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import { PLAYGROUND, storyRoute, type Route } from './route.ts'
 import type { AppState, ViewState } from './store/app-state.ts'
-import { remembered } from './store/stored.ts'
+import { readStored } from './store/browser-storage.ts'
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
 export interface Navigation {
@@ -28,7 +28,7 @@ export function createNavigation(
     store.setState(({ route: from, visit, view }) => ({
       route,
       visit: isNewRun || !isSamePage(from, route) ? visit + 1 : visit,
-      view: { ...view, ...entryView(route), ...(isNewRun && { opening: null, shown: EVERYTHING }) },
+      view: { ...view, ...entryView(route), ...(isNewRun && { tour: null, detail: FULL_DETAIL }) },
     }))
     if (route.page !== 'story') return story.send({ type: 'LEAVE' })
     story.send({ type: 'OPEN', source: route.source, step: route.step, resumes: route.resumes })
@@ -39,7 +39,7 @@ export function createNavigation(
     const { route } = store.getState()
     const { source } = context
     // A review question has no URL, so the route keeps the step of its lesson.
-    const { step } = context.behind ?? context
+    const { step } = context.suspended ?? context
     if (route.page === 'story' && source !== null && (source !== route.source || step !== route.step))
       store.setState({ route: { ...route, source, step } })
   })
@@ -62,7 +62,7 @@ export function isSamePage(a: Route, b: Route): boolean {
 
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<ViewState> {
-  if (page === 'editor') return { lens: 'guide', tape: false, opening: null, shown: EVERYTHING }
-  if (page === 'story') return { opening: null, ...(remembered('tape') !== 'open' && { tape: false }) }
+  if (page === 'editor') return { panel: 'guide', isTimelineOpen: false, tour: null, detail: FULL_DETAIL }
+  if (page === 'story') return { tour: null, ...(readStored('tape') !== 'open' && { isTimelineOpen: false }) }
   return {}
 }

@@ -1,37 +1,40 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import { refusalText } from '../../model/recording/refusal-text.ts'
-import type { Refusal } from '../../model/recording/refusal.ts'
+import { formatUserError } from '../../model/recording/user-error-text.ts'
+import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState, Notice } from './store/app-state.ts'
 
-/** Where the page says to the reader that something was not done, or that it was: one sentence at a time. */
+/** Posts error and info notices to the store, one at a time. */
 export class NoticeBoard {
   private readonly store: StoreApi<AppState>
-  private pinned = 0
+  private lastId = 0
 
   constructor(store: StoreApi<AppState>) {
     this.store = store
   }
 
-  refuse(refusal: Refusal): void {
-    this.pin({ tone: toneOf(refusal), text: refusalText(refusal), refusal })
+  showError(error: UserError): void {
+    this.post({ tone: toneOf(error), text: formatUserError(error), error })
   }
 
-  say(tone: Notice['tone'], text: string): void {
-    this.pin({ tone, text, refusal: null })
+  show(tone: Notice['tone'], text: string): void {
+    this.post({ tone, text, error: null })
   }
 
   dismiss(): void {
     this.store.setState({ notice: null })
   }
 
-  private pin(notice: Omit<Notice, 'id'>): void {
-    this.store.setState({ notice: { ...notice, id: ++this.pinned } })
+  private post(notice: Omit<Notice, 'id'>): void {
+    this.store.setState({ notice: { ...notice, id: ++this.lastId } })
   }
 }
 
-/** What a run does not hold any more, or plays otherwise, is news about it; nothing was done wrong. */
-function toneOf({ why }: Refusal): Notice['tone'] {
+/**
+ * Returns the notice style for an error. Reaching a limit of the run or a replay mismatch is informational, not the
+ * user's mistake.
+ */
+function toneOf({ why }: UserError): Notice['tone'] {
   switch (why) {
     case 'none-ahead':
     case 'none-behind':

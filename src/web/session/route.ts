@@ -1,5 +1,5 @@
 import type { SettingChange } from '../../model/recording/setting-change.ts'
-import { isShelf, type StorySource } from '../../model/story/source.ts'
+import { isBugCatalog, type StorySource } from '../../model/story/source.ts'
 import type { Release } from '../../model/releases/release-name.ts'
 
 /** The editors of the Create menu. */
@@ -30,7 +30,7 @@ export const PLAYGROUND: Route = { page: 'playground' }
 
 /** Returns the route that opens a guide page at a zero-based step. */
 export function storyRoute(source: StorySource, step = 0): Route {
-  return isShelf(source)
+  return isBugCatalog(source)
     ? { page: 'bugs', release: null }
     : { page: 'story', source, step, resumes: false, author: null }
 }

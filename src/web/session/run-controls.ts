@@ -1,121 +1,133 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { World } from '../../model/protocol/view/world.ts'
-import { READER } from '../../model/input/client-name.ts'
+import { USER_CLIENT } from '../../model/input/client-name.ts'
 import type { KeyRequest } from '../../model/input/client-request.ts'
-import { comparePos, endOf, type Pos, type SimMicros } from '../../model/position.ts'
+import { comparePos, endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { Input } from '../../model/input/input.ts'
-import { partsAt } from '../../model/recording/recording-parts.ts'
+import { findRecordingDivergence } from '../../model/recording/recording-divergence.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { refusalText } from '../../model/recording/refusal-text.ts'
-import type { Refusal } from '../../model/recording/refusal.ts'
+import { formatUserError } from '../../model/recording/user-error-text.ts'
+import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState, OldBranch, ClientFormFields } from './store/app-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import type { ModesActor } from './machines/modes.ts'
 import type { NoticeBoard } from './notice-board.ts'
-import { playTo } from './playback/play-to.ts'
-import type { LoadOptions, RunLink } from './run-link.ts'
+import { playUntil } from './playback/play-to.ts'
+import type { LoadOptions, RunClient } from './run-client.ts'
 
-/** What makes another run of the one that is shown. Refusals come back as a `notice` in the store. */
+/** Session methods that change the current run. Errors are reported as a `notice` in the store. */
 export interface RunControls {
-  /** An Input of the reader at the playhead. */
+  /** Applies a user input at the playhead. */
   act(input: Input): Promise<void>
-  /** What the client's form asks for. */
+  /** Sends the request entered in the client form. */
   sendForm(): Promise<void>
-  /** A line of lab script, or what is `typed` at the console: lines, keys, input of the line before. */
-  line(text: string, watch: boolean, typed?: boolean): Promise<PrintedLine>
+  /**
+   * Runs a line of lab script or, if `typed`, console input: a command, a control key or input for the previous
+   * command. With `watch`, it plays out on the stage.
+   */
+  runLine(text: string, watch: boolean, typed?: boolean): Promise<LineResult>
   undo(): Promise<void>
   redo(): Promise<void>
-  /** Brings a run that was left back, at `at` or, without, where it parts from the present one (or before it, where the playhead is). */
-  returnTo(branch: OldBranch, at: SimMicros | null): Promise<void>
+  /**
+   * Restores an old branch at time `at`. If `at` is null, goes to where it diverges from the current run, or stays at
+   * the playhead if that is earlier.
+   */
+  restoreBranch(branch: OldBranch, at: SimMicros | null): Promise<void>
   load(recording: unknown, at: Pos | null, options?: LoadOptions): Promise<void>
 }
 
-export interface PrintedLine {
+export interface LineResult {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number
 }
 
-/** Of a line whose end nobody saw: the run, or the playhead, went elsewhere. */
-const EXIT_LEFT = 130
+/** Exit code of a watched line that was interrupted because the run changed or the playhead moved back. */
+const EXIT_INTERRUPTED = 130
 
-export function runControls(
+export function createRunControls(
   store: StoreApi<AppState>,
   frames: FramePlayer,
-  run: RunLink,
+  run: RunClient,
   modes: ModesActor,
   notices: NoticeBoard,
   recording: () => Recording,
 ): RunControls {
   const act = async (input: Input): Promise<void> => {
-    run.told(await run.change(() => ({ kind: 'act', at: frames.here(), input })))
-    acted()
+    run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.currentPos(), input })))
+    dismissInvitation()
   }
-  /** Whoever has acted needs no invitation. */
-  const acted = (): void => {
+  /** Hides the invitation to act once the user has done so. */
+  const dismissInvitation = (): void => {
     if (store.getState().view.invited) store.setState(({ view }) => ({ view: { ...view, invited: false } }))
   }
   return {
     act,
     sendForm: async () => {
       const { view, moment } = store.getState()
-      const input = formInput(view.clientForm, moment?.world)
-      if (!input.ok) return notices.refuse(input.error)
+      const input = formToInput(view.clientForm, moment?.world)
+      if (!input.ok) return notices.showError(input.error)
       modes.send({ type: 'WRITTEN' })
-      // The next request is written anew: what was sent stands in the list.
+      // Clear the form for the next request. The sent one appears in the request list.
       store.setState(({ view }) => ({
         view: { ...view, clientForm: { ...view.clientForm, key: '', value: '' } },
       }))
       await act(input.value)
     },
-    line: async (text, wantsWatch, typed = false) => {
-      // Nobody sees a hidden page: there a line is not played, but done.
+    runLine: async (text, wantsWatch, typed = false) => {
+      // In a hidden tab, run the line at once instead of playing it.
       const watch = wantsWatch && (typed || typeof document === 'undefined' || !document.hidden)
-      const answer = await run.change(() => ({ kind: 'line', at: frames.here(), line: text, watch, typed }))
-      if (!answer.ok) return { stdout: '', stderr: refusalText(answer.error), exit: 2 }
-      acted()
-      if (answer.value.kind !== 'line') return { stdout: '', stderr: '', exit: 0 }
-      const { stdout, stderr, exit, seenAt } = answer.value
-      const isSeen = !watch || typed || (await playTo(store, modes, () => frames.pos(), seenAt))
-      return isSeen ? { stdout, stderr, exit } : { stdout: '', stderr: '', exit: EXIT_LEFT }
+      const response = await run.change(() => ({
+        kind: 'line',
+        at: frames.currentPos(),
+        line: text,
+        watch,
+        typed,
+      }))
+      if (!response.ok) return { stdout: '', stderr: formatUserError(response.error), exit: 2 }
+      dismissInvitation()
+      if (response.value.kind !== 'line') return { stdout: '', stderr: '', exit: 0 }
+      const { stdout, stderr, exit, seenAt } = response.value
+      const isSeen = !watch || typed || (await playUntil(store, modes, () => frames.pos(), seenAt))
+      return isSeen ? { stdout, stderr, exit } : { stdout: '', stderr: '', exit: EXIT_INTERRUPTED }
     },
     undo: async () => {
-      run.told(await run.change(() => ({ kind: 'undo', at: frames.here(), input: null })))
+      run.reportIfError(await run.change(() => ({ kind: 'undo', at: frames.currentPos(), input: null })))
     },
     redo: async () => {
-      run.told(await run.change(() => ({ kind: 'redo' })))
+      run.reportIfError(await run.change(() => ({ kind: 'redo' })))
     },
-    returnTo: async (branch, at) => {
-      const answer = await run.change(() => {
-        const here = frames.here()
-        const fork = partsAt(branch.recording, recording()) ?? here
-        const told = comparePos(here, fork) < 0 ? here : { at: fork.at, seq: fork.seq + 1 }
+    restoreBranch: async (branch, at) => {
+      const response = await run.change(() => {
+        const here = frames.currentPos()
+        const fork = findRecordingDivergence(branch.recording, recording()) ?? here
+        const defaultPos = comparePos(here, fork) < 0 ? here : { at: fork.at, seq: fork.seq + 1 }
         return {
           kind: 'return',
           recording: branch.recording,
-          acts: branch.acts,
-          at: at === null ? told : endOf(at),
+          acts: branch.userActions,
+          at: at === null ? defaultPos : endOfInstant(at),
           seenTo: branch.seenTo,
         }
       })
-      run.told(answer)
+      run.reportIfError(response)
     },
     load: (next, at, options) => run.load(next, at, options),
   }
 }
 
 /**
- * What the client's form asks for, in the reader's name: of the member that was chosen, else of whoever leads, else of any that runs.
- * Refused without a key, and when nobody runs.
+ * Converts the client form into an input for the chosen member, else the leader, else any running member. Fails if the
+ * key is empty or no member is running.
  */
-function formInput(form: ClientFormFields, world: World | undefined): Result<Input, Refusal> {
-  if (form.key === '') return refuse({ why: 'no-key' })
+function formToInput(form: ClientFormFields, world: World | undefined): Result<Input, UserError> {
+  if (form.key === '') return err({ why: 'no-key' })
   const running = world?.members.find((member) => member.status === 'running')
   const to = form.to ?? world?.cluster.leader ?? running?.name
-  if (to === undefined) return refuse({ why: 'nobody-runs' })
-  return ok({ kind: 'client', client: READER, request: requestOf(form), to: [to] })
+  if (to === undefined) return err({ why: 'nobody-runs' })
+  return ok({ kind: 'client', client: USER_CLIENT, request: requestOf(form), to: [to] })
 }
 
 function requestOf({ verb, key, value }: ClientFormFields): KeyRequest {

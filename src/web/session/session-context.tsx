@@ -5,8 +5,8 @@ import { useShallow } from 'zustand/react/shallow'
 
 import type { World } from '../../model/protocol/view/world.ts'
 import type { AppState } from './store/app-state.ts'
-import { stillWorld } from './store/still-world.ts'
-import type { Modes } from './machines/modes.ts'
+import { stableWorld } from './store/stable-world.ts'
+import type { ModesSnapshot } from './machines/modes.ts'
 import type { Session } from './session.ts'
 import type { StoryState } from './machines/story-machine.ts'
 
@@ -22,29 +22,32 @@ export function SessionProvider({
   return <SessionContext value={session}>{children}</SessionContext>
 }
 
-/** The handle by which a component acts. Throws outside a `SessionProvider`. */
+/** Returns the current session. Throws outside a `SessionProvider`. */
 export function useSession(): Session {
   const session = use(SessionContext)
-  if (session === null) throw new Error('a component that acts stands inside a SessionProvider')
+  if (session === null) throw new Error('useSession must be used inside a SessionProvider')
   return session
 }
 
-/** The world for whoever shows no timer: heartbeats draw nothing anew. null before there is one. */
-export function useStillWorld(): World | null {
-  return useApp(({ moment }) => (moment === null ? null : stillWorld(moment.world)))
+/**
+ * Returns the world without its timer state, so that heartbeats do not cause a re-render. Null until the first moment
+ * has loaded.
+ */
+export function useWorldWithoutTimers(): World | null {
+  return useApp(({ moment }) => (moment === null ? null : stableWorld(moment.world)))
 }
 
-/** What a component reads: a selector's answer, compared shallowly. The selector makes nothing nested anew. */
+/** Subscribes to a slice of the app state, compared shallowly. The selector must not create nested objects. */
 export function useApp<T>(selector: (state: AppState) => T): T {
   return useStore(useSession().store, useShallow(selector))
 }
 
-/** What a component reads of the modes: `useMode(playbackOf)`, `useMode(armedTool)`. */
-export function useMode<T>(selector: (now: Modes) => T): T {
+/** Subscribes to a value of the modes machine, as in `useMode(selectPlaybackMode)`. */
+export function useMode<T>(selector: (snapshot: ModesSnapshot) => T): T {
   return useSelector(useSession().modes, selector)
 }
 
-/** What a component reads of the scene or lesson that is open. */
-export function useStory<T>(selector: (now: StoryState) => T): T {
+/** Subscribes to a value of the story machine, which tracks the open scene or lesson. */
+export function useStory<T>(selector: (snapshot: StoryState) => T): T {
   return useSelector(useSession().story, selector)
 }

@@ -1,21 +1,20 @@
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { Session } from './session.ts'
-import type { ViewState, SpeedChoice } from './store/app-state.ts'
-import type { Act } from '../../model/protocol/messages.ts'
+import type { ViewState, PlaybackSpeed } from './store/app-state.ts'
+import type { UserActionPoint } from '../../model/protocol/messages.ts'
 
-/** How a session begins. */
 export interface SessionOptions {
   readonly spawn: () => Promise<Worker>
   readonly recording: Recording
   readonly at: Pos | null
   /** The user actions in `recording` that can be undone. */
-  readonly undo?: readonly Act[]
+  readonly undo?: readonly UserActionPoint[]
   readonly view: Partial<ViewState>
   readonly play: boolean
-  readonly speed?: SpeedChoice
-  /** The session of the run beside this one: this one follows it through time, and is played and paused with it. */
-  readonly beside?: Session
-  /** Address of the page without its hash; default the document's own. */
-  readonly page?: string
+  readonly speed?: PlaybackSpeed
+  /** Main session that this one runs side by side with. This one follows its playhead and shares its playback state. */
+  readonly mainSession?: Session
+  /** Page URL without the hash, used for links. Defaults to the document's URL. */
+  readonly pageUrl?: string
 }

@@ -1,12 +1,12 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Result } from '../../base/result.ts'
-import type { GuideAnswer, GuideQuestion } from '../../model/protocol/view/guide.ts'
-import type { LensQuestion, AnswerOf } from '../../model/protocol/view/lens.ts'
+import type { GuideResponse, GuideQuery } from '../../model/protocol/view/guide.ts'
+import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
 import type { SettingChange } from '../../model/recording/setting-change.ts'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { Refusal } from '../../model/recording/refusal.ts'
+import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState } from './store/app-state.ts'
 import type { ModesActor } from './machines/modes.ts'
 import type { RunControls } from './run-controls.ts'
@@ -15,42 +15,54 @@ import type { TimeControls } from './time-controls.ts'
 import type { ViewControls } from './view-controls.ts'
 import type { Navigation } from './navigation.ts'
 
-/** What is answered instead of a link while Inspect holds the reader's files. */
-export const PRIVATE_OPEN = 'private data open'
+/** Error message given instead of a link or API reply while the user's private files are open in Inspect. */
+export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
 
 /**
- * The one handle by which a person's hand (pointer, key, URL, script) reaches playback and the worker. Components call
- * these, and read facts from the store and modes from `modes`; they write neither.
+ * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
+ * call its methods and read `store` and `modes`, but never write to them directly.
  */
 export interface Session extends Navigation, TimeControls, RunControls, ViewControls {
   readonly store: StoreApi<AppState>
-  /** Read by `useMode` and `playbackOf`. */
+  /** The modes state machine. Components read it with `useMode`. */
   readonly modes: ModesActor
-  /** The scene, lesson or exercise that is open, and where in it the reader is. Read by `useStory`. */
+  /**
+   * The story state machine: the open scene, lesson or exercise and the user's position in it. Components read it with
+   * `useStory`.
+   */
   readonly story: StoryActor
 
-  /** A question about the moment shown, or about `at`; the answer names the moment that it is of. */
-  askLens<Q extends LensQuestion>(
-    question: Q,
+  /**
+   * Queries the worker for panel data at the displayed moment, or at `at`. The result includes the position it
+   * describes.
+   */
+  queryPanel<Q extends PanelQuery>(
+    query: Q,
     at?: Pos,
-  ): Promise<Result<{ readonly at: Pos; readonly view: AnswerOf<Q> }, Refusal>>
-  /** Something of the guide, or of other runs; the one that is shown stays. null when it could not be played. */
-  readonly askGuide: <Q extends GuideQuestion>(question: Q) => Promise<GuideAnswer<Q> | null>
-  /** Shows the run beside itself with one thing changed; which one, the reader can choose there. What was being told ends. */
+  ): Promise<Result<{ readonly at: Pos; readonly view: PanelResponseOf<Q> }, UserError>>
+  /**
+   * Queries the worker about the guide or other runs, leaving the current run unchanged. Resolves to null on failure.
+   */
+  readonly queryGuide: <Q extends GuideQuery>(query: Q) => Promise<GuideResponse<Q> | null>
+  /**
+   * Opens the side-by-side comparison with one setting changed (by default, PreVote is toggled). Closes any open story.
+   */
   compare(change?: SettingChange): void
   /** Resolves when the first run is shown, or has failed to load. */
   loaded(): Promise<void>
-  /** After the worker died: a new worker, the same recording. */
+  /** Starts a new worker with the same recording after a crash. */
   restart(): Promise<void>
-  /** A worker of the page's own build, for files that must not meet the simulation. The caller ends it. */
+  /** Starts a separate worker, to keep the user's files apart from the simulation. The caller must terminate it. */
   spawnWorker(): Promise<Worker>
 
-  /** `text` in the reader's language. */
-  say(tone: 'refusal' | 'news', text: string): void
-  refuse(refusal: Refusal): void
+  /** Shows a notice. `text` must already be in the user's language. */
+  showNotice(tone: 'refusal' | 'news', text: string): void
+  showError(error: UserError): void
   dismissNotice(): void
 
-  /** Address of this very moment, or of `at`, selection included. Throws while private files are open. */
+  /**
+   * Returns a URL for the current moment, or for `at`, including the selection. Throws while private files are open.
+   */
   link(at?: Pos): string
   recording(): Recording
   traceHash(): string

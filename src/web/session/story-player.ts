@@ -2,95 +2,103 @@ import { createActor, fromCallback, fromPromise } from 'xstate'
 import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos, type Pos } from '../../model/position.ts'
-import type { PlayedSaid } from '../../model/story/story.ts'
+import type { StoryCaption } from '../../model/story/story.ts'
 import type { EngineClient } from './engine-client.ts'
 import type { ModesActor } from './machines/modes.ts'
 import {
-  orderOf,
+  toStoryLoadRequest,
   storyMachine,
-  type Order,
+  type StoryLoadRequest,
   type StoryActor,
   type StoryEvent,
-  type Walked,
+  type AdvanceResult,
 } from './machines/story-machine.ts'
-import { mannerOf, saidAt, type Staged, type Stop } from './machines/story-state.ts'
+import { getStoryMode, getCaptionAt, type LoadedStory, type StoryMoment } from './machines/story-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
-import { playTo } from './playback/play-to.ts'
-import type { RunLink } from './run-link.ts'
+import { playUntil } from './playback/play-to.ts'
+import type { RunClient } from './run-client.ts'
 import type { AppState } from './store/app-state.ts'
-import { viewBeside } from './store/shown-beside.ts'
-import type { Staging } from './story-stager.ts'
+import { sideViewToViewState } from './store/side-view-state.ts'
+import type { StoryLoaderContext } from './story-loader.ts'
 
-/** Nobody waits longer for a step, in ms: what takes the director more is played faster. */
-const LONGEST_WALK_MS = 7000
-/** Of a walk that takes longer than was known when it began, the rest. */
-const LAST_MS = 900
+/** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
+const MAX_STEP_PLAYBACK_MS = 7000
+/** Minimum time in milliseconds allotted to the remainder when playback overruns its budget. */
+const MIN_REMAINING_MS = 900
 
-/** The story machine with a run under it: it stages in the worker, shows moments, and plays from one to the next. */
+/**
+ * Creates the story actor with its side effects: simulating pages in the worker, seeking to steps and playing between
+ * them.
+ */
 export function createStoryPlayer(
   store: StoreApi<AppState>,
   frames: FramePlayer,
-  run: RunLink,
+  run: RunClient,
   modes: ModesActor,
   client: EngineClient,
 ): StoryActor {
-  /** The run that was loaded last, and its recording as the page has it. */
+  /** The story run loaded last, and the recording that the store held right after loading it. */
   let loaded: { readonly run: string; readonly as: string } | null = null
   const recording = (): string => JSON.stringify(store.getState().run.recording)
-  /** Whether the page shows this run, as it was staged: not another one, and none that the reader changed. */
-  const isShown = (staged: Stop['run']): boolean =>
+  /** Returns whether the session still shows this story run, unmodified by the user. */
+  const isLoaded = (staged: StoryMoment['run']): boolean =>
     loaded?.run === JSON.stringify(staged.recording) && loaded.as === recording()
 
-  const show = async ({ run: staged }: Stop, pos: Pos): Promise<void> => {
+  const show = async ({ run: staged }: StoryMoment, pos: Pos): Promise<void> => {
     modes.send({ type: 'PAUSE' })
-    if (isShown(staged) && comparePos(frames.here(), pos) <= 0) {
+    if (isLoaded(staged) && comparePos(frames.currentPos(), pos) <= 0) {
       if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos })
       return
     }
-    // Loaded anew the run has no future yet: a step back forgets what came after it.
+    // Reload the run, so that stepping back also discards what was played after that point.
     await run.load(staged.recording, pos)
     loaded = { run: JSON.stringify(staged.recording), as: recording() }
   }
 
-  const walk = async (stop: Stop, signal: AbortSignal): Promise<Walked> => {
-    const { pos, from } = stop
+  const walk = async (moment: StoryMoment, signal: AbortSignal): Promise<AdvanceResult> => {
+    const { pos, from } = moment
     if (from === null || comparePos(from, pos) >= 0 || store.getState().view.motion === 'reduced') {
-      await show(stop, pos)
+      await show(moment, pos)
       return 'shown'
     }
-    // An answer may have led elsewhere since the stop before.
-    if (!isShown(stop.run) || comparePos(frames.here(), pos) > 0) await show(stop, from)
+    // A quiz answer may have switched runs or moved ahead since the previous step.
+    if (!isLoaded(moment.run) || comparePos(frames.currentPos(), pos) > 0) await show(moment, from)
     if (signal.aborted) return 'left'
-    const end = performance.now() + LONGEST_WALK_MS
+    const end = performance.now() + MAX_STEP_PLAYBACK_MS
     const hurry = (): void => {
       const leftMs = frames.viewMs(pos.at) - frames.viewMs(frames.micros())
-      frames.hurry(Math.max(1, leftMs / Math.max(LAST_MS, end - performance.now())))
+      frames.setSpeedBoost(Math.max(1, leftMs / Math.max(MIN_REMAINING_MS, end - performance.now())))
     }
     hurry()
-    // The story tells of a promise that breaks on the way.
-    frames.passBroken(true)
+    // Do not pause at invariant violations, since the story describes them itself.
+    frames.setIgnoreViolations(true)
     const timer = setInterval(hurry, 100)
-    const came = await playTo(store, modes, () => frames.pos(), pos, signal).finally(() => {
+    const arrived = await playUntil(store, modes, () => frames.pos(), pos, signal).finally(() => {
       clearInterval(timer)
-      frames.hurry(1)
-      frames.passBroken(false)
+      frames.setSpeedBoost(1)
+      frames.setIgnoreViolations(false)
     })
-    if (!came || signal.aborted) return 'left'
-    await show(stop, pos)
+    if (!arrived || signal.aborted) return 'left'
+    await show(moment, pos)
     return 'played'
   }
 
-  /** Markdown and our pages come with the first story. */
-  const stager = () => import('./story-stager.ts')
-  const others: Staging['others'] = ({ pos, text }) =>
+  /** The Markdown parser and the guide's pages are loaded with the first story. */
+  const importLoader = () => import('./story-loader.ts')
+  const runScriptedLine: StoryLoaderContext['runScriptedLine'] = ({ pos, text }) =>
     run.change(() => ({ kind: 'line', at: pos, line: text, watch: true, typed: false }))
-  const staging: Staging = { store, client, here: () => frames.here(), others }
-  const stage = async (order: Order): Promise<Staged> => {
-    const [loaded] = await Promise.all([stager(), run.opened()])
-    return loaded.stage(staging, order)
+  const staging: StoryLoaderContext = {
+    store,
+    client,
+    currentPos: () => frames.currentPos(),
+    runScriptedLine,
+  }
+  const stage = async (request: StoryLoadRequest): Promise<LoadedStory> => {
+    const [loaded] = await Promise.all([importLoader(), run.opened()])
+    return loaded.loadAndSimulateStory(staging, request)
   }
 
-  const teller = createActor(
+  const actor = createActor(
     storyMachine.provide({
       actions: {
         play: () => {
@@ -99,20 +107,20 @@ export function createStoryPlayer(
         },
       },
       actors: {
-        stage: fromPromise<Staged, Order>(({ input }) => stage(input)),
-        arrive: fromPromise<unknown, Stop>(({ input }) => show(input, input.pos)),
-        walk: fromPromise<Walked, Stop>(({ input, signal }) => walk(input, signal)),
-        watch: fromCallback<StoryEvent, Stop>(({ sendBack }) => {
-          const here = frames.here()
+        stage: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
+        arrive: fromPromise<unknown, StoryMoment>(({ input }) => show(input, input.pos)),
+        walk: fromPromise<AdvanceResult, StoryMoment>(({ input, signal }) => walk(input, signal)),
+        watch: fromCallback<StoryEvent, StoryMoment>(({ sendBack }) => {
+          const here = frames.currentPos()
           return store.subscribe(() => {
-            if (comparePos(frames.here(), here) !== 0) sendBack({ type: 'STRAY' })
+            if (comparePos(frames.currentPos(), here) !== 0) sendBack({ type: 'STRAY' })
           })
         }),
-        judge: fromCallback<StoryEvent, Staged>(({ input, sendBack }) => {
+        judge: fromCallback<StoryEvent, LoadedStory>(({ input, sendBack }) => {
           let isOver = false
           let leave = (): void => undefined
-          void stager().then(({ judge }) => {
-            if (!isOver) leave = judge(staging, input, (judged) => sendBack({ type: 'JUDGED', judged }))
+          void importLoader().then(({ watchGoal }) => {
+            if (!isOver) leave = watchGoal(staging, input, (judged) => sendBack({ type: 'JUDGED', judged }))
           })
           return () => {
             isOver = true
@@ -122,57 +130,60 @@ export function createStoryPlayer(
       },
     }),
   )
-  followStory(teller, store)
-  followLanguage(teller, store, stage)
-  return teller
+  syncViewWithStory(actor, store)
+  syncStoryLanguage(actor, store, stage)
+  return actor
 }
 
-/** A stop shows what it speaks of, and a drill covers it. */
-function followStory(teller: StoryActor, store: StoreApi<AppState>): void {
-  let shown: PlayedSaid | null = null
+/** Syncs the view with the story: opens each caption's side view, and hides the cluster during a drill. */
+function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
+  let shown: StoryCaption | null = null
   let covered: boolean | null = null
-  teller.subscribe(({ context }) => {
-    const said = saidAt(context.story, context)
-    const covers = mannerOf(context) === 'drill' ? context.lifted === null : null
-    const beside = said === null || said === shown ? null : { ...viewBeside(said.shown), invited: false }
+  actor.subscribe(({ context }) => {
+    const caption = getCaptionAt(context.story, context)
+    const covers = getStoryMode(context) === 'drill' ? context.revealedAt === null : null
+    const beside =
+      caption === null || caption === shown
+        ? null
+        : { ...sideViewToViewState(caption.sideView), invited: false }
     const drill = covers === covered ? null : { drill: covers === null ? null : { covered: covers } }
-    shown = said
+    shown = caption
     covered = covers
     if (beside === null && drill === null) return
-    // The report of a night stands in the guide's place.
+    // The incident report is shown in the guide panel.
     store.setState(({ view }) => ({
-      view: { ...view, ...beside, ...drill, ...(covers === false && { lens: 'guide' }) },
+      view: { ...view, ...beside, ...drill, ...(covers === false && { panel: 'guide' }) },
     }))
   })
 }
 
-/** In another language the reader stays where he is: both pages have the same blocks. */
-function followLanguage(
-  teller: StoryActor,
+/** Reloads the story when the language changes, keeping the user's position. Both translations have the same blocks. */
+function syncStoryLanguage(
+  actor: StoryActor,
   store: StoreApi<AppState>,
-  stage: (order: Order) => Promise<Staged>,
+  stage: (request: StoryLoadRequest) => Promise<LoadedStory>,
 ): void {
-  let asked = ''
-  const look = (): void => {
-    const { context } = teller.getSnapshot()
+  let requestedLang = ''
+  const sync = (): void => {
+    const { context } = actor.getSnapshot()
     const { source, story } = context
     const { lang } = store.getState().view
     if (source === null || story === null || story.lang === lang || source.kind === 'story')
-      return void (asked = '')
-    if (asked === lang) return
-    asked = lang
-    void stage(orderOf(context)).then(
+      return void (requestedLang = '')
+    if (requestedLang === lang) return
+    requestedLang = lang
+    void stage(toStoryLoadRequest(context)).then(
       (staged) => {
-        const isWanted = teller.getSnapshot().context.story === story && store.getState().view.lang === lang
-        if (isWanted && staged.story.stops.length === story.stops.length)
-          teller.send({ type: 'REWORD', staged })
+        const isWanted = actor.getSnapshot().context.story === story && store.getState().view.lang === lang
+        if (isWanted && staged.story.steps.length === story.steps.length)
+          actor.send({ type: 'REWORD', staged })
       },
-      // Who is offline keeps the language that he has.
+      // If loading fails, for example offline, keep the current language.
       () => undefined,
     )
   }
   store.subscribe(({ view }, before) => {
-    if (view.lang !== before.view.lang) look()
+    if (view.lang !== before.view.lang) sync()
   })
-  teller.subscribe(look)
+  actor.subscribe(sync)
 }

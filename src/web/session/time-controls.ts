@@ -1,50 +1,62 @@
 import type { Landmark } from '../../model/protocol/messages.ts'
-import { comparePos, END_OF_INSTANT, endOf, START, type Pos, type SimMicros } from '../../model/position.ts'
-import type { StepUnit } from '../../model/events/telling.ts'
-import type { SpeedChoice } from './store/app-state.ts'
+import {
+  comparePos,
+  END_OF_INSTANT,
+  endOfInstant,
+  START_POS,
+  type Pos,
+  type SimMicros,
+} from '../../model/position.ts'
+import type { StepUnit } from '../../model/events/event-display.ts'
+import type { PlaybackSpeed } from './store/app-state.ts'
 import type { PlayheadClock } from './playback/clock.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import type { ModesActor } from './machines/modes.ts'
-import type { RunLink } from './run-link.ts'
+import type { RunClient } from './run-client.ts'
 import { Scrubber } from './playback/scrubber.ts'
 
-/** What moves the playhead, or tells where it is. */
+/** Session methods that move or read the playhead. */
 export interface TimeControls {
-  /** The playhead in virtual time, between steps too. Read by the frame loop and by painters; not React state. */
+  /**
+   * Returns the playhead's simulated time, which may be between steps. Read by the frame loop and the renderers; not
+   * React state.
+   */
   playhead(): SimMicros
-  /** Where it will be after `ms` of the viewer's time, if nothing comes between. */
+  /** Predicts the playhead's simulated time after `ms` of real time at the current pace. */
   playheadIn(ms: number): SimMicros
-  /** Where it is, for a thread that moves it on by itself. */
+  /** Returns a snapshot from which another thread can extrapolate the playhead. */
   clock(): PlayheadClock
-  /** Moves playback by the wall clock; called once a frame by the frame loop with a monotonic time in ms. */
+  /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
   frame(nowMs: number): void
-  /** Virtual time to viewer's milliseconds since the run's start, by the director. */
+  /** Converts simulated time to playback milliseconds since the start of the run, under automatic pacing. */
   viewMs(at: SimMicros): number
-  /** The inverse of `viewMs`. */
+  /** Converts playback milliseconds to simulated time. The inverse of `viewMs`. */
   atViewMs(ms: number): SimMicros
 
-  play(speed?: SpeedChoice): void
+  play(speed?: PlaybackSpeed): void
   pause(): void
   toggle(): void
-  setSpeed(speed: SpeedChoice): void
-  /** The deck's − and +: a factor on the director's pace, ¼ to 4. */
+  setSpeed(speed: PlaybackSpeed): void
+  /** Sets the user's factor on the automatic pace, clamped to between 0.25 and 4. */
   setTempo(factor: number): void
-  /** Another factor on the director's pace, until it is 1 again: somebody waits for something to end. */
-  hurry(factor: number): void
-  /** The reader is reading something that time must wait for; the answer lets it go on. */
+  /** Applies a temporary extra factor to the automatic pace, to shorten a wait. Pass 1 to reset. */
+  setSpeedBoost(factor: number): void
+  /** Suspends playback while the user reads something. Returns a function that releases the hold. */
   hold(): () => void
-  /** Pauses: stepping is for looking closely. */
+  /** Pauses playback and moves `n` steps of the given unit, backward if negative. */
   step(n: number, unit: StepUnit): Promise<void>
-  /** The run's start is shown as at loading: when its members have started. */
+  /**
+   * Moves the playhead to a position. Seeking to the very start shows the members already started, as after loading.
+   */
   seek(to: Pos): Promise<void>
-  /** Pauses there. */
+  /** Pauses playback and moves to the next or previous landmark, such as an election. */
   seekLandmark(direction: 'next' | 'previous', what: Landmark): Promise<void>
   scrubStart(): void
   scrub(at: SimMicros): void
   scrubEnd(): void
 }
 
-export function timeControls(frames: FramePlayer, run: RunLink, modes: ModesActor): TimeControls {
+export function createTimeControls(frames: FramePlayer, run: RunClient, modes: ModesActor): TimeControls {
   const seekPos = (pos: Pos): Promise<unknown> => run.seek({ kind: 'pos', pos })
   const scrubber = new Scrubber((at) => seekPos({ at, seq: END_OF_INSTANT }))
   return {
@@ -63,35 +75,35 @@ export function timeControls(frames: FramePlayer, run: RunLink, modes: ModesActo
     toggle: () => modes.send({ type: 'TOGGLE' }),
     setSpeed: (speed) => frames.setSpeed(speed),
     setTempo: (factor) => frames.setTempo(factor),
-    hurry: (factor) => frames.hurry(factor),
+    setSpeedBoost: (factor) => frames.setSpeedBoost(factor),
     hold: () => {
-      let reads = true
+      let isHeld = true
       modes.send({ type: 'READ' })
       return () => {
-        if (reads) modes.send({ type: 'LEAVE' })
-        reads = false
+        if (isHeld) modes.send({ type: 'LEAVE' })
+        isHeld = false
       }
     },
     step: async (n, unit) => {
       await run.settled()
       modes.send({ type: 'PAUSE' })
-      if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.here(), n, unit })
+      if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
     },
     seek: async (to) => {
       await run.settled()
-      const pos = comparePos(to, START) === 0 ? endOf(0) : to
+      const pos = comparePos(to, START_POS) === 0 ? endOfInstant(0) : to
       if (!frames.jump(pos)) await seekPos(pos)
     },
     seekLandmark: async (direction, what) => {
       await run.settled()
       modes.send({ type: 'PAUSE' })
-      await run.seek({ kind: 'landmark', from: frames.here(), direction, what })
+      await run.seek({ kind: 'landmark', from: frames.currentPos(), direction, what })
     },
     scrubStart: () => modes.send({ type: 'SCRUB_START' }),
     scrub: (at) => {
       const to = Math.max(0, Math.floor(at))
-      if (frames.jump({ at: to, seq: END_OF_INSTANT })) scrubber.forget()
-      else scrubber.to(to)
+      if (frames.jump({ at: to, seq: END_OF_INSTANT })) scrubber.cancelQueued()
+      else scrubber.seekTo(to)
     },
     scrubEnd: () => modes.send({ type: 'SCRUB_END' }),
   }

@@ -1,27 +1,30 @@
 import { SCRIPT_CLIENT } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
-import type { RecordedInput, Typed } from '../../model/recording/recording.ts'
-import { refusesInWords } from '../../sim/script/refuses-in-words.ts'
+import type { RecordedInput, TypedLine } from '../../model/recording/recording.ts'
+import { inputErrorMessage } from '../../sim/script/input-error-message.ts'
 import { Terminal, type TerminalLine } from '../../sim/script/terminal.ts'
 import type { Player } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { sameValue } from '../../base/same-value.ts'
+import { deepEqual } from '../../base/deep-equal.ts'
 
 const NOT_IN_RUN = 'this run does not go on with it'
 
 /**
- * A terminal on a simulation of its own, for a stretch of the run in which it is never idle. First it follows a recording: what its
- * lines ask is found among the recorded Inputs. After `goLive` it makes Inputs.
+ * A terminal on its own copy of the simulation, for one period of the run in which the terminal is active. It first
+ * replays a recording, matching its commands' requests to the recorded inputs. After `goLive` it creates new inputs.
  */
 export class ConsoleRun {
-  /** Inputs that it made. */
-  readonly made: RecordedInput[] = []
+  /** Inputs created since `goLive`. */
+  readonly newInputs: RecordedInput[] = []
   private readonly terminal: Terminal
   private readonly sim: Simulation
   private live = false
 
-  /** `player` is stepped in place. `first`: the number of its first line; `typedFrom`: place in the recording's list. */
+  /**
+   * `player` is mutated. `first` is the number of the first line, and `typedFrom` its index in the recording's typed
+   * lines.
+   */
   constructor(
     private readonly player: Player,
     readonly first: number,
@@ -51,23 +54,23 @@ export class ConsoleRun {
     this.live = true
   }
 
-  type({ text, apart, client = SCRIPT_CLIENT }: Typed): void {
+  type({ text, apart, client = SCRIPT_CLIENT }: TypedLine): void {
     this.terminal.type(text, client, apart === true)
   }
 
-  /** An Input of somebody else. Only when live. */
+  /** Applies an input from outside the terminal. Only valid after `goLive`. */
   act(input: Input): void {
     this.attempt(input)
     this.terminal.settle()
   }
 
-  /** Up to and with `to`, and no further than `goesOn`. */
-  runTo(to: Pos, goesOn: () => boolean = () => true): void {
-    while (goesOn()) {
-      const own = nextOf(this.sim)
+  /** Plays up to and including `to`, stopping early if `keepGoing` returns false. */
+  runTo(to: Pos, keepGoing: () => boolean = () => true): void {
+    while (keepGoing()) {
+      const own = nextStepPos(this.sim)
       const next = this.live ? own : this.player.nextPos()
       const due = this.terminal.nextDue()
-      // A recorded Input of that very moment is what a line asks for now: it must not be played before the line has its turn.
+      // A recorded input at this exact instant comes from a waiting line, so let that line run before it is played.
       const isTurn = due !== null && (own === null || own.at > due) && this.sim.pos.at < due
       if (due !== null && due <= to.at && (next === null || next.at > due || (isTurn && next.at === due)))
         this.sim.advanceTo(due)
@@ -82,22 +85,22 @@ export class ConsoleRun {
 
   private attempt(input: Input): string | null {
     if (this.live) {
-      const refusal = refusesInWords(this.sim, input)
-      if (refusal !== null) return refusal
-      this.made.push({ pos: this.sim.pos, input })
+      const error = inputErrorMessage(this.sim, input)
+      if (error !== null) return error
+      this.newInputs.push({ pos: this.sim.pos, input })
       this.sim.apply(input)
       return null
     }
     const next = this.player.recording.inputs[this.player.inputsDone]
-    if (next !== undefined && comparePos(next.pos, this.sim.pos) === 0 && sameValue(next.input, input)) {
+    if (next !== undefined && comparePos(next.pos, this.sim.pos) === 0 && deepEqual(next.input, input)) {
       this.player.step()
       return null
     }
-    return refusesInWords(this.sim, input) ?? NOT_IN_RUN
+    return inputErrorMessage(this.sim, input) ?? NOT_IN_RUN
   }
 }
 
-function nextOf(sim: Simulation): Pos | null {
+function nextStepPos(sim: Simulation): Pos | null {
   const next = sim.nextAt()
   const { at, seq } = sim.pos
   if (next === null) return null

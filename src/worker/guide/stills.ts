@@ -1,27 +1,27 @@
 import { Player } from '../../sim/cluster/player.ts'
-import type { Still } from '../../model/protocol/view/guide.ts'
+import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { Outcomes } from '../../model/explain/outcomes.ts'
-import { EntriesTold } from '../views/entries-told.ts'
-import { flightsOfWindow } from '../views/flight.ts'
+import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
+import { EntryCatalog } from '../views/entry-catalog.ts'
+import { projectRecentFlights } from '../views/flight.ts'
 import { projectWorld } from '../views/world.ts'
 
 interface Moments {
   readonly runs: readonly { readonly recording: Recording }[]
-  readonly stops: readonly { readonly run: number; readonly pos: Pos }[]
+  readonly steps: readonly { readonly run: number; readonly pos: Pos }[]
 }
 
-/** The moment of each stop as a picture needs it, in their order. Every run is played once. */
-export function stillsOf({ runs, stops }: Moments): readonly Still[] {
-  const stills = new Map<number, Still>()
-  for (const [place, { recording }] of runs.entries()) {
-    const own = stops
-      .flatMap(({ run, pos }, step) => (run === place ? [{ step, pos }] : []))
+/** Returns a still frame for each story step, in order. Plays each run only once. */
+export function buildStills({ runs, steps }: Moments): readonly StillFrame[] {
+  const stills = new Map<number, StillFrame>()
+  for (const [runIndex, { recording }] of runs.entries()) {
+    const own = steps
+      .flatMap(({ run, pos }, step) => (run === runIndex ? [{ step, pos }] : []))
       .sort((a, b) => comparePos(a.pos, b.pos))
     const player = Player.start(recording)
-    const outcomes = new Outcomes()
-    const entries = new EntriesTold()
+    const outcomes = new WriteOutcomeIndex()
+    const entries = new EntryCatalog()
     let traced = 0
     for (const { step, pos } of own) {
       player.runTo(pos, (sim) => {
@@ -35,12 +35,12 @@ export function stillsOf({ runs, stops }: Moments): readonly Still[] {
       const world = projectWorld(sim, { violations: [], checkers: 0, outcomes })
       stills.set(step, {
         world,
-        flights: flightsOfWindow(sim),
+        flights: projectRecentFlights(sim),
         entries: [...entries.all],
         at: pos.at,
         electionMs: recording.config.electionMs,
       })
     }
   }
-  return stops.flatMap((_, step) => stills.get(step) ?? [])
+  return steps.flatMap((_, step) => stills.get(step) ?? [])
 }

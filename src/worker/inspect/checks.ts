@@ -1,22 +1,23 @@
-import type { MemberRead } from '../../etcd/datadir/facts.ts'
+import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
 import type { WalLog } from '../../etcd/wal/wal-log.ts'
-import type { CheckView } from '../../model/protocol/view/inspect.ts'
+import type { ConsistencyCheckView } from '../../model/protocol/view/inspect.ts'
 
-/** What must fit together in one member's files, each thing that does not and the main ones that do. */
-export function checksOf(member: MemberRead): CheckView[] {
+/** Runs consistency checks on one member's WAL, snapshots and db. Returns every failure and the main passing checks. */
+export function runDataDirChecks(member: ParsedMember): ConsistencyCheckView[] {
   const { wal } = member
   return [...(wal.segments.length === 0 ? [] : walChecks(wal)), ...snapChecks(member), ...dbChecks(member)]
 }
 
-function walChecks(wal: WalLog): CheckView[] {
-  const out: CheckView[] = []
+function walChecks(wal: WalLog): ConsistencyCheckView[] {
+  const out: ConsistencyCheckView[] = []
   const { torn, corrupt, files, segments } = wal
   if (corrupt !== null) out.push({ ok: false, kind: 'broken', ...corrupt })
   else out.push({ ok: true, kind: 'crc-chain', records: wal.length, files: files.length })
   if (torn !== null) out.push({ ok: false, kind: 'torn', file: torn.file, offset: torn.offset })
   for (const { name, restIsZero, validBytes } of files) {
-    const isTold = name === torn?.file || name === corrupt?.file
-    if (!restIsZero && !isTold) out.push({ ok: false, kind: 'rest-not-zero', file: name, offset: validBytes })
+    const isReported = name === torn?.file || name === corrupt?.file
+    if (!restIsZero && !isReported)
+      out.push({ ok: false, kind: 'rest-not-zero', file: name, offset: validBytes })
   }
   for (const [i, { name, seq }] of segments.entries()) {
     const next = segments[i + 1]
@@ -29,8 +30,8 @@ function walChecks(wal: WalLog): CheckView[] {
   return out
 }
 
-function snapChecks({ wal, snaps }: MemberRead): CheckView[] {
-  const out: CheckView[] = []
+function snapChecks({ wal, snaps }: ParsedMember): ConsistencyCheckView[] {
+  const out: ConsistencyCheckView[] = []
   for (const { name, error } of snaps) {
     if (error !== null) out.push({ ok: false, kind: 'snapshot-broken', file: name, message: error })
   }
@@ -55,7 +56,7 @@ function snapChecks({ wal, snaps }: MemberRead): CheckView[] {
   return out
 }
 
-function dbChecks({ wal, db }: MemberRead): CheckView[] {
+function dbChecks({ wal, db }: ParsedMember): ConsistencyCheckView[] {
   if (db === null) return []
   if (!db.ok) return [{ ok: false, kind: 'db-unreadable', message: db.error }]
   const applied = db.value.consistentIndex

@@ -1,49 +1,52 @@
-import { quorumOf } from '../../base/quorum.ts'
-import type { MemberRead } from '../../etcd/datadir/facts.ts'
+import { quorumSize } from '../../base/quorum.ts'
+import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
 import type { WalLog } from '../../etcd/wal/wal-log.ts'
-import type { ComparedView } from '../../model/protocol/view/inspect.ts'
+import type { DataDirComparisonView } from '../../model/protocol/view/inspect.ts'
 
 /**
- * Members side by side, by the terms of their entries: equal index and term are the same entry (log matching). What lies below a log's
- * first entry was compacted away after it was committed, so it counts as held. `voters`: of the configuration, 0 when it is not known.
+ * Compares members' logs by entry term, since equal index and term imply the same entry (Log Matching). Entries before
+ * a log's first one were committed and compacted, so they count as present. `voters` is the configuration's voter
+ * count, or 0 if unknown.
  */
-export function comparedView(members: readonly MemberRead[], voters: number): ComparedView {
+export function compareMembers(members: readonly ParsedMember[], voters: number): DataDirComparisonView {
   const logs = members.filter(({ wal }) => wal.entries > 0)
   const clusters = new Set(logs.map(({ wal }) => wal.metadata?.clusterId))
-  const best = logs.reduce<MemberRead | null>(
-    (most, one) => (most === null || isAhead(one, most) ? one : most),
+  const best = logs.reduce<ParsedMember | null>(
+    (leading, one) => (leading === null || isAhead(one, leading) ? one : leading),
     null,
   )
   const ahead = logs.filter((one) => best !== null && !isAhead(best, one)).map(({ dir }) => dir.name)
   const counted = Math.max(voters, members.length)
-  const quorum = quorumOf(counted)
+  const quorum = quorumSize(counted)
   const hashes = new Map<number, Set<number>>()
   for (const { db } of members) {
     if (db?.ok !== true) continue
     const { currentRevision, compactRevision, hashKv } = db.value
-    // Only at equal compaction are the hashes of equal key spaces equal.
+    // Hashes are comparable only at the same revision and compaction revision.
     const at = currentRevision * 2 ** 20 + (compactRevision % 2 ** 20)
     hashes.set(at, (hashes.get(at) ?? new Set()).add(hashKv))
   }
   return {
     oneCluster: clusters.size <= 1,
     ahead,
-    divergent: clusters.size > 1 ? null : divergence(logs),
+    divergent: clusters.size > 1 ? null : findDivergence(logs),
     voters: counted,
     quorum,
     quorumHolds:
-      best === null || logs.length < quorum || clusters.size > 1 ? null : held(best.wal, logs, quorum),
+      best === null || logs.length < quorum || clusters.size > 1
+        ? null
+        : lastIndexOnQuorum(best.wal, logs, quorum),
     hashesDiffer: [...hashes.values()].some(({ size }) => size > 1),
   }
 }
 
-function isAhead(one: MemberRead, other: MemberRead): boolean {
+function isAhead(one: ParsedMember, other: ParsedMember): boolean {
   const [a, b] = [one.wal, other.wal]
   return a.lastTerm !== b.lastTerm ? a.lastTerm > b.lastTerm : a.lastIndex > b.lastIndex
 }
 
-/** The lowest index that two logs both have, with different terms. */
-function divergence(logs: readonly MemberRead[]): ComparedView['divergent'] {
+/** Finds the lowest index at which two logs have entries with different terms. */
+function findDivergence(logs: readonly ParsedMember[]): DataDirComparisonView['divergent'] {
   const from = Math.min(...logs.map(({ wal }) => wal.firstIndex))
   const to = Math.max(...logs.map(({ wal }) => wal.lastIndex))
   if (logs.length < 2) return null
@@ -58,8 +61,8 @@ function divergence(logs: readonly MemberRead[]): ComparedView['divergent'] {
   return null
 }
 
-/** The last index of the best log that at least `quorum` members hold. */
-function held(best: WalLog, logs: readonly MemberRead[], quorum: number): number {
+/** Returns the last index of the most up-to-date log that at least `quorum` members have. */
+function lastIndexOnQuorum(best: WalLog, logs: readonly ParsedMember[], quorum: number): number {
   const cursors = logs.map(({ wal }) => ({ cursor: new Cursor(wal), first: wal.firstIndex }))
   let last = 0
   for (let i = 0; i < best.entries; i++) {
@@ -71,13 +74,13 @@ function held(best: WalLog, logs: readonly MemberRead[], quorum: number): number
   return last
 }
 
-/** Walks a log's entries by ascending index. */
+/** A forward-only cursor over a log's entries. */
 class Cursor {
   private at = 0
 
   constructor(private readonly wal: WalLog) {}
 
-  /** null when the log has no entry there. */
+  /** Returns the term at `index`, or null if the log has no entry there. */
   termAt(index: number): number | null {
     const { wal } = this
     while (this.at < wal.entries && wal.index(wal.entryRow(this.at)) < index) this.at++

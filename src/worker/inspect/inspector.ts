@@ -1,93 +1,93 @@
 import { AssertionError } from '../../base/assert.ts'
 import type { ByteSource } from '../../base/byte-source.ts'
-import { ok, refuse, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../base/result.ts'
 import type { DataFile } from '../../etcd/datadir/data-file.ts'
-import type { MemberRead } from '../../etcd/datadir/facts.ts'
-import { filesIn, openDirs, type Opened } from '../../etcd/datadir/inspect.ts'
-import { labConfig } from '../../etcd/datadir/lab-run.ts'
+import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
+import { expandArchive, openDataDirs, type OpenedDataDirs } from '../../etcd/datadir/inspect.ts'
+import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import { Simulation } from '../../sim/cluster/simulation.ts'
 import type {
-  InspectQuestion,
+  InspectQuery,
   InspectView,
   RecoveryView,
-  ReplayPlan,
+  DataDirRunOptions,
 } from '../../model/protocol/view/inspect.ts'
-import { refusesDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
+import { validateDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { type ClusterConfig, withRelease } from '../../model/recording/config.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
-import { keyHistory, valueAt } from './key-history.ts'
-import { openedView } from './opened-view.ts'
-import { RecordList } from './record-list.ts'
-import { triedPlan } from './recovery.ts'
+import { buildKeyHistory, valueAtRevision } from './key-history.ts'
+import { buildInspectOverview } from './opened-view.ts'
+import { WalRecordList } from './record-list.ts'
+import { planAndTestRecovery } from './recovery.ts'
 import { rollingUpgrade } from './rolling-upgrade.ts'
-import { spaceView } from './space.ts'
+import { buildSpaceView } from './space.ts'
 
-/** A file by its path; where its bytes are is for whoever opens it to know. */
+/** A file to inspect: its path and a source for its bytes. */
 export interface OpenFile {
   readonly path: string
   readonly source: ByteSource
 }
 
-/** The data dirs that are open, and what is asked about them. Holds nothing of a simulation. */
+/** Holds the open data dirs and handles queries about them. Keeps no simulation state. */
 export class Inspector {
-  private opened: Opened | null = null
-  private readonly lists = new Map<number, RecordList>()
-  /** Played once, however often it is looked at. */
+  private opened: OpenedDataDirs | null = null
+  private readonly lists = new Map<number, WalRecordList>()
+  /** Cached recovery plan, which is simulated only once. */
   private recovery: RecoveryView | null = null
 
-  /** Reads the files; those that were open are forgotten. */
+  /** Opens a set of files or archives, replacing those that were open. */
   open(files: readonly OpenFile[]): Result<InspectView> {
     this.opened = null
     this.lists.clear()
     this.recovery = null
     const found: DataFile[] = []
     for (const file of files) {
-      const inside = filesIn(file.path, file.source)
-      if (!inside.ok) return refuse(`${fileName(file.path)}: ${inside.error}`)
+      const inside = expandArchive(file.path, file.source)
+      if (!inside.ok) return err(`${fileName(file.path)}: ${inside.error}`)
       const isArchive = inside.value[0]?.source !== file.source
       for (const one of inside.value) {
-        found.push(isArchive ? { ...one, path: `${withoutEnding(file.path)}/${one.path}` } : one)
+        found.push(isArchive ? { ...one, path: `${stripArchiveExtension(file.path)}/${one.path}` } : one)
       }
     }
-    const opened = openDirs(found)
+    const opened = openDataDirs(found)
     if (!opened.ok) return opened
     this.opened = opened.value
-    return ok({ about: 'open', opened: openedView(opened.value) })
+    return ok({ about: 'open', opened: buildInspectOverview(opened.value) })
   }
 
-  answer(question: Exclude<InspectQuestion, { readonly about: 'open' }>): Result<InspectView> {
+  query(request: Exclude<InspectQuery, { readonly about: 'open' }>): Result<InspectView> {
     const { opened } = this
-    if (opened === null) return refuse('Nothing is open.')
-    if (question.about === 'replay') return replayOf(opened.members, question)
-    if (question.about === 'recovery') {
-      this.recovery ??= triedPlan(opened)
+    if (opened === null) return err('Nothing is open.')
+    if (request.about === 'replay') return buildReplay(opened.members, request)
+    if (request.about === 'recovery') {
+      this.recovery ??= planAndTestRecovery(opened)
       return ok({ about: 'recovery', recovery: this.recovery })
     }
-    const member = opened.members[question.member]
-    if (member === undefined) return refuse('There is no such member.')
-    switch (question.about) {
+    const member = opened.members[request.member]
+    if (member === undefined) return err('There is no such member.')
+    switch (request.about) {
       case 'records': {
-        const { filter, from, count } = question
-        return ok({ about: 'records', records: this.list(question.member, member).look(filter, from, count) })
+        const { filter, from, count } = request
+        return ok({ about: 'records', records: this.list(request.member, member).page(filter, from, count) })
       }
       case 'record': {
-        const card = this.list(question.member, member).card(question.row)
-        return card === null ? refuse('There is no such record.') : ok({ about: 'record', card })
+        const card = this.list(request.member, member).card(request.row)
+        return card === null ? err('There is no such record.') : ok({ about: 'record', card })
       }
       case 'key':
-        return ok({ about: 'key', history: keyHistory(member, question.key) })
+        return ok({ about: 'key', history: buildKeyHistory(member, request.key) })
       case 'value': {
-        const text = valueAt(member, question.main, question.sub)
-        return text === null ? refuse('There is no such revision.') : ok({ about: 'value', text })
+        const text = valueAtRevision(member, request.main, request.sub)
+        return text === null ? err('There is no such revision.') : ok({ about: 'value', text })
       }
       case 'space':
-        return ok({ about: 'space', space: spaceView(member, question.depth) })
+        return ok({ about: 'space', space: buildSpaceView(member, request.depth) })
     }
   }
 
-  private list(number: number, member: MemberRead): RecordList {
-    const list = this.lists.get(number) ?? new RecordList(member)
+  private list(number: number, member: ParsedMember): WalRecordList {
+    const list = this.lists.get(number) ?? new WalRecordList(member)
     this.lists.set(number, list)
     return list
   }
@@ -97,38 +97,38 @@ function fileName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
-function withoutEnding(path: string): string {
+function stripArchiveExtension(path: string): string {
   return path.replace(/\.(tar\.gz|tgz|tar|zip|gz)$/, '')
 }
 
-/** An election and what follows it. */
-const TRIED: SimMicros = 3_000_000
+/** Length of the trial run: enough for an election and what follows it. */
+const TRIAL_MICROS: SimMicros = 3_000_000
 
 /**
- * A run that begins with these data dirs. It is tried here first, where a file that was made to break the simulation breaks nothing
- * that the reader sees.
+ * Builds a run that starts from these data dirs. It is tried here first, so that a malicious file cannot crash the
+ * user's simulation.
  */
-function replayOf(members: readonly MemberRead[], plan: ReplayPlan): Result<InspectView> {
-  const found = labConfig(members, plan.member)
+function buildReplay(members: readonly ParsedMember[], plan: DataDirRunOptions): Result<InspectView> {
+  const found = configFromDataDirs(members, plan.member)
   if (!found.ok) return found
   const released = plan.release === null ? found.value : withRelease(found.value, plan.release)
   const config = plan.snapshotFirst ? { ...released, snapshotCount: 1 } : released
-  const refusal = refusesDataDirs(config)
-  if (refusal !== null) return refuse(refusal)
-  const inputs = tried(config, plan)
+  const error = validateDataDirs(config)
+  if (error !== null) return err(error)
+  const inputs = trialRun(config, plan)
   return inputs.ok ? ok({ about: 'replay', config, inputs: inputs.value }) : inputs
 }
 
-function tried(
+function trialRun(
   config: ClusterConfig,
-  { upgradeTo, snapshotFirst }: ReplayPlan,
+  { upgradeTo, snapshotFirst }: DataDirRunOptions,
 ): Result<readonly RecordedInput[]> {
   try {
     const sim = Simulation.create(1, config)
-    for (let at = sim.nextAt(); at !== null && at <= TRIED; at = sim.nextAt()) sim.step()
+    for (let at = sim.nextAt(); at !== null && at <= TRIAL_MICROS; at = sim.nextAt()) sim.step()
     return ok(upgradeTo === null ? [] : rollingUpgrade(sim, upgradeTo, snapshotFirst))
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error
-    return refuse(`the simulation cannot go on from there (${error.message})`)
+    return err(`the simulation cannot go on from there (${error.message})`)
   }
 }

@@ -1,21 +1,21 @@
-import { compareBytes, equalBytes, utf8 } from '../../base/bytes.ts'
-import { hexOf } from '../../base/id64.ts'
-import type { MemberRead } from '../../etcd/datadir/facts.ts'
-import { shownBytes } from '../../etcd/datadir/shown-bytes.ts'
-import { shownValue, wholeValue } from '../../etcd/datadir/shown-value.ts'
+import { compareBytes, equalBytes, encodeUtf8 } from '../../base/bytes.ts'
+import { idToHex } from '../../base/id64.ts'
+import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
+import { formatTextOrHex } from '../../etcd/datadir/format-bytes.ts'
+import { formatValuePreview, formatFullValue } from '../../etcd/datadir/format-value.ts'
 import type { KeyEntry, KeyHistoryView, KeyRevision } from '../../model/protocol/view/inspect.ts'
-import { entryText, namesKey } from './entry-text.ts'
+import { formatEntry, entryTouchesKey } from './entry-text.ts'
 
-const LIST_MOST = 500
-const NEAR_MOST = 20
-const TEXT_MOST = 120
+const MAX_ROWS = 500
+const MAX_SUGGESTIONS = 20
+const MAX_TEXT_LENGTH = 120
 
-/** Every revision of one key that the db still has, and every entry of the WAL that names it. */
-export function keyHistory(member: MemberRead, asked: string): KeyHistoryView {
-  const key = keyBytes(asked)
+/** Returns the revisions of a key that are still in the db, and the WAL entries that touch it. */
+export function buildKeyHistory(member: ParsedMember, keyText: string): KeyHistoryView {
+  const key = keyBytes(keyText)
   const db = member.db?.ok === true ? member.db.value : null
   const rows = db?.rows
-  const id = rows?.idOf(key)
+  const id = rows?.findKeyId(key)
   const revisions: KeyRevision[] = []
   for (let i = 0; rows !== undefined && id !== undefined && i < rows.length; i++) {
     if (rows.keyId(i) !== id) continue
@@ -26,37 +26,37 @@ export function keyHistory(member: MemberRead, asked: string): KeyHistoryView {
       main,
       sub,
       deleted: tombstone,
-      value: short(shownValue(kv.value)),
+      value: truncate(formatValuePreview(kv.value)),
       valueBytes: kv.value.length,
       version: kv.version,
       create: kv.createRevision,
-      lease: hexOf(kv.lease),
+      lease: idToHex(kv.lease),
     })
-    if (revisions.length > LIST_MOST) revisions.shift()
+    if (revisions.length > MAX_ROWS) revisions.shift()
   }
   return {
-    key: shownBytes(key),
+    key: formatTextOrHex(key),
     revisions,
     entries: entriesOf(member, key, db?.consistentIndex ?? 0),
-    near: id === undefined ? near(rows?.keys ?? [], key) : [],
+    similarKeys: id === undefined ? near(rows?.keys ?? [], key) : [],
     compactRevision: db?.compactRevision ?? 0,
   }
 }
 
-/** A value that somebody asks for, in full; null when there is none of that revision. */
-export function valueAt({ db }: MemberRead, main: number, sub: number): string | null {
+/** Returns the full value at a revision, or null if there is none. */
+export function valueAtRevision({ db }: ParsedMember, main: number, sub: number): string | null {
   const rows = db?.ok === true ? db.value.rows : undefined
   for (let i = 0; rows !== undefined && i < rows.length; i++) {
     if (rows.main(i) !== main) continue
     const row = rows.row(i)
-    if (row?.sub === sub) return wholeValue(row.kv.value)
+    if (row?.sub === sub) return formatFullValue(row.kv.value)
   }
   return null
 }
 
-function entriesOf({ wal }: MemberRead, key: Uint8Array, applied: number): KeyEntry[] {
+function entriesOf({ wal }: ParsedMember, key: Uint8Array, applied: number): KeyEntry[] {
   const entries: KeyEntry[] = []
-  const isIt = (one: Uint8Array, end: Uint8Array): boolean =>
+  const matches = (one: Uint8Array, end: Uint8Array): boolean =>
     end.length === 0
       ? equalBytes(one, key)
       : compareBytes(one, key) <= 0 && ((end.length === 1 && end[0] === 0) || compareBytes(key, end) < 0)
@@ -65,10 +65,10 @@ function entriesOf({ wal }: MemberRead, key: Uint8Array, applied: number): KeyEn
     const kind = wal.kind(row)
     if (kind !== 'v3:put' && kind !== 'v3:delete_range' && kind !== 'v3:txn') continue
     const entry = wal.entry(row)
-    if (entry === null || !namesKey(entry, isIt)) continue
+    if (entry === null || !entryTouchesKey(entry, matches)) continue
     const { index, term } = entry
-    entries.push({ row, index, term, kind, text: short(entryText(entry)), pending: index > applied })
-    if (entries.length > LIST_MOST) entries.shift()
+    entries.push({ row, index, term, kind, text: truncate(formatEntry(entry)), pending: index > applied })
+    if (entries.length > MAX_ROWS) entries.shift()
   }
   return entries
 }
@@ -77,17 +77,17 @@ function near(keys: readonly Uint8Array[], key: Uint8Array): string[] {
   const found: Uint8Array[] = []
   for (const one of keys) {
     if (one.length >= key.length && equalBytes(one.subarray(0, key.length), key)) found.push(one)
-    if (found.length >= 10 * NEAR_MOST) break
+    if (found.length >= 10 * MAX_SUGGESTIONS) break
   }
-  return found.sort(compareBytes).slice(0, NEAR_MOST).map(shownBytes)
+  return found.sort(compareBytes).slice(0, MAX_SUGGESTIONS).map(formatTextOrHex)
 }
 
-/** As it is shown: text, or `0x…`. */
+/** Parses a key as it is displayed: text, or hex with a `0x` prefix. */
 function keyBytes(text: string): Uint8Array {
-  if (!/^0x(?:[0-9a-f]{2})+$/.test(text)) return utf8(text)
+  if (!/^0x(?:[0-9a-f]{2})+$/.test(text)) return encodeUtf8(text)
   return Uint8Array.from(text.slice(2).match(/../g) ?? [], (pair) => Number.parseInt(pair, 16))
 }
 
-function short(text: string): string {
-  return text.length > TEXT_MOST ? `${text.slice(0, TEXT_MOST)}…` : text
+function truncate(text: string): string {
+  return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text
 }

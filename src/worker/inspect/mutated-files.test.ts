@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 import { FIRST_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
-import { bytesSource } from '../../base/byte-source.ts'
+import { sourceFromBytes } from '../../base/byte-source.ts'
 import { Rng } from '../../base/rng.ts'
-import { filesIn } from '../../etcd/datadir/inspect.ts'
+import { expandArchive } from '../../etcd/datadir/inspect.ts'
 import { Inspector } from './inspector.ts'
 
 type Files = readonly (readonly [path: string, bytes: Uint8Array])[]
@@ -31,7 +31,7 @@ test.each(['a-single', 'c-snapshots'])(
 
 function sample(name: string): Files {
   const url = new URL(`../../../tests/fixtures/datadir/${name}.tar.gz`, import.meta.url)
-  const found = filesIn(name, bytesSource(readFileSync(url)))
+  const found = expandArchive(name, sourceFromBytes(readFileSync(url)))
   if (!found.ok) throw new Error(`${name} cannot be read`)
   return found.value.map(({ path, source }) => [
     path,
@@ -59,18 +59,18 @@ function mutate(bytes: Uint8Array, rng: Rng): Uint8Array {
 /** Opens the files and sends every kind of request that the Inspect panel sends. */
 function inspect(files: Files, row: number): 'rejected' | 'fatal' | 'boots' {
   const inspector = new Inspector()
-  const opened = inspector.open(files.map(([path, bytes]) => ({ path, source: bytesSource(bytes) })))
+  const opened = inspector.open(files.map(([path, bytes]) => ({ path, source: sourceFromBytes(bytes) })))
   if (!opened.ok) return 'rejected'
-  inspector.answer({
+  inspector.query({
     about: 'records',
     member: 0,
     filter: { kind: '', text: 'a', term: null },
     from: 0,
     count: 9,
   })
-  inspector.answer({ about: 'record', member: 0, row })
-  inspector.answer({ about: 'key', member: 0, key: 'app/version' })
-  inspector.answer({ about: 'space', member: 0, depth: 1 })
+  inspector.query({ about: 'record', member: 0, row })
+  inspector.query({ about: 'key', member: 0, key: 'app/version' })
+  inspector.query({ about: 'space', member: 0, depth: 1 })
   if (opened.value.about !== 'open') throw new Error(`The first response is about ${opened.value.about}`)
   return opened.value.opened.verdict?.fatal != null ? 'fatal' : 'boots'
 }

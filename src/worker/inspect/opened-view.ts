@@ -1,11 +1,11 @@
-import { textOf } from '../../base/bytes.ts'
-import { hexOf, ID_NONE } from '../../base/id64.ts'
-import { type DbFile, rowsOf } from '../../etcd/datadir/db-file.ts'
-import { type MemberRead, ownName } from '../../etcd/datadir/facts.ts'
-import type { Opened } from '../../etcd/datadir/inspect.ts'
-import type { Verdicts } from '../../etcd/datadir/verdicts.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
+import { idToHex, ID_NONE } from '../../base/id64.ts'
+import { type DbFile, getBucketRows } from '../../etcd/datadir/db-file.ts'
+import { type ParsedMember, findMemberName } from '../../etcd/datadir/parsed-member.ts'
+import type { OpenedDataDirs } from '../../etcd/datadir/inspect.ts'
+import type { BootReport } from '../../etcd/datadir/verdicts.ts'
 import type { WalLog } from '../../etcd/wal/wal-log.ts'
-import { isSnapName } from '../../etcd/snap/snap-file.ts'
+import { isSnapFileName } from '../../etcd/snap/snap-file.ts'
 import { decodeMember } from '../../model/pb/membership.ts'
 import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import { EMPTY_HARD_STATE } from '../../model/pb/raftpb.ts'
@@ -13,28 +13,28 @@ import type {
   ClusterMemberView,
   DbView,
   InspectedMember,
-  OpenedView,
+  OpenedFilesView,
   SnapView,
-  VerdictView,
+  BootVerdictView,
   WalView,
 } from '../../model/protocol/view/inspect.ts'
-import { checksOf } from './checks.ts'
-import { comparedView } from './compare.ts'
+import { runDataDirChecks } from './checks.ts'
+import { compareMembers } from './compare.ts'
 
-const TERMS_MOST = 100
+const MAX_TERMS = 100
 
-/** What the lens shows first of the files that were opened. */
-export function openedView({ members, verdict, problem, backup }: Opened): OpenedView {
+/** Builds the Inspect panel's overview of the opened files. */
+export function buildInspectOverview({ members, verdict, problem, backup }: OpenedDataDirs): OpenedFilesView {
   return {
     backup,
     members: members.map(openedMemberView),
     verdict: verdict === null ? null : verdictView(verdict),
     problem,
-    compared: members.length < 2 ? null : comparedView(members, verdict?.after?.members.length ?? 0),
+    compared: members.length < 2 ? null : compareMembers(members, verdict?.after?.members.length ?? 0),
   }
 }
 
-function verdictView(verdict: Verdicts): VerdictView {
+function verdictView(verdict: BootReport): BootVerdictView {
   const { release, byRelease, boots, serves, repaired, fatal, problems, after, warnings } = verdict
   const kept = problems.find((problem) => problem.kind === 'db-kept')
   const noWal = problems.some(({ kind }) => kind === 'no-wal')
@@ -61,25 +61,25 @@ function verdictView(verdict: Verdicts): VerdictView {
   }
 }
 
-function openedMemberView(member: MemberRead): InspectedMember {
+function openedMemberView(member: ParsedMember): InspectedMember {
   const { dir, wal, snaps, db } = member
   const file = db?.ok === true ? db.value : null
   return {
     dir: dir.name,
-    name: ownName(member),
-    memberId: hexOf(wal.metadata?.nodeId ?? ID_NONE),
-    clusterId: hexOf(wal.metadata?.clusterId ?? ID_NONE),
+    name: findMemberName(member),
+    memberId: idToHex(wal.metadata?.nodeId ?? ID_NONE),
+    clusterId: idToHex(wal.metadata?.clusterId ?? ID_NONE),
     wal: wal.segments.length === 0 ? null : walView(wal),
     snaps: snaps.map(({ name, size, snapshot, error }): SnapView => {
       const { index = 0, term = 0 } = snapshot?.metadata ?? {}
       const named = wal.snapshots.some((one) => one.index === index && one.term === term)
-      return { name, size, index, term, refused: error, named: snapshot !== null && named }
+      return { name, size, index, term, error, inWal: snapshot !== null && named }
     }),
-    otherSnapFiles: [...dir.snap.keys()].filter((name) => name !== 'db' && !isSnapName(name)).sort(),
+    otherSnapFiles: [...dir.snap.keys()].filter((name) => name !== 'db' && !isSnapFileName(name)).sort(),
     db: db === null ? null : file === null ? { problem: db.ok ? '' : db.error } : dbView(file),
     members: clusterMembers(member),
-    removed: file === null ? [] : rowsOf(file, 'members_removed').map(({ key }) => textOf(key)),
-    checks: checksOf(member),
+    removed: file === null ? [] : getBucketRows(file, 'members_removed').map(({ key }) => decodeUtf8(key)),
+    checks: runDataDirChecks(member),
   }
 }
 
@@ -94,7 +94,7 @@ function walView(wal: WalLog): WalView {
   }
   return {
     term,
-    vote: hexOf(vote),
+    vote: idToHex(vote),
     commit,
     entries: wal.entries,
     firstIndex: wal.firstIndex,
@@ -103,7 +103,7 @@ function walView(wal: WalLog): WalView {
     overwritten: wal.entryRecords - wal.entries,
     records: wal.length,
     kinds: [...kinds].map(([kind, count]) => ({ kind, count })).sort((a, b) => b.count - a.count),
-    terms: [...terms].map(([term, from]) => ({ term, from })).slice(-TERMS_MOST),
+    terms: [...terms].map(([term, from]) => ({ term, from })).slice(-MAX_TERMS),
     files: wal.files.map(({ name, size, validBytes, rows }) => ({
       name,
       size,
@@ -115,7 +115,7 @@ function walView(wal: WalLog): WalView {
 
 function dbView(db: DbFile): DbView {
   const { bolt, rows } = db
-  const enabled = rowsOf(db, 'auth').find(({ key }) => textOf(key) === 'authEnabled')
+  const enabled = getBucketRows(db, 'auth').find(({ key }) => decodeUtf8(key) === 'authEnabled')
   return {
     fileSize: db.fileSize,
     inUse: bolt.pages.used * bolt.pageSize,
@@ -126,23 +126,23 @@ function dbView(db: DbFile): DbView {
     compactRevision: db.compactRevision,
     hashKv: db.hashKv,
     clusterVersion: db.known.clusterVersion,
-    keys: rows.living().length,
+    keys: rows.liveRows().length,
     rows: rows.length,
     leases: db.leases.length,
-    alarms: db.alarms.map(({ memberId, alarm }) => `${alarm} ${hexOf(memberId)}`),
+    alarms: db.alarms.map(({ memberId, alarm }) => `${alarm} ${idToHex(memberId)}`),
     authEnabled: enabled?.value[0] === 1,
   }
 }
 
-/** As the backend has them, or, where no db was made yet, as the log's changes say. */
-function clusterMembers({ wal, db }: MemberRead): ClusterMemberView[] {
-  const stored = db?.ok === true ? rowsOf(db.value, 'members').map(({ value }) => value) : []
+/** Returns the cluster's members from the backend db or, if it has none, from the WAL's configuration changes. */
+function clusterMembers({ wal, db }: ParsedMember): ClusterMemberView[] {
+  const stored = db?.ok === true ? getBucketRows(db.value, 'members').map(({ value }) => value) : []
   const contexts = stored.length > 0 ? stored : contextsIn(wal)
   const members = contexts.flatMap((bytes) => {
     const member = decodeMember(bytes)
     if (!member.ok) return []
     const { id, name, peerURLs: peerUrls, clientURLs: clientUrls, isLearner } = member.value
-    return [{ id: hexOf(id), name, peerUrls, clientUrls, isLearner }]
+    return [{ id: idToHex(id), name, peerUrls, clientUrls, isLearner }]
   })
   return [...new Map(members.map((member) => [member.id, member])).values()]
 }
@@ -156,7 +156,7 @@ function contextsIn(wal: WalLog): Uint8Array[] {
     if (change?.ok !== true) continue
     const { type, nodeId, context } = change.value
     if (type === 'ConfChangeRemoveNode') byNode.delete(nodeId)
-    else if (context !== null && context.length > 0 && !textOf(context).includes('"isPromote":true'))
+    else if (context !== null && context.length > 0 && !decodeUtf8(context).includes('"isPromote":true'))
       byNode.set(nodeId, context)
   }
   return [...byNode.values()]

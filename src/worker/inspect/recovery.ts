@@ -1,33 +1,36 @@
 import { AssertionError } from '../../base/assert.ts'
-import type { Opened } from '../../etcd/datadir/inspect.ts'
-import { recoveryPlan } from '../../etcd/datadir/recovery-plan.ts'
-import { recoveryConfig } from '../../etcd/datadir/recovery-run.ts'
+import type { OpenedDataDirs } from '../../etcd/datadir/inspect.ts'
+import { buildRecoveryPlan } from '../../etcd/datadir/recovery-plan.ts'
+import { buildRecoveryConfig } from '../../etcd/datadir/recovery-run.ts'
 import { LabRunner } from '../../sim/script/lab-runner.ts'
 import { Simulation } from '../../sim/cluster/simulation.ts'
 import type { RecoveryView } from '../../model/protocol/view/inspect.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
-import { refusesDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
-import { planScript, type RecoveryPlan } from '../../model/data-dirs/recovery-plan.ts'
+import { validateDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
+import { recoveryPlanToScript, type RecoveryPlan } from '../../model/data-dirs/recovery-plan.ts'
 
-/** null where there is nothing to recover from. */
-export function triedPlan(opened: Opened): RecoveryView | null {
-  const plan = recoveryPlan(opened)
+/**
+ * Builds a recovery plan for the opened files and tests it in the simulator. Returns null if there is nothing to
+ * recover from.
+ */
+export function planAndTestRecovery(opened: OpenedDataDirs): RecoveryView | null {
+  const plan = buildRecoveryPlan(opened)
   if (plan === null) return null
-  const config = recoveryConfig(opened)
-  if (!config.ok) return { plan, tried: { problem: config.error } }
-  const refusal = refusesDataDirs(config.value)
-  if (refusal !== null) return { plan, tried: { problem: refusal } }
+  const config = buildRecoveryConfig(opened)
+  if (!config.ok) return { plan, trial: { problem: config.error } }
+  const error = validateDataDirs(config.value)
+  if (error !== null) return { plan, trial: { problem: error } }
   try {
-    return { plan, tried: played(config.value, plan) }
+    return { plan, trial: simulatePlan(config.value, plan) }
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error
-    return { plan, tried: { problem: `the simulation cannot go on from there (${error.message})` } }
+    return { plan, trial: { problem: `the simulation cannot go on from there (${error.message})` } }
   }
 }
 
-function played(config: ClusterConfig, plan: RecoveryPlan): RecoveryView['tried'] {
-  const lines = parseLabScript(planScript(plan))
+function simulatePlan(config: ClusterConfig, plan: RecoveryPlan): RecoveryView['trial'] {
+  const lines = parseLabScript(recoveryPlanToScript(plan))
   if (!lines.ok) return { problem: lines.error }
   const sim = Simulation.create(1, config)
   while ((sim.nextAt() ?? Infinity) === 0) sim.step()
@@ -36,7 +39,9 @@ function played(config: ClusterConfig, plan: RecoveryPlan): RecoveryView['tried'
     const { exit, stderr } = runner.runLine(line)
     if (exit !== 0) return { problem: `${line.text}: ${stderr.trim()}` }
   }
-  const running = sim.members.filter(({ standing, status }) => standing === 'voter' && status === 'running')
+  const running = sim.members.filter(
+    ({ membershipStatus, status }) => membershipStatus === 'voter' && status === 'running',
+  )
   const kv = sim.leader()?.server?.kv
   const keys = kv?.range(new Uint8Array(1), new Uint8Array(1)).count ?? 0
   return { config, inputs: runner.inputs, members: running.length, revision: kv?.rev ?? 0, keys }

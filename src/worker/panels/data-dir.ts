@@ -3,14 +3,17 @@ import { zipSync } from 'fflate'
 import { bootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { DataDirView } from '../../model/protocol/view/disk.ts'
-import { printMicros } from '../../model/position-text.ts'
+import type { DataDirExportView } from '../../model/protocol/view/disk.ts'
+import { formatSimTime } from '../../model/position-text.ts'
 
-/** Zips know no earlier time; a fixed one, in whichever zone, keeps equal runs equal files. */
-const WRITTEN = '1980-01-01T00:00:00'
+/**
+ * Fixed modification time, the earliest that ZIP supports, so that identical runs produce identical archives in any
+ * time zone.
+ */
+const ZIP_MTIME = '1980-01-01T00:00:00'
 
-/** The same files as `etcdscope export` writes, a directory a member. */
-export function dataDirView(sim: Simulation, members: readonly SimMember[]): DataDirView {
+/** Zips the members' data dirs, one directory each, with the same files that `etcdscope export` writes. */
+export function buildDataDirDownload(sim: Simulation, members: readonly SimMember[]): DataDirExportView {
   const alone = members.length === 1 && sim.members.length > 1
   const [only] = members
   const stem = alone && only !== undefined ? only.name : 'cluster'
@@ -18,8 +21,8 @@ export function dataDirView(sim: Simulation, members: readonly SimMember[]): Dat
     dataDirFiles(member).map(({ path, bytes }) => [`${member.name}/${path}`, bytes] as const),
   )
   return {
-    zip: zipSync(Object.fromEntries(entries), { level: 6, mtime: WRITTEN }),
-    name: `etcd-${stem}-${printMicros(sim.pos.at)}.zip`,
+    zip: zipSync(Object.fromEntries(entries), { level: 6, mtime: ZIP_MTIME }),
+    name: `etcd-${stem}-${formatSimTime(sim.pos.at)}.zip`,
     commands: members.map((member) => bootCommand(sim, member, alone)),
   }
 }

@@ -2,82 +2,87 @@ import { unzipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 
 import { defined } from '../../base/assert.ts'
-import { textOf } from '../../base/bytes.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
 import {
-  cluster,
+  createCluster,
   eventsOf,
-  followers,
-  leader,
+  followerNames,
+  leaderOf,
   put,
   runFor,
   runUntil,
   runUntilLeader,
 } from '../../../tests/support/runs.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { RecordItem, StripItem } from '../../model/protocol/view/bytes.ts'
-import type { DiskFilesView, DiskQuestion, PowerView, ReplayView } from '../../model/protocol/view/disk.ts'
-import type { LensQuestion, AnswerOf } from '../../model/protocol/view/lens.ts'
-import { answerLens } from './answer-lens.ts'
-import { stateOf } from '../../../tests/state-of.ts'
+import type { WalRecordItem, WalStripItem } from '../../model/protocol/view/bytes.ts'
+import type {
+  DiskFilesView,
+  DiskQuery,
+  PowerLossView,
+  WalReplayView,
+} from '../../model/protocol/view/disk.ts'
+import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
+import { handlePanelQuery } from './handle-panel-query.ts'
+import { snapshotState } from '../../../tests/state-snapshot.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000, maxWals: 2 }
 
-function look<Q extends LensQuestion>(sim: Simulation, question: Q, past = sim): AnswerOf<Q> {
+function query<Q extends PanelQuery>(sim: Simulation, request: Q, past = sim): PanelResponseOf<Q> {
   const hash = sim.hash()
-  const state = stateOf(sim)
-  const view = answerLens(sim, question, () => past)
+  const state = snapshotState(sim)
+  const view = handlePanelQuery(sim, request, () => past)
   if (!view.ok) throw new Error(view.error.why)
-  // A look changes nothing.
+  // A query must not change the simulation.
   expect(sim.hash()).toBe(hash)
-  expect(stateOf(sim)).toEqual(state)
-  return view.value as AnswerOf<Q>
+  expect(snapshotState(sim)).toEqual(state)
+  return view.value as PanelResponseOf<Q>
 }
 
-function disk(sim: Simulation, member: string, more: Partial<DiskQuestion> = {}): DiskFilesView {
-  const question = {
+function disk(sim: Simulation, member: string, more: Partial<DiskQuery> = {}): DiskFilesView {
+  const request = {
     about: 'disk',
     member,
     segments: 4,
     windowBytes: 1e9,
     foldBytes: 1,
     scrolled: [],
-    chosen: null,
+    selected: null,
     ...more,
   } as const
-  return look(sim, question).disk
+  return query(sim, request).disk
 }
 
-const power = (sim: Simulation, member: string): PowerView =>
-  defined(look(sim, { about: 'power', member }).power, 'a started member')
+const power = (sim: Simulation, member: string): PowerLossView =>
+  defined(query(sim, { about: 'power', member }).power, 'a started member')
 
-const replay = (sim: Simulation, member: string, past = sim): ReplayView =>
+const replay = (sim: Simulation, member: string, past = sim): WalReplayView =>
   defined(
-    look(sim, { about: 'replay', member, from: 0, count: 200 }, past).replay,
+    query(sim, { about: 'replay', member, from: 0, count: 200 }, past).replay,
     'there is something to read',
   )
 
-function busy(members: number, puts: number, changes = {}): Simulation {
-  const sim = cluster(members, 1, changes)
+function clusterWithWrites(members: number, puts: number, changes = {}): Simulation {
+  const sim = createCluster(members, 1, changes)
   runUntilLeader(sim)
-  for (let i = 0; i < puts; i++) put(sim, leader(sim).name, `k${i}`, `v${i}`)
+  for (let i = 0; i < puts; i++) put(sim, leaderOf(sim).name, `k${i}`, `v${i}`)
   runFor(sim, 1)
   return sim
 }
 
-const isRecord = (item: StripItem): item is RecordItem => 'kind' in item
-const records = ({ strips }: DiskFilesView): RecordItem[] =>
+const isRecord = (item: WalStripItem): item is WalRecordItem => 'kind' in item
+const records = ({ strips }: DiskFilesView): WalRecordItem[] =>
   strips.flatMap(({ items }) => items).filter(isRecord)
 const put1 = (sim: Simulation): void =>
   sim.apply({
     kind: 'client',
     client: 'c1',
     request: { verb: 'put', key: 'last', value: 'x' },
-    to: [leader(sim).name],
+    to: [leaderOf(sim).name],
   })
 
 describe('a data dir', () => {
-  test('tells why each file is there, from the first write to a purge', () => {
-    const sim = busy(1, 3, SMALL)
+  test('explains why each file exists, from the first write to a purge', () => {
+    const sim = clusterWithWrites(1, 3, SMALL)
     const whys = (): string[] =>
       disk(sim, 'n1').files.map(({ path, why }) => `${path.slice(7, 15)} ${why.kind}`)
     expect(whys()).toEqual(['snap/db db', 'wal/0.tm ready', 'wal/0000 tail'])
@@ -87,7 +92,7 @@ describe('a data dir', () => {
     expect(before.files.filter(({ why }) => why.kind === 'tail').length).toBe(1)
     const released = before.files.filter(({ why }) => why.kind === 'released')
     expect(released.length).toBeGreaterThan(1)
-    const goes = released.filter(({ why }) => why.kind === 'released' && why.goes)
+    const goes = released.filter(({ why }) => why.kind === 'released' && why.willBePurged)
     const [first] = goes
     const purgeAt = first?.why.kind === 'released' ? first.why.purgeAt : null
     runFor(sim, (defined(purgeAt, 'a purge is set') - sim.pos.at) / 1e6)
@@ -97,10 +102,10 @@ describe('a data dir', () => {
     expect(gone).toEqual(goes.map(({ path }) => path))
   })
 
-  test('shows all records of a strip, whose frames follow one another to its end', () => {
-    const sim = busy(3, 8, SMALL)
-    const look = disk(sim, 'n1')
-    for (const { items, bytes, records: count } of look.strips) {
+  test('lists all records of a WAL strip, with contiguous frames up to its end', () => {
+    const sim = clusterWithWrites(3, 8, SMALL)
+    const query = disk(sim, 'n1')
+    for (const { items, bytes, records: count } of query.strips) {
       expect(items.length).toBe(count)
       let end = 0
       for (const item of items) {
@@ -109,20 +114,20 @@ describe('a data dir', () => {
       }
       expect(end).toBe(bytes)
     }
-    const kinds = records(look).map(({ kind }) => kind)
+    const kinds = records(query).map(({ kind }) => kind)
     expect(new Set(kinds)).toEqual(new Set(['crc', 'metadata', 'snapshot', 'state', 'entry']))
-    expect(records(look).find(({ entry }) => entry?.key === 'k7')?.standing).toBe('applied')
+    expect(records(query).find(({ entry }) => entry?.key === 'k7')?.status).toBe('applied')
   })
 
-  test('of thousands of records tells a strip in at most 401 pieces, and nothing of it is missing', () => {
-    const sim = cluster(1, 1, { workload: 1000, walSegmentBytes: 64_000_000, fsyncMs: 0 })
+  test('summarizes thousands of records in at most 401 items without omitting any', () => {
+    const sim = createCluster(1, 1, { workload: 1000, walSegmentBytes: 64_000_000, fsyncMs: 0 })
     runUntilLeader(sim)
     runFor(sim, 2)
     const [strip] = disk(sim, 'n1').strips
     expect(strip!.records).toBeGreaterThan(2000)
     expect(strip!.items.length).toBeLessThanOrEqual(401)
-    const told = strip!.items.reduce((sum, item) => sum + ('records' in item ? item.records : 1), 0)
-    expect(told).toBe(strip!.records)
+    const reported = strip!.items.reduce((sum, item) => sum + ('records' in item ? item.records : 1), 0)
+    expect(reported).toBe(strip!.records)
     const [window] = disk(sim, 'n1', {
       windowBytes: 3000,
       scrolled: [{ path: strip!.path, from: 50_000 }],
@@ -133,22 +138,22 @@ describe('a data dir', () => {
     expect(window!.items.length).toBeGreaterThan(10)
   })
 
-  test('marks what no fsync has covered, and what a later record replaced', () => {
-    const sim = busy(3, 2)
-    const old = leader(sim).name
-    sim.apply({ kind: 'partition', groups: [[old], followers(sim)] })
+  test('marks records that are not yet fsynced or were overwritten', () => {
+    const sim = clusterWithWrites(3, 2)
+    const old = leaderOf(sim).name
+    sim.apply({ kind: 'partition', groups: [[old], followerNames(sim)] })
     put1(sim)
-    runUntil(sim, () => records(disk(sim, old)).some(({ standing }) => standing === 'buffered'))
+    runUntil(sim, () => records(disk(sim, old)).some(({ status }) => status === 'buffered'))
     runUntil(sim, () => sim.leader()?.name !== old && sim.leader() !== null)
-    expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.standing).toBe('durable')
+    expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.status).toBe('durable')
     runFor(sim, 2)
     sim.apply({ kind: 'heal' })
     runFor(sim, 3)
-    expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.standing).toBe('overwritten')
+    expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.status).toBe('overwritten')
   })
 
-  test('leads from an entry to its record, down to the bytes, long and Chinese keys included', () => {
-    const sim = busy(1, 1)
+  test('maps an entry to its record and bytes, including long and Chinese keys', () => {
+    const sim = clusterWithWrites(1, 1)
     const key = `颜色/${'很长的键'.repeat(60)}`
     put(sim, 'n1', key, 'v')
     runFor(sim, 1)
@@ -158,82 +163,82 @@ describe('a data dir', () => {
     )
     expect(Array.from(item.entry!.key).length).toBe(61)
     const { index, term } = item.entry!
-    const card = disk(sim, 'n1', { chosen: { index, term } }).card
+    const card = disk(sim, 'n1', { selected: { index, term } }).card
     if (card?.kind !== 'record') throw new Error('a record was meant')
     const { record } = card
-    expect(record).toMatchObject({ crcHolds: true, item: { offset: item.offset } })
+    expect(record).toMatchObject({ crcValid: true, item: { offset: item.offset } })
     expect(record.fields.at(0)).toMatchObject({ from: 0, to: 8, name: 'length' })
     expect(record.fields.find(({ name }) => name === 'key')?.value.startsWith('颜色/很长的键')).toBe(true)
     expect(record.fields.reduce((end, { from, to }) => (from === end ? to : -1), 0)).toBe(item.bytes)
   })
 
-  test('of a .snap and a db tells what they hold', () => {
-    const sim = busy(1, 30, SMALL)
+  test('describes the contents of a .snap file and a db', () => {
+    const sim = clusterWithWrites(1, 30, SMALL)
     const snap = disk(sim, 'n1').files.findLast(({ why }) => why.kind === 'snapshot')
-    const snapCard = disk(sim, 'n1', { chosen: { path: snap!.path, offset: null } }).card
-    expect(snapCard).toMatchObject({ kind: 'snap', snap: { refused: null, voters: ['n1'] } })
-    const db = disk(sim, 'n1', { chosen: { path: 'member/snap/db', offset: null } }).card
-    expect(db).toMatchObject({ kind: 'db', db: { refused: null, pageSize: 4096 } })
+    const snapCard = disk(sim, 'n1', { selected: { path: snap!.path, offset: null } }).card
+    expect(snapCard).toMatchObject({ kind: 'snap', snap: { error: null, voters: ['n1'] } })
+    const db = disk(sim, 'n1', { selected: { path: 'member/snap/db', offset: null } }).card
+    expect(db).toMatchObject({ kind: 'db', db: { error: null, pageSize: 4096 } })
     expect(db?.kind === 'db' && db.db.buckets.find(({ name }) => name === 'key')?.rows).toBe(30)
   })
 })
 
-describe('if it lost power now', () => {
-  test('tells at every step what a crash and a start then find', () => {
-    const sim = busy(3, 3, SMALL)
-    const { name } = leader(sim)
+describe('the power-failure preview', () => {
+  test('predicts at every step what a crash and restart would recover', () => {
+    const sim = clusterWithWrites(3, 3, SMALL)
+    const { name } = leaderOf(sim)
     put1(sim)
     let lost = 0
     for (let i = 0; i < 120; i++) {
       sim.step()
-      const told = power(sim, name)
+      const reported = power(sim, name)
       const twin = sim.clone()
       twin.apply({ kind: 'crash', member: name })
       twin.apply({ kind: 'restart', member: name })
       const { last, term, commit } = eventsOf(twin, 'started').at(-1)!
-      expect(told.start).toMatchObject({ kind: 'runs', last, term, commit })
-      expect(told.brokenFrom).toBeNull()
-      if (told.lost !== null) {
+      expect(reported.start).toMatchObject({ kind: 'runs', last, term, commit })
+      expect(reported.firstLostAckedIndex).toBeNull()
+      if (reported.lost !== null) {
         lost++
-        expect(told.lost.first).toBe(last.index + 1)
+        expect(reported.lost.first).toBe(last.index + 1)
       }
     }
     expect(lost).toBeGreaterThan(0)
   })
 
-  test('says which promise breaks where a member answers before its fsync', () => {
-    const sim = cluster(3, 1, { rulesOff: ['fsync-before-answer'], fsyncMs: 200 })
+  test('reports the acknowledged entries at risk when a member responds before its fsync', () => {
+    const sim = createCluster(3, 1, { rulesOff: ['fsync-before-answer'], fsyncMs: 200 })
     runUntilLeader(sim)
     runFor(sim, 3)
     put1(sim)
-    const [name = ''] = followers(sim)
-    runUntil(sim, () => power(sim, name).lost !== null && power(sim, name).brokenFrom !== null)
-    const { brokenFrom, vouched, lost } = power(sim, name)
-    expect(brokenFrom).toBe(lost!.first)
-    expect(vouched).toBeGreaterThanOrEqual(lost!.first)
+    const [name = ''] = followerNames(sim)
+    runUntil(sim, () => power(sim, name).lost !== null && power(sim, name).firstLostAckedIndex !== null)
+    const { firstLostAckedIndex, ackedIndex, lost } = power(sim, name)
+    expect(firstLostAckedIndex).toBe(lost!.first)
+    expect(ackedIndex).toBeGreaterThanOrEqual(lost!.first)
   })
 
-  test('foretells the line that a damaged log dies with, and the start that follows says it', () => {
-    const sim = busy(3, 6)
-    const [name = ''] = followers(sim)
+  test('predicts the fatal error of a corrupt WAL, which the next start then prints', () => {
+    const sim = clusterWithWrites(3, 6)
+    const [name = ''] = followerNames(sim)
     const item = records(disk(sim, name)).find(({ entry }) => entry?.key === 'k2')!
     const { path } = disk(sim, name).strips[0]!
     sim.apply({ kind: 'flip-byte', member: name, file: path, offset: item.offset + 20 })
     const text = 'discovery failed: walpb: crc mismatch'
     expect(power(sim, name).start).toEqual({ kind: 'dies', text })
-    const damaged = disk(sim, name, { chosen: { path, offset: item.offset } })
+    const damaged = disk(sim, name, { selected: { path, offset: item.offset } })
     expect(damaged.strips[0]!.broken).toMatchObject({ offset: item.offset, kind: 'corrupt' })
-    expect(damaged.card).toMatchObject({ kind: 'record', record: { crcHolds: false } })
+    expect(damaged.card).toMatchObject({ kind: 'record', record: { crcValid: false } })
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
-    expect(disk(sim, name).died?.text).toBe(text)
+    expect(disk(sim, name).fatalError?.text).toBe(text)
   })
 })
 
-describe('a replay', () => {
-  test('reads every record of the log in order, and ends where the process began', () => {
-    const sim = busy(3, 12, SMALL)
-    const [name = ''] = followers(sim)
+describe('a WAL replay', () => {
+  test('reads every record in order and ends in the state that the process starts with', () => {
+    const sim = clusterWithWrites(3, 12, SMALL)
+    const [name = ''] = followerNames(sim)
     sim.apply({ kind: 'crash', member: name })
     const would = replay(sim, name)
     expect(would.before).toBeNull()
@@ -250,8 +255,8 @@ describe('a replay', () => {
     expect(did.steps.some(({ effect }) => effect.kind === 'passed')).toBe(true)
   })
 
-  test('of a log with a wrong byte ends at that record', () => {
-    const sim = busy(1, 6)
+  test('stops at the record that has a corrupt byte', () => {
+    const sim = clusterWithWrites(1, 6)
     const item = records(disk(sim, 'n1')).find(({ entry }) => entry?.key === 'k2')!
     sim.apply({ kind: 'flip-byte', member: 'n1', file: 'wal', offset: item.offset + 20 })
     sim.apply({ kind: 'crash', member: 'n1' })
@@ -261,9 +266,9 @@ describe('a replay', () => {
   })
 })
 
-test('a downloaded data dir holds the very bytes that the disk has, and says what boots it', () => {
-  const sim = busy(3, 12, SMALL)
-  const { zip, name, commands } = look(sim, { about: 'data-dir', member: null }).dataDir
+test('a downloaded data dir has exactly the disk’s bytes and includes the command to boot it', () => {
+  const sim = clusterWithWrites(3, 12, SMALL)
+  const { zip, name, commands } = query(sim, { about: 'data-dir', member: null }).dataDir
   const files = unzipSync(zip)
   const wanted = sim.members.flatMap((member) =>
     member.disk
@@ -275,8 +280,8 @@ test('a downloaded data dir holds the very bytes that the disk has, and says wha
   for (const [path, bytes] of wanted) expect(Buffer.from(files[path]!).equals(Buffer.from(bytes))).toBe(true)
   expect(name).toMatch(/^etcd-cluster-.*s\.zip$/)
   expect(commands.length).toBe(3)
-  expect(look(sim, { about: 'data-dir', member: 'n2' }).dataDir.commands[0]).toMatch(
+  expect(query(sim, { about: 'data-dir', member: 'n2' }).dataDir.commands[0]).toMatch(
     /^etcd --name n2 --data-dir n2 .*--force-new-cluster$/,
   )
-  expect(textOf(zip.subarray(0, 2))).toBe('PK')
+  expect(decodeUtf8(zip.subarray(0, 2))).toBe('PK')
 })

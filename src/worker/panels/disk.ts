@@ -1,69 +1,71 @@
-import { bytesSource } from '../../base/byte-source.ts'
-import { NO_BYTES } from '../../base/bytes.ts'
+import { sourceFromBytes } from '../../base/byte-source.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { readDb } from '../../etcd/datadir/db-file.ts'
-import { decodeSnapFile, statedCrc } from '../../etcd/snap/snap-file.ts'
+import { decodeSnapFile, readStoredCrc } from '../../etcd/snap/snap-file.ts'
 import { BACKUP_FILE, SCRIPT_CLIENT } from '../../model/input/client-name.ts'
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
 import type {
   DiskFilesView,
-  DiskQuestion,
-  FileCard,
-  RecordPlace,
-  DbCard,
-  SnapCard,
+  DiskQuery,
+  FileDetails,
+  DiskSelection,
+  DbFileDetails,
+  SnapFileDetails,
 } from '../../model/protocol/view/disk.ts'
-import { fileViews } from './file-reasons.ts'
-import { recordCard } from './record-card.ts'
-import { type NameOfId, recordItem, crcText } from './record-item.ts'
-import { brokenPlace, damagedFrame, stripView } from './strips.ts'
-import { type ChainSegment, reachedBy, standings, walChain } from './wal-chain.ts'
+import { buildFileViews } from './file-reasons.ts'
+import { buildRecordCard } from './record-card.ts'
+import { type MemberNameResolver, buildRecordItem, formatCrc } from './record-item.ts'
+import { findSegmentDamage, damagedFrame, buildWalStrip } from './strips.ts'
+import { type ScannedSegment, memberLogProgress, createRecordClassifier, scanWal } from './wal-chain.ts'
 
-/** A member's data dir as it is, its process running or not. */
-export function diskView(sim: Simulation, member: SimMember, asked: DiskQuestion): DiskFilesView {
+/** Builds the disk panel's view of a member's data dir, whether or not the member is running. */
+export function buildDiskView(sim: Simulation, member: SimMember, query: DiskQuery): DiskFilesView {
   const { disk, server } = member
-  const nameOf: NameOfId = (id) => sim.memberById(id)?.name ?? hexOf(id)
-  const chain = walChain(disk)
-  const chosen = asked.chosen
-  const place = chosen === null ? null : placeOf(chain, chosen)
+  const nameOf: MemberNameResolver = (id) => sim.memberById(id)?.name ?? idToHex(id)
+  const chain = scanWal(disk)
+  const chosen = query.selected
+  const location = chosen === null ? null : locateRecord(chain, chosen)
   const shown = chain.filter(
-    ({ path }, i) => i >= chain.length - asked.segments || path === place?.segment.path,
+    ({ path }, i) => i >= chain.length - query.segments || path === location?.segment.path,
   )
-  const told = new Set(shown.map(({ path }) => path))
-  const reached = reachedBy(member)
+  const shownPaths = new Set(shown.map(({ path }) => path))
+  const reached = memberLogProgress(member)
   const tail = chain.at(-1)
   return {
     dir: `${member.name}.etcd`,
     running: server !== null,
-    files: fileViews(sim, member).filter(({ path }) => parseSegmentPath(path) === null || told.has(path)),
+    files: buildFileViews(sim, member).filter(
+      ({ path }) => parseSegmentPath(path) === null || shownPaths.has(path),
+    ),
     olderSegments: chain.length - shown.length,
     strips: shown.map((segment) => {
-      const from = asked.scrolled.find(({ path }) => path === segment.path)?.from ?? null
-      const { windowBytes: bytes, foldBytes } = asked
-      return stripView(segment, { from, bytes, foldBytes }, reached, nameOf)
+      const from = query.scrolled.find(({ path }) => path === segment.path)?.from ?? null
+      const { windowBytes: bytes, foldBytes } = query
+      return buildWalStrip(segment, { from, bytes, foldBytes }, reached, nameOf)
     }),
-    card: chosen === null ? null : cardOf(member, chosen, place, nameOf),
+    card: chosen === null ? null : cardOf(member, chosen, location, nameOf),
     cutting: server !== null && tail !== undefined && tail.seq > 0 && tail.durableBytes === 0,
     fsyncMicros: member.fsyncMicros,
     full: disk.full,
-    lies: disk.lies,
-    tears: member.tearsNext,
-    copies: sim.copiesOf(member.name),
-    backup: sim.fileOf(SCRIPT_CLIENT, BACKUP_FILE) !== null,
-    died: server === null ? diedOf(sim, member) : null,
+    fsyncLies: disk.ignoresFsync,
+    tearsNextWrite: member.tearNextSync,
+    copies: sim.dataDirCopies(member.name),
+    backup: sim.readFile(SCRIPT_CLIENT, BACKUP_FILE) !== null,
+    fatalError: server === null ? lastFatalExit(sim, member) : null,
   }
 }
 
-interface Found {
-  readonly segment: ChainSegment
+interface RecordLocation {
+  readonly segment: ScannedSegment
   readonly offset: number | null
 }
 
-/** Where a record lies that is meant by its place, or by its entry. */
-function placeOf(chain: readonly ChainSegment[], chosen: RecordPlace): Found | null {
+/** Finds a WAL record by its file and offset, or by its entry's index and term. */
+function locateRecord(chain: readonly ScannedSegment[], chosen: DiskSelection): RecordLocation | null {
   if ('path' in chosen) {
     const segment = chain.find(({ path }) => path === chosen.path)
     return segment === undefined ? null : { segment, offset: chosen.offset }
@@ -71,7 +73,7 @@ function placeOf(chain: readonly ChainSegment[], chosen: RecordPlace): Found | n
   for (const segment of [...chain].reverse()) {
     const record = segment.scan.records.findLast(
       ({ type, index, term }) =>
-        // An address does not name the term: whichever the member has there.
+        // A URL does not include the term, so term 0 matches any.
         type === 'entry' && index === chosen.index && (chosen.term === 0 || term === chosen.term),
     )
     if (record !== undefined) return { segment, offset: record.offset }
@@ -81,10 +83,10 @@ function placeOf(chain: readonly ChainSegment[], chosen: RecordPlace): Found | n
 
 function cardOf(
   member: SimMember,
-  chosen: RecordPlace,
-  found: Found | null,
-  nameOf: NameOfId,
-): FileCard | null {
+  chosen: DiskSelection,
+  found: RecordLocation | null,
+  nameOf: MemberNameResolver,
+): FileDetails | null {
   if (found !== null) {
     const record = found.offset === null ? null : recordCardOf(member, found.segment, found.offset, nameOf)
     return record === null ? null : { kind: 'record', record }
@@ -97,27 +99,32 @@ function cardOf(
   return isDb ? { kind: 'db', path, db: dbCard(disk.read(path), member) } : null
 }
 
-/** The record that holds the byte at `offset`, the one at which reading ended included. */
-function recordCardOf(member: SimMember, segment: ChainSegment, offset: number, nameOf: NameOfId) {
-  const { records, file, before, crc } = segment.scan
+/** Describes the record that contains the byte at `offset`, including a corrupt record at which reading stopped. */
+function recordCardOf(
+  member: SimMember,
+  segment: ScannedSegment,
+  offset: number,
+  nameOf: MemberNameResolver,
+) {
+  const { records, file, initialCrc, crc } = segment.scan
   const bytes = file.read()
   const at = records.findIndex((record) => record.offset <= offset && offset < record.offset + record.bytes)
   const record = records[at]
   if (record !== undefined) {
-    const standing = standings(segment, reachedBy(member))(record, at)
-    const item = recordItem(bytes, record, standing, nameOf)
-    return recordCard(segment.path, bytes, item, records[at - 1]?.crc ?? before)
+    const standing = createRecordClassifier(segment, memberLogProgress(member))(record, at)
+    const item = buildRecordItem(bytes, record, standing, nameOf)
+    return buildRecordCard(segment.path, bytes, item, records[at - 1]?.crc ?? initialCrc)
   }
-  const broken = brokenPlace(segment)
+  const broken = findSegmentDamage(segment)
   const damaged = broken === null ? null : damagedFrame(bytes, broken.offset)
   if (damaged === null || offset < damaged.offset || offset >= damaged.offset + damaged.bytes) return null
-  return recordCard(segment.path, bytes, recordItem(bytes, damaged, 'durable', nameOf), crc)
+  return buildRecordCard(segment.path, bytes, buildRecordItem(bytes, damaged, 'durable', nameOf), crc)
 }
 
-/** How its last process ended, when it died by itself. */
-function diedOf(sim: Simulation, { name, startedAt }: SimMember): DiskFilesView['died'] {
+/** Returns the fatal error that ended a member's last process, or null if it ended otherwise. */
+function lastFatalExit(sim: Simulation, { name, startedAt }: SimMember): DiskFilesView['fatalError'] {
   const { trace } = sim
-  for (let id = trace.length - 1; id >= trace.firstHeld; id--) {
+  for (let id = trace.length - 1; id >= trace.firstRetainedId; id--) {
     const event = trace.at(id)
     if (event.at < startedAt) return null
     if (event.kind === 'crashed' && event.member === name) return null
@@ -129,29 +136,29 @@ function diedOf(sim: Simulation, { name, startedAt }: SimMember): DiskFilesView[
 
 const HEAD_BYTES = 96
 
-/** A `.snap` file: its CRC, where it stands, whom it holds as members. */
-function snapCard(bytes: Uint8Array, nameOf: NameOfId): SnapCard {
+/** Describes a `.snap` file: its CRC, index, term and members. */
+function snapCard(bytes: Uint8Array, nameOf: MemberNameResolver): SnapFileDetails {
   const read = decodeSnapFile(bytes)
   const metadata = read.ok ? read.value.metadata : null
   return {
     bytes: bytes.length,
-    crc: crcText(statedCrc(bytes)),
-    refused: read.ok ? null : read.error,
+    crc: formatCrc(readStoredCrc(bytes)),
+    error: read.ok ? null : read.error,
     at: { index: metadata?.index ?? 0, term: metadata?.term ?? 0 },
     voters: (metadata?.confState.voters ?? []).map(nameOf),
     learners: (metadata?.confState.learners ?? []).map(nameOf),
-    dataBytes: (read.ok ? (read.value.data ?? NO_BYTES) : NO_BYTES).length,
+    dataBytes: (read.ok ? (read.value.data ?? EMPTY_BYTES) : EMPTY_BYTES).length,
     head: bytes.slice(0, HEAD_BYTES),
   }
 }
 
-/** The backend's file: pages, buckets, how far it follows the log. */
-function dbCard(bytes: Uint8Array, { server }: SimMember): DbCard {
-  const db = readDb(bytesSource(bytes))
+/** Describes a backend db file: its pages, buckets and consistent index. */
+function dbCard(bytes: Uint8Array, { server }: SimMember): DbFileDetails {
+  const db = readDb(sourceFromBytes(bytes))
   const file = db.ok ? db.value.bolt : null
   return {
     bytes: bytes.length,
-    refused: db.ok ? null : db.error,
+    error: db.ok ? null : db.error,
     pageSize: file?.pageSize ?? 0,
     txid: file?.txid ?? 0,
     pages: file?.pages ?? { highWater: 0, used: 0, free: 0 },

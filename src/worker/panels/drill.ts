@@ -2,20 +2,20 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { DrillView } from '../../model/protocol/view/drill.ts'
 import { BACKGROUND_CLIENT } from '../../model/input/client-name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { FoldedLines } from './folded-lines.ts'
+import { FoldedLogLines } from './folded-lines.ts'
 
-const LINES_MOST = 60
+const MAX_LOG_LINES = 60
 
-/** What the app's writes and the servers say of the cluster. */
-export function drillView(sim: Simulation): DrillView {
+/** Builds the drill panel's view: the state of the background client's writes and the recent server log lines. */
+export function buildDrillView(sim: Simulation): DrillView {
   const { trace } = sim
   const waiting = new Map<number, SimMicros>()
   let [failed, unanswered] = [0, 0]
   let since: SimMicros | null = null
   let took: SimMicros | null = null
-  const logs = new FoldedLines()
-  for (let place = trace.firstHeld; place < trace.length; place++) {
-    const event = trace.at(place)
+  const logs = new FoldedLogLines()
+  for (let id = trace.firstRetainedId; id < trace.length; id++) {
+    const event = trace.at(id)
     if (event.kind === 'log-line') logs.add(event)
     if (event.kind !== 'client-sent' && event.kind !== 'client-done') continue
     if (event.client !== BACKGROUND_CLIENT) continue
@@ -30,5 +30,5 @@ export function drillView(sim: Simulation): DrillView {
     }
   }
   const open = [...waiting.values()]
-  return { waiting: open, failed, since, took, unanswered, logs: logs.last(LINES_MOST) }
+  return { waiting: open, failed, since, took, unanswered, logs: logs.last(MAX_LOG_LINES) }
 }

@@ -1,13 +1,13 @@
-import { startPoint } from '../../etcd/server/start/recover.ts'
+import { findStartSnapshot } from '../../etcd/server/start/recover.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
-import { chainFrom } from '../../etcd/wal/segments.ts'
+import { findSegmentChain } from '../../etcd/wal/segments.ts'
 import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
-import type { FileView, FileReason } from '../../model/protocol/view/disk.ts'
+import type { FileView, FileRole } from '../../model/protocol/view/disk.ts'
 
-/** Files of a member's data dir, each with why it is there. */
-export function fileViews(sim: Simulation, member: SimMember): readonly FileView[] {
+/** Lists the files in a member's data dir, each with the reason it exists. */
+export function buildFileViews(sim: Simulation, member: SimMember): readonly FileView[] {
   const files = member.disk.list()
   const reasonOf = reasons(sim, member, files)
   return files.map((file) => ({ ...file, why: reasonOf(file) }))
@@ -15,14 +15,14 @@ export function fileViews(sim: Simulation, member: SimMember): readonly FileView
 
 type File = Omit<FileView, 'why'>
 
-function reasons(sim: Simulation, member: SimMember, files: readonly File[]): (file: File) => FileReason {
+function reasons(sim: Simulation, member: SimMember, files: readonly File[]): (file: File) => FileRole {
   const segmentOf = segmentReasons(sim, member, files)
-  const ready = readyAs(member)
+  const ready = preallocatedSegments(member)
   const snaps = files.filter(({ path }) => isSnapFile(path))
   const finished = snaps.filter(({ durableBytes }) => durableBytes > 0).map(({ path }) => path)
-  const { maxSnapshots: most } = sim.config
-  const surplus = most === 0 ? [] : finished.slice(0, Math.max(0, finished.length - most))
-  const purgeAt = member.server === null ? null : sim.timerOf(member.name, 'purge')
+  const { maxSnapshots: maxFiles } = sim.config
+  const surplus = maxFiles === 0 ? [] : finished.slice(0, Math.max(0, finished.length - maxFiles))
+  const purgeAt = member.server === null ? null : sim.timerDueAt(member.name, 'purge')
   return (file) => {
     const { path } = file
     if (path.endsWith('.broken')) return { kind: 'broken' }
@@ -34,7 +34,7 @@ function reasons(sim: Simulation, member: SimMember, files: readonly File[]): (f
       const at = snapPoint(path)
       if (file.durableBytes === 0) return { kind: 'saving', at }
       if (path === finished.at(-1)) return { kind: 'snapshot', at }
-      return { kind: 'old-snapshot', at, goes: surplus.includes(path), purgeAt, most }
+      return { kind: 'old-snapshot', at, willBePurged: surplus.includes(path), purgeAt, maxFiles }
     }
     if (path.endsWith('/db')) return { kind: 'db' }
     const received = /\/([0-9a-f]{16})\.snap\.db$/.exec(path)
@@ -46,25 +46,25 @@ function segmentReasons(
   sim: Simulation,
   { name, disk, server }: SimMember,
   files: readonly File[],
-): (file: File) => FileReason {
+): (file: File) => FileRole {
   if (server === null) {
-    const read = new Set(chainFrom(disk, startPoint(disk)?.index ?? 0).map(({ path }) => path))
+    const read = new Set(findSegmentChain(disk, findStartSnapshot(disk)?.index ?? 0).map(({ path }) => path))
     return ({ path }) => ({ kind: read.has(path) ? 'read' : 'unread' })
   }
   const segments = files.filter(({ path }) => parseSegmentPath(path) !== null)
-  const { maxWals: most } = sim.config
-  const surplus = new Set(most === 0 ? [] : segments.slice(0, Math.max(0, segments.length - most)))
-  const since = startPoint(disk)?.index ?? 0
-  const purgeAt = sim.timerOf(name, 'purge')
+  const { maxWals: maxFiles } = sim.config
+  const surplus = new Set(maxFiles === 0 ? [] : segments.slice(0, Math.max(0, segments.length - maxFiles)))
+  const since = findStartSnapshot(disk)?.index ?? 0
+  const purgeAt = sim.timerDueAt(name, 'purge')
   return (file) => {
     if (file.path === server.wal.tailPath()) return { kind: 'tail' }
     if (server.wal.isLocked(file.path)) return { kind: 'needed', since }
-    return { kind: 'released', goes: surplus.has(file), purgeAt, most }
+    return { kind: 'released', willBePurged: surplus.has(file), purgeAt, maxFiles }
   }
 }
 
-/** The pre-allocated file and the number of the segment that it will be. */
-function readyAs({ disk, server }: SimMember): ReadonlyMap<string, number> {
+/** Maps the preallocated `.tmp` file to the sequence number of the WAL segment it will become. */
+function preallocatedSegments({ disk, server }: SimMember): ReadonlyMap<string, number> {
   const tail = server === null ? null : parseSegmentPath(server.wal.tailPath())
   const ready = disk.paths().filter((path) => path.endsWith('.tmp'))
   return new Map(tail === null ? [] : ready.map((path) => [path, tail.seq + 1]))

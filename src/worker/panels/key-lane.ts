@@ -1,71 +1,74 @@
-import { hexOf } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { Generation, KeyIndex } from '../../etcd/mvcc/key-index.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { Revision } from '../../etcd/mvcc/revision.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { GenerationView, KeyLane, KeyMark, KeyValueView } from '../../model/protocol/view/keys.ts'
-import type { RevisionsMade } from './revisions-made.ts'
+import type { RevisionOrigins } from './revision-origins.ts'
 
-/** Columns of `per` revisions each, the first beginning at `from`. */
-export interface Columns {
+/** The revision axis of the keys panel: `count` columns of `per` revisions each, starting at revision `from`. */
+export interface RevisionColumns {
   readonly from: number
   readonly per: number
   readonly count: number
 }
 
-/** Bytes of a value that a lane carries. */
+/** Maximum number of bytes of a value included in a lane. */
 const VALUE_BYTES = 256
 
-/** One key in a window of revisions; `at` 0: its read is refused. */
-export function keyLane(
+/** Builds one key's lane for a range of revisions. `at` is the revision to read, or 0 if that read would fail. */
+export function buildKeyLane(
   kv: KvStore,
   key: string,
   index: KeyIndex,
-  columns: Columns,
+  columns: RevisionColumns,
   at: number,
-  made: RevisionsMade,
+  origins: RevisionOrigins,
 ): KeyLane {
-  const lives = livesIn(index, columns)
+  const generations = generationsIn(index, columns)
   return {
     key,
-    generations: joined(lives, index, columns),
-    marks: marksOf(kv, lives, index, columns, made),
+    generations: mergeGenerations(generations, index, columns),
+    marks: marksOf(kv, generations, index, columns, origins),
     read: readAt(kv, index, at),
   }
 }
 
-/** Lives that reach into the columns, oldest first. */
-function livesIn({ closed, open }: KeyIndex, { from, per, count }: Columns): readonly Generation[] {
+/** Returns the key's generations that overlap the columns, oldest first. */
+function generationsIn(
+  { closed, open }: KeyIndex,
+  { from, per, count }: RevisionColumns,
+): readonly Generation[] {
   const end = from + per * count
-  const before = closed.prefixWhere((life) => lastOf(life).main < from)
-  const begun = closed.prefixWhere((life) => life.created.main < end)
-  const lives = closed.slice(before, begun)
-  return open === null || open.created.main >= end ? lives : [...lives, open]
+  const before = closed.partitionPoint((generation) => lastOf(generation).main < from)
+  const begun = closed.partitionPoint((generation) => generation.created.main < end)
+  const generations = closed.slice(before, begun)
+  return open === null || open.created.main >= end ? generations : [...generations, open]
 }
 
-/** Lives that end and begin within one column are drawn as one. */
-function joined(
-  lives: readonly Generation[],
+/** Merges generations that end and begin within the same column. */
+function mergeGenerations(
+  generations: readonly Generation[],
   { open }: KeyIndex,
-  columns: Columns,
+  columns: RevisionColumns,
 ): readonly GenerationView[] {
   const out: GenerationView[] = []
-  for (const life of lives) {
-    const { created, compacted } = life
-    const ended = life === open ? null : lastOf(life).main
+  for (const generation of generations) {
+    const { created, compacted } = generation
+    const ended = generation === open ? null : lastOf(generation).main
     const before = out.at(-1)
     const shares =
       columns.per > 1 &&
       before !== undefined &&
       before.ended !== null &&
-      columnOf(before.ended, columns) === columnOf(created.main, columns)
+      revisionToColumn(before.ended, columns) === revisionToColumn(created.main, columns)
     if (shares) out[out.length - 1] = { ...before, ended }
     else out.push({ created: created.main, ended, compacted })
   }
   return out
 }
 
-/** Changes that share a column. */
+/** The changes that fall in one column. */
 interface Group {
   readonly column: number
   readonly first: Revision
@@ -74,18 +77,18 @@ interface Group {
   deletes: number
 }
 
-/** One mark a column; only a change that is alone in its column is looked up. */
+/** Builds one mark per column. A value is looked up only for a change that is alone in its column. */
 function marksOf(
   kv: KvStore,
-  lives: readonly Generation[],
+  generations: readonly Generation[],
   { open }: KeyIndex,
-  columns: Columns,
-  made: RevisionsMade,
+  columns: RevisionColumns,
+  origins: RevisionOrigins,
 ): readonly KeyMark[] {
   const groups: Group[] = []
-  for (const life of lives) group(groups, life, life !== open, columns)
+  for (const generation of generations) addToGroups(groups, generation, generation !== open, columns)
   return groups.map(({ column, first, last, puts, deletes }): KeyMark => {
-    const { index, term } = made.by(last.main)
+    const { index, term } = origins.entryFor(last.main)
     if (puts + deletes > 1) {
       return { kind: 'fold', column, first: first.main, last: last.main, puts, deletes, term }
     }
@@ -94,13 +97,18 @@ function marksOf(
   })
 }
 
-/** Adds one life's changes, in order. */
-function group(groups: Group[], { revisions }: Generation, closed: boolean, columns: Columns): void {
+/** Adds one generation's changes to the column groups, in order. */
+function addToGroups(
+  groups: Group[],
+  { revisions }: Generation,
+  closed: boolean,
+  columns: RevisionColumns,
+): void {
   const { from, per, count } = columns
-  const end = revisions.prefixWhere(({ main }) => main < from + per * count)
-  for (let i = revisions.prefixWhere(({ main }) => main < from); i < end; i++) {
+  const end = revisions.partitionPoint(({ main }) => main < from + per * count)
+  for (let i = revisions.partitionPoint(({ main }) => main < from); i < end; i++) {
     const revision = revisions.at(i)
-    const column = columnOf(revision.main, columns)
+    const column = revisionToColumn(revision.main, columns)
     const tombstone = closed && i === revisions.length - 1
     let last = groups.at(-1)
     if (last?.column !== column) {
@@ -120,21 +128,21 @@ function readAt(kv: KvStore, index: KeyIndex, at: number): KeyValueView | null {
 
 function valueAt(kv: KvStore, revision: Revision): KeyValueView {
   const row = kv.rowAt(revision)
-  return row?.kind === 'put' ? lookOf(row.kv) : NOTHING
+  return row?.kind === 'put' ? toKeyValueView(row.kv) : EMPTY_VALUE
 }
 
-function lookOf({ value, createRevision, modRevision, version, lease }: KeyValue): KeyValueView {
+function toKeyValueView({ value, createRevision, modRevision, version, lease }: KeyValue): KeyValueView {
   return {
     value: value.slice(0, VALUE_BYTES),
     valueBytes: value.length,
     create: createRevision,
     mod: modRevision,
     version,
-    lease: hexOf(lease),
+    lease: idToHex(lease),
   }
 }
 
-const NOTHING: KeyValueView = {
+const EMPTY_VALUE: KeyValueView = {
   value: new Uint8Array(0),
   valueBytes: 0,
   create: 0,
@@ -143,7 +151,7 @@ const NOTHING: KeyValueView = {
   lease: '0',
 }
 
-export function columnOf(revision: number, { from, per }: Columns): number {
+export function revisionToColumn(revision: number, { from, per }: RevisionColumns): number {
   return Math.floor((revision - from) / per)
 }
 

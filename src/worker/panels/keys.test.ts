@@ -1,19 +1,19 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { textOf, utf8 } from '../../base/bytes.ts'
+import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE, parseId64 } from '../../base/id64.ts'
 import { ApiState } from '../../etcd/server/rpc/api-state.ts'
 import { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { KeysQuestion, KeySpaceView, KeyMark } from '../../model/protocol/view/keys.ts'
-import { keysView } from './keys.ts'
-import { RevisionsMade } from './revisions-made.ts'
+import type { KeysQuery, KeySpaceView, KeyMark } from '../../model/protocol/view/keys.ts'
+import { buildKeysView } from './keys.ts'
+import { RevisionOrigins } from './revision-origins.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
-const ASKED: KeysQuestion = {
+const DEFAULT_QUERY: KeysQuery = {
   about: 'keys',
   member: 'n1',
   prefix: '',
@@ -26,16 +26,16 @@ const ASKED: KeysQuestion = {
   key: null,
 }
 
-function look(kv: KvStore, question: Partial<KeysQuestion> = {}, api = new ApiState(1000)): KeySpaceView {
-  const member = { name: 'n1', clock: MachineClock.TRUE, server: { kv, api } } as unknown as SimMember
+function queryKeys(kv: KvStore, query: Partial<KeysQuery> = {}, api = new ApiState(1000)): KeySpaceView {
+  const member = { name: 'n1', clock: MachineClock.ACCURATE, server: { kv, api } } as unknown as SimMember
   const sim = { clients: [], members: [member] } as unknown as Simulation
   const made = Array.from({ length: kv.rev }, (_, i) => ({ id: i, revision: i + 2, index: i + 10, term: 3 }))
-  const { space } = keysView(sim, member, { ...ASKED, ...question }, new RevisionsMade(made))
+  const { space } = buildKeysView(sim, member, { ...DEFAULT_QUERY, ...query }, new RevisionOrigins(made))
   return space!
 }
 
-/** What a key holds at a revision, said in one line. */
-interface Held {
+/** A key's value and metadata at one revision. */
+interface ModelValue {
   readonly value: string
   readonly create: number
   readonly mod: number
@@ -59,11 +59,11 @@ const op: fc.Arbitrary<Op> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('compact' as const), back: fc.nat(6) }) },
 )
 
-/** The store, and a list of whole maps: one a revision. */
-function played(ops: readonly Op[]): { kv: KvStore; maps: ReadonlyMap<string, Held>[] } {
+/** Applies the operations to a store and to a reference model with one full map per revision. */
+function played(ops: readonly Op[]): { kv: KvStore; maps: ReadonlyMap<string, ModelValue>[] } {
   const kv = new KvStore()
-  const maps: ReadonlyMap<string, Held>[] = [new Map(), new Map()]
-  const put = (map: Map<string, Held>, name: string, value: string): void => {
+  const maps: ReadonlyMap<string, ModelValue>[] = [new Map(), new Map()]
+  const put = (map: Map<string, ModelValue>, name: string, value: string): void => {
     const before = map.get(name)
     const mod = maps.length
     map.set(name, { value, create: before?.create ?? mod, mod, version: (before?.version ?? 0) + 1 })
@@ -73,11 +73,11 @@ function played(ops: readonly Op[]): { kv: KvStore; maps: ReadonlyMap<string, He
     if (one.kind === 'compact') {
       kv.compact(kv.rev - one.back)
     } else if (one.kind === 'delete') {
-      kv.deleteRange(utf8(one.key))
+      kv.deleteRange(encodeUtf8(one.key))
       if (map.delete(one.key)) maps.push(map)
     } else {
       const keys = one.kind === 'put' ? [one.key] : one.keys
-      kv.write((txn) => keys.forEach((name) => void txn.put(utf8(name), utf8(`v${i}`))))
+      kv.write((txn) => keys.forEach((name) => void txn.put(encodeUtf8(name), encodeUtf8(`v${i}`))))
       for (const name of keys) put(map, name, `v${i}`)
       maps.push(map)
     }
@@ -88,26 +88,26 @@ function played(ops: readonly Op[]): { kv: KvStore; maps: ReadonlyMap<string, He
 const history = fc.array(op, { maxLength: 40 })
 
 function nameOf(text: string): string {
-  return textOf(Uint8Array.from(text, (unit) => unit.charCodeAt(0)))
+  return decodeUtf8(Uint8Array.from(text, (unit) => unit.charCodeAt(0)))
 }
 
-test('the read column says what a whole map of that revision says, or why it is refused', () => {
+test('the read column matches the reference model at that revision, or shows why the read fails', () => {
   fc.assert(
     fc.property(history, fc.integer({ min: 1, max: 45 }), (ops, read) => {
       const { kv, maps } = played(ops)
-      const { read: asked, rows } = look(kv, { read })
+      const { read: readResult, rows } = queryKeys(kv, { read })
       if (read > kv.rev) {
-        expect(asked.error).toBe('etcdserver: mvcc: required revision is a future revision')
+        expect(readResult.error).toBe('etcdserver: mvcc: required revision is a future revision')
       } else if (read < kv.compactRev) {
-        expect(asked.error).toBe('etcdserver: mvcc: required revision has been compacted')
+        expect(readResult.error).toBe('etcdserver: mvcc: required revision has been compacted')
       } else {
-        expect(asked).toEqual({ revision: read, error: null })
+        expect(readResult).toEqual({ revision: read, error: null })
         const shown = rows.flatMap(({ key: name, read: held }) =>
           held === null ? [] : [[nameOf(name), held] as const],
         )
         expect(shown.map(([name]) => name)).toEqual([...(maps[read]?.keys() ?? [])].sort(byBytes))
         for (const [name, { value, create, mod, version }] of shown)
-          expect({ value: textOf(value), create, mod, version }).toEqual(maps[read]?.get(name))
+          expect({ value: decodeUtf8(value), create, mod, version }).toEqual(maps[read]?.get(name))
         return
       }
       expect(rows.every(({ read: held }) => held === null)).toBe(true)
@@ -116,11 +116,11 @@ test('the read column says what a whole map of that revision says, or why it is 
   )
 })
 
-test('marks of single revisions are the changes from one whole map to the next', () => {
+test('single-revision marks match the changes between consecutive revisions of the model', () => {
   fc.assert(
     fc.property(history, (ops) => {
       const { kv, maps } = played(ops)
-      const { rows, columns } = look(kv)
+      const { rows, columns } = queryKeys(kv)
       for (const { key: name, marks } of rows)
         for (const mark of marks) {
           if (mark.kind === 'fold') throw new Error('a column of one revision holds one change of a key')
@@ -130,7 +130,7 @@ test('marks of single revisions are the changes from one whole map to the next',
           if (mark.kind === 'delete') expect(held).toBeUndefined()
           else expect(held).toMatchObject({ create: mark.create, mod: mark.revision, version: mark.version })
         }
-      // Nothing above the compaction is missing.
+      // No change after the compaction revision is missing.
       for (let revision = Math.max(2, kv.compactRev + 1); revision < maps.length; revision++) {
         const [before, after] = [maps[revision - 1], maps[revision]]
         const changed = [...new Set([...before!.keys(), ...after!.keys()])]
@@ -146,29 +146,29 @@ test('marks of single revisions are the changes from one whole map to the next',
   )
 })
 
-test('folded columns count the same changes, one mark a column, and lose none', () => {
+test('folded columns have one mark each and count the same changes', () => {
   fc.assert(
     fc.property(history, fc.integer({ min: 2, max: 9 }), (ops, per) => {
       const { kv } = played(ops)
-      const single = look(kv)
-      const folded = look(kv, { per })
+      const single = queryKeys(kv)
+      const folded = queryKeys(kv, { per })
       for (const [i, { marks }] of folded.rows.entries()) {
         const columns = marks.map(({ column }) => column)
         expect(new Set(columns).size).toBe(columns.length)
-        const whole = single.rows[i]!.marks
-        expect(sum(marks, 'put')).toBe(sum(whole, 'put'))
-        expect(sum(marks, 'delete')).toBe(sum(whole, 'delete'))
+        const all = single.rows[i]!.marks
+        expect(sum(marks, 'put')).toBe(sum(all, 'put'))
+        expect(sum(marks, 'delete')).toBe(sum(all, 'delete'))
       }
     }),
     { numRuns: 200 * FUZZ_SCALE },
   )
 })
 
-test('a generation spans the revisions at which the key lives without a gap', () => {
+test('a generation spans the consecutive revisions at which the key exists', () => {
   fc.assert(
     fc.property(history, (ops) => {
       const { kv, maps } = played(ops)
-      for (const { key: name, generations } of look(kv).rows)
+      for (const { key: name, generations } of queryKeys(kv).rows)
         for (let revision = Math.max(2, kv.compactRev); revision < maps.length; revision++) {
           const lives = generations.some(
             ({ created, ended }) => created <= revision && (ended === null || revision < ended),
@@ -180,7 +180,7 @@ test('a generation spans the revisions at which the key lives without a gap', ()
   )
 })
 
-test('any window of keys is that part of the whole list, and the selected key is found outside it', () => {
+test('any page of keys is a slice of the full list, and the selected key is found even outside it', () => {
   fc.assert(
     fc.property(
       history,
@@ -189,8 +189,8 @@ test('any window of keys is that part of the whole list, and the selected key is
       fc.constantFrom('', 'd/', 'zz'),
       (ops, first, rows, prefix) => {
         const { kv } = played(ops)
-        const all = look(kv).rows.filter((row) => row.key.startsWith(prefix))
-        const part = look(kv, { first, rows, prefix, key: all.at(-1)?.key ?? null })
+        const all = queryKeys(kv).rows.filter((row) => row.key.startsWith(prefix))
+        const part = queryKeys(kv, { first, rows, prefix, key: all.at(-1)?.key ?? null })
         expect(part.keys).toBe(all.length)
         expect(part.rows).toEqual(all.slice(first, first + rows))
         expect(part.selected?.rank ?? -1).toBe(all.length - 1)
@@ -200,12 +200,12 @@ test('any window of keys is that part of the whole list, and the selected key is
   )
 })
 
-test('leases are listed with their keys; what does not fit is counted', () => {
+test('leases are listed with their keys, and those that do not fit are counted', () => {
   const api = new ApiState(1000)
   api.lessor.promote(0, 0)
   for (let i = 1; i <= 30; i++) api.lessor.grant(parseId64(String(i))!, 60, 0)
   for (let i = 0; i < 12; i++) api.lessor.attach(`k${String.fromCharCode(97 + i)}`, parseId64('1')!)
-  const { leases, moreLeases, countsLeases } = look(new KvStore(), {}, api)
+  const { leases, moreLeases, countsLeases } = queryKeys(new KvStore(), {}, api)
   expect([leases.length, moreLeases, countsLeases]).toEqual([24, 6, true])
   expect(leases[0]).toEqual({
     id: '1',
@@ -217,17 +217,17 @@ test('leases are listed with their keys; what does not fit is counted', () => {
   expect(leases[1]?.id).not.toBe(ID_NONE)
 })
 
-test('2,000 keys with 50,000 revisions answer with what a screen holds', () => {
+test('the response for 2,000 keys with 50,000 revisions contains only one screenful', () => {
   const kv = new KvStore()
   for (let i = 0; i < 50_000; i++)
-    kv.put(utf8(`key/${String((i * 7919) % 2000).padStart(5, '0')}`), utf8(`v${i}`))
-  const whole = look(kv, { first: 1500, rows: 24, columns: 20, per: 0 })
-  expect([whole.keys, whole.rows.length, whole.columns.per]).toEqual([2000, 24, 2500])
-  for (const { marks } of whole.rows) {
+    kv.put(encodeUtf8(`key/${String((i * 7919) % 2000).padStart(5, '0')}`), encodeUtf8(`v${i}`))
+  const all = queryKeys(kv, { first: 1500, rows: 24, columns: 20, per: 0 })
+  expect([all.keys, all.rows.length, all.columns.per]).toEqual([2000, 24, 2500])
+  for (const { marks } of all.rows) {
     expect(marks.length).toBeLessThanOrEqual(20)
     expect(sum(marks, 'put')).toBe(25)
   }
-  const newest = look(kv, { rows: 24, columns: 20 })
+  const newest = queryKeys(kv, { rows: 24, columns: 20 })
   expect(newest.columns.from).toBe(50_001 - 19)
   expect(JSON.stringify(newest).length).toBeLessThan(10_000)
 })

@@ -1,6 +1,6 @@
-import { textOf } from '../../base/bytes.ts'
-import { hexOf } from '../../base/id64.ts'
-import { mvccError } from '../../etcd/server/rpc/errors.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
+import { idToHex } from '../../base/id64.ts'
+import { mvccErrorMessage } from '../../etcd/server/rpc/errors.ts'
 import type { Lease } from '../../etcd/lease/lessor.ts'
 import type { KeyIndex } from '../../etcd/mvcc/key-index.ts'
 import type { MvccError } from '../../etcd/mvcc/key-space.ts'
@@ -11,41 +11,41 @@ import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type {
   RevisionsView,
-  KeysQuestion,
+  KeysQuery,
   KeySpaceView,
   LeaseView,
   WatcherView,
 } from '../../model/protocol/view/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { keyLane, type Columns } from './key-lane.ts'
-import type { RevisionsMade } from './revisions-made.ts'
+import { buildKeyLane, type RevisionColumns } from './key-lane.ts'
+import type { RevisionOrigins } from './revision-origins.ts'
 
-/** The store begins at revision 1, empty; the first change makes 2. */
+/** An empty store is at revision 1, so the first change creates revision 2. */
 const FIRST_REVISION = 2
 const CHANGES_SHOWN = 6
 const LEASES_SHOWN = 24
 const LEASE_KEYS_SHOWN = 8
-/** Columns and rows that one answer holds at most. */
-const COLUMNS_MOST = 400
-const ROWS_MOST = 400
+/** Maximum columns and rows per response. */
+const MAX_COLUMNS = 400
+const MAX_ROWS = 400
 
-/** A window of the member's key space. Takes the keys before the window, the window's own changes, and no others. */
-export function keysView(
+/** Builds one page of a member's key space. Visits only the keys up to that page and the changes within it. */
+export function buildKeysView(
   sim: Simulation,
   member: SimMember,
-  question: KeysQuestion,
-  made: RevisionsMade,
+  query: KeysQuery,
+  origins: RevisionOrigins,
 ): RevisionsView {
   const { server, clock } = member
   if (server === null) return { space: null }
   const { kv, api } = server
-  const columns = columnsOf(question, kv.rev)
-  const at = question.read <= 0 ? kv.rev : question.read
-  const refused = refusal(kv, at)
+  const columns = columnsOf(query, kv.rev)
+  const at = query.read <= 0 ? kv.rev : query.read
+  const readError = checkReadRevision(kv, at)
   const lane = (key: string, index: KeyIndex) =>
-    keyLane(kv, key, index, columns, refused === null ? at : 0, made)
-  const { keys, first, rows, rank, index } = windowOf(kv, question)
+    buildKeyLane(kv, key, index, columns, readError === null ? at : 0, origins)
+  const { keys, first, rows, rank, index } = windowOf(kv, query)
   const { all } = api.lessor
   const space: KeySpaceView = {
     revision: kv.rev,
@@ -53,9 +53,9 @@ export function keysView(
     keys,
     first,
     rows: rows.map(([key, lives]) => lane(key, lives)),
-    columns: { ...columns, terms: termsOf(columns, kv.rev, made) },
-    read: { revision: at, error: refused === null ? null : mvccError(refused) },
-    selected: question.key === null || index === null ? null : { rank, lane: lane(question.key, index) },
+    columns: { ...columns, terms: termsOf(columns, kv.rev, origins) },
+    read: { revision: at, error: readError === null ? null : mvccErrorMessage(readError) },
+    selected: query.key === null || index === null ? null : { rank, lane: lane(query.key, index) },
     leases: all.slice(0, LEASES_SHOWN).map((lease) => leaseView(lease, clock)),
     moreLeases: Math.max(0, all.length - LEASES_SHOWN),
     countsLeases: api.lessor.isPrimary,
@@ -64,13 +64,13 @@ export function keysView(
   return { space }
 }
 
-function refusal(kv: KvStore, at: number): MvccError | null {
+function checkReadRevision(kv: KvStore, at: number): MvccError | null {
   if (at > kv.rev) return 'ErrFutureRev'
   return at < kv.compactRev ? 'ErrCompacted' : null
 }
 
-function columnsOf({ columns, per, from }: KeysQuestion, newest: number): Columns {
-  const count = Math.min(COLUMNS_MOST, Math.max(1, columns))
+function columnsOf({ columns, per, from }: KeysQuery, newest: number): RevisionColumns {
+  const count = Math.min(MAX_COLUMNS, Math.max(1, columns))
   const all = Math.max(1, newest - FIRST_REVISION + 1)
   const each = per > 0 ? per : Math.ceil(all / count)
   const last = Math.max(FIRST_REVISION, newest - each * count + 1)
@@ -78,16 +78,20 @@ function columnsOf({ columns, per, from }: KeysQuestion, newest: number): Column
   return { from: Math.max(FIRST_REVISION, wanted), per: each, count }
 }
 
-/** Folded columns begin at the same revisions while the window follows the newest, so that marks do not dance. */
+/** Aligns folded columns to fixed revisions, so that marks do not shift while the view follows the newest revision. */
 function aligned(from: number, per: number): number {
   if (per === 1 || from === FIRST_REVISION) return from
   return Math.ceil((from - FIRST_REVISION) / per) * per + FIRST_REVISION
 }
 
-function termsOf({ from, per, count }: Columns, newest: number, made: RevisionsMade): readonly number[] {
+function termsOf(
+  { from, per, count }: RevisionColumns,
+  newest: number,
+  origins: RevisionOrigins,
+): readonly number[] {
   return Array.from({ length: count }, (_, i) => {
     const begin = from + i * per
-    return begin > newest ? 0 : made.by(Math.min(newest, begin + per - 1)).term
+    return begin > newest ? 0 : origins.entryFor(Math.min(newest, begin + per - 1)).term
   })
 }
 
@@ -95,27 +99,27 @@ interface KeyWindow {
   readonly keys: number
   readonly first: number
   readonly rows: readonly (readonly [string, KeyIndex])[]
-  /** Of the selected key; -1: it is not there. */
+  /** Position of the selected key in the list, or -1 if it is not there. */
   readonly rank: number
   readonly index: KeyIndex | null
 }
 
-function windowOf(kv: KvStore, { prefix, first, rows, key }: KeysQuestion): KeyWindow {
-  const most = Math.min(ROWS_MOST, Math.max(0, rows))
+function windowOf(kv: KvStore, { prefix, first, rows, key }: KeysQuery): KeyWindow {
+  const limit = Math.min(MAX_ROWS, Math.max(0, rows))
   const out: (readonly [string, KeyIndex])[] = []
   let keys = 0
   let rank = -1
   let index: KeyIndex | null = null
-  for (const life of kv.lives(prefix)) {
-    if (!life[0].startsWith(prefix)) break
-    if (life[0] === key) {
+  for (const item of kv.keyIndexes(prefix)) {
+    if (!item[0].startsWith(prefix)) break
+    if (item[0] === key) {
       rank = keys
-      index = life[1]
+      index = item[1]
     }
-    if (keys >= first && out.length < most) out.push(life)
+    if (keys >= first && out.length < limit) out.push(item)
     keys++
-    // Without a prefix the count is known: nothing behind the window matters but the selected key.
-    if (prefix === '' && out.length === most && (key === null || rank >= 0)) {
+    // Without a prefix the total is known, so stop once the page is full and the selected key is found.
+    if (prefix === '' && out.length === limit && (key === null || rank >= 0)) {
       keys = kv.keys
       break
     }
@@ -126,9 +130,9 @@ function windowOf(kv: KvStore, { prefix, first, rows, key }: KeysQuestion): KeyW
 function leaseView({ id, ttl, expiry, keys }: Lease, clock: MachineClock): LeaseView {
   const sorted = [...keys].sort()
   return {
-    id: hexOf(id),
+    id: idToHex(id),
     ttl,
-    expiry: expiry === null ? null : clock.whenShows(expiry),
+    expiry: expiry === null ? null : clock.toSimTime(expiry),
     keys: sorted.slice(0, LEASE_KEYS_SHOWN),
     keyCount: sorted.length,
   }
@@ -136,10 +140,10 @@ function leaseView({ id, ttl, expiry, keys }: Lease, clock: MachineClock): Lease
 
 type Watch = SimRequest & { readonly what: WatchRequest }
 
-/** Every client's watches, open ones and those that ended a while ago, each with its place at the member that serves it. */
+/** Lists all clients' open and recently ended watches, each with its progress on the member that serves it. */
 function watchersOf(sim: Simulation): readonly WatcherView[] {
   return sim.clients.flatMap(({ name, requests }) =>
-    requests.filter(isWatch).map((one) => lookOf(sim, name, one)),
+    requests.filter(isWatch).map((one) => toWatcherView(sim, name, one)),
   )
 }
 
@@ -147,8 +151,8 @@ function isWatch(request: SimRequest): request is Watch {
   return request.what.verb === 'watch'
 }
 
-function lookOf(sim: Simulation, client: Name, opened: Watch): WatcherView {
-  const { request, to, what, heard, state, text, response } = opened
+function toWatcherView(sim: Simulation, client: Name, opened: Watch): WatcherView {
+  const { request, to, what, received, state, text, response } = opened
   const server = sim.members.find(({ name }) => name === to)?.server
   const watcher = server?.api.watches.watchers.find((one) => one.request === request)
   return {
@@ -158,11 +162,11 @@ function lookOf(sim: Simulation, client: Name, opened: Watch): WatcherView {
     what,
     next: watcher?.minRevision ?? null,
     synced: watcher?.synced ?? false,
-    heard: heard.count,
-    changes: heard.last
+    responseCount: received.count,
+    changes: received.last
       .flatMap((one) => (one.kind === 'watch' ? one.events : []))
       .slice(-CHANGES_SHOWN)
-      .map(({ type, kv }) => `${type} ${textOf(kv.key)} ${textOf(kv.value.subarray(0, 64))}`.trim()),
+      .map(({ type, kv }) => `${type} ${decodeUtf8(kv.key)} ${decodeUtf8(kv.value.subarray(0, 64))}`.trim()),
     state,
     compactRevision: response?.kind === 'watch' ? response.compactRevision : 0,
     text,

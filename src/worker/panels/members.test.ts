@@ -2,17 +2,17 @@ import { expect, it } from 'vitest'
 
 import { Simulation } from '../../sim/cluster/simulation.ts'
 import { defaultConfig } from '../../model/recording/config.ts'
-import { answerLens } from './answer-lens.ts'
+import { handlePanelQuery } from './handle-panel-query.ts'
 
-it('tells of each member what it would answer to endpoint status, and nothing of one that is down', () => {
+it('reports each member’s endpoint status, and none for a member that is down', () => {
   const sim = Simulation.create(1, defaultConfig(3))
   while (sim.pos.at < 6_000_000) sim.step()
   const leader = sim.leader()
   const down = sim.members.find(({ name }) => name !== leader?.name)
   sim.apply({ kind: 'crash', member: down?.name ?? '' })
-  const looked = answerLens(sim, { about: 'members' }, () => sim)
-  if (!looked.ok || looked.value.about !== 'members') throw new Error('no answer about the members')
-  for (const { name, clientURLs, status } of looked.value.members.members) {
+  const result = handlePanelQuery(sim, { about: 'members' }, () => sim)
+  if (!result.ok || result.value.about !== 'members') throw new Error('no answer about the members')
+  for (const { name, clientURLs, status } of result.value.members.members) {
     expect(clientURLs).toEqual(sim.member(name).identity.clientURLs)
     if (name === down?.name) expect(status).toBeNull()
     else

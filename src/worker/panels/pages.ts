@@ -1,46 +1,50 @@
 import { compareBytes } from '../../base/bytes.ts'
-import { openBolt, type ReadPage } from '../../etcd/backend/bolt-reader.ts'
-import { pageMap, type PageMap } from '../../etcd/backend/page-map.ts'
-import { keyRow, readRevision } from '../../etcd/backend/key-rows.ts'
+import { openBolt, type ParsedPage } from '../../etcd/backend/bolt-reader.ts'
+import { buildPageMap, type PageMap } from '../../etcd/backend/page-map.ts'
+import { decodeKeyRow, readRevision } from '../../etcd/backend/key-rows.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import { keyText } from '../../etcd/mvcc/key-range.ts'
-import { revisionBytes } from '../../etcd/mvcc/revision.ts'
+import { revisionToBytes } from '../../etcd/mvcc/revision.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type {
-  BranchView,
-  LeafView,
-  PageFile,
+  BranchPageView,
+  LeafPageView,
+  BoltFileView,
   PageRow,
   PageRun,
   DbPagesView,
-  PagesQuestion,
-  TreeView,
+  DbPagesQuery,
+  BoltTreeView,
 } from '../../model/protocol/view/pages.ts'
-import { indexView } from './index-view.ts'
-import type { RevisionsMade } from './revisions-made.ts'
+import { buildKeyIndexView } from './index-view.ts'
+import type { RevisionOrigins } from './revision-origins.ts'
 
-/** Leaves side by side, rows of each, children of a branch that are shown. */
+/** Display limits: leaves side by side, rows per leaf, and children per branch page. */
 const LEAVES_SHOWN = 3
 const ROWS_SHOWN = 12
 const CHILDREN_SHOWN = 7
 const VALUE_BYTES = 64
 
-/** The member's db file as it lies on its disk now, and the index in its memory. */
-export function pagesView(member: SimMember, question: PagesQuestion, made: RevisionsMade): DbPagesView {
+/** Builds the view of a member's db file on disk, page by page, and of its in-memory key index. */
+export function buildDbPagesView(
+  member: SimMember,
+  query: DbPagesQuery,
+  origins: RevisionOrigins,
+): DbPagesView {
   const kv = member.server?.kv ?? null
   return {
-    file: member.disk.has(DB_PATH) ? fileView(member, question.focus, made) : null,
-    index: kv === null ? null : indexView(kv, question),
+    file: member.disk.has(DB_PATH) ? fileView(member, query.focus, origins) : null,
+    index: kv === null ? null : buildKeyIndexView(kv, query),
   }
 }
 
-function fileView(member: SimMember, focus: number, made: RevisionsMade): PageFile | string {
+function fileView(member: SimMember, focus: number, origins: RevisionOrigins): BoltFileView | string {
   const content = member.disk.contentOf(DB_PATH)
   const bytes = content === null ? member.disk.read(DB_PATH) : content.bytes()
   const file = openBolt(bytes)
   if (!file.ok) return file.error
   const { pageSize, txid, pages } = file.value
-  const map = pageMap(file.value, 'key')
+  const map = buildPageMap(file.value, 'key')
   return {
     pageSize,
     txid,
@@ -48,27 +52,27 @@ function fileView(member: SimMember, focus: number, made: RevisionsMade): PageFi
     used: pages.used,
     free: pages.free,
     runs: runsOf(map),
-    tree: treeView(map, focus, made),
+    tree: treeView(map, focus, origins),
   }
 }
 
-function runsOf({ kinds, ofBucket }: PageMap): readonly PageRun[] {
+function runsOf({ kinds, bucketPages }: PageMap): readonly PageRun[] {
   const runs: PageRun[] = []
-  let ofKeys = false
+  let inKeyBucket = false
   for (const [page, kind] of kinds.entries()) {
-    if (kind !== 'overflow') ofKeys = ofBucket.has(page)
+    if (kind !== 'overflow') inKeyBucket = bucketPages.has(page)
     const last = runs.at(-1)
-    if (last?.kind === kind && last.ofKeys === ofKeys)
+    if (last?.kind === kind && last.inKeyBucket === inKeyBucket)
       runs[runs.length - 1] = { ...last, count: last.count + 1 }
-    else runs.push({ kind, ofKeys, from: page, count: 1 })
+    else runs.push({ kind, inKeyBucket, from: page, count: 1 })
   }
   return runs
 }
 
-function treeView({ levels, leaves }: PageMap, focus: number, made: RevisionsMade): TreeView | null {
+function treeView({ levels, leaves }: PageMap, focus: number, origins: RevisionOrigins): BoltTreeView | null {
   if (leaves.length === 0) return null
-  // Behind every row of the revision in focus.
-  const end = revisionBytes({ main: focus > 0 ? focus + 1 : Number.MAX_SAFE_INTEGER, sub: 0 }, false)
+  // A key that sorts after every row of the focused revision.
+  const end = revisionToBytes({ main: focus > 0 ? focus + 1 : Number.MAX_SAFE_INTEGER, sub: 0 }, false)
   const at = leafBefore(leaves, end)
   const first = Math.max(0, Math.min(at - 1, leaves.length - LEAVES_SHOWN))
   return {
@@ -78,13 +82,13 @@ function treeView({ levels, leaves }: PageMap, focus: number, made: RevisionsMad
     branches: openedBranches(levels, end),
     shown: leaves
       .slice(first, first + LEAVES_SHOWN)
-      .map((leaf, i) => leafView(leaf, Math.sign(first + i - at), end, made)),
+      .map((leaf, i) => leafView(leaf, Math.sign(first + i - at), end, origins)),
     before: first,
   }
 }
 
-/** The last leaf that begins before `end`, or the first of all. */
-function leafBefore(leaves: readonly ReadPage[], end: Uint8Array): number {
+/** Returns the index of the last leaf that starts before `end`, or 0 if there is none. */
+function leafBefore(leaves: readonly ParsedPage[], end: Uint8Array): number {
   let low = 0
   let high = leaves.length
   while (low < high) {
@@ -96,9 +100,12 @@ function leafBefore(leaves: readonly ReadPage[], end: Uint8Array): number {
   return Math.max(0, low - 1)
 }
 
-/** From the root down, the branches on the way to the leaf in focus. */
-function openedBranches(levels: readonly (readonly ReadPage[])[], end: Uint8Array): readonly BranchView[] {
-  const out: BranchView[] = []
+/** Returns the branch pages on the path from the root to the focused leaf. */
+function openedBranches(
+  levels: readonly (readonly ParsedPage[])[],
+  end: Uint8Array,
+): readonly BranchPageView[] {
+  const out: BranchPageView[] = []
   let page = levels[0]?.[0]?.id ?? 0
   for (const level of levels) {
     const branch = level.find(({ id }) => id === page)
@@ -123,22 +130,30 @@ function openedBranches(levels: readonly (readonly ReadPage[])[], end: Uint8Arra
   return out
 }
 
-/** `side`: before the focus (−1) the leaf's last rows are shown, behind it (1) its first ones. */
-function leafView({ id, items }: ReadPage, side: number, end: Uint8Array, made: RevisionsMade): LeafView {
+/**
+ * Builds the view of a leaf page. Shows its last rows if it is before the focus (`side` −1) and its first rows if after
+ * it (1).
+ */
+function leafView(
+  { id, items }: ParsedPage,
+  side: number,
+  end: Uint8Array,
+  origins: RevisionOrigins,
+): LeafPageView {
   const count = items.length
   const spare = Math.max(0, count - ROWS_SHOWN)
   const before = side < 0 ? spare : side > 0 ? 0 : Math.min(spare, Math.max(0, rowsBefore(items, end) - 8))
   const rows = items.slice(before, before + ROWS_SHOWN).flatMap((row): PageRow[] => {
-    const read = keyRow(row)
+    const read = decodeKeyRow(row)
     if (read === null) return []
     const { main, sub, tombstone, kv } = read
     const value = kv.value.slice(0, VALUE_BYTES)
-    return [{ main, sub, tombstone, key: keyText(kv.key), value, term: made.by(main).term }]
+    return [{ main, sub, tombstone, key: keyText(kv.key), value, term: origins.entryFor(main).term }]
   })
   return { page: id, count, before, rows }
 }
 
-function rowsBefore(items: ReadPage['items'], end: Uint8Array): number {
+function rowsBefore(items: ParsedPage['items'], end: Uint8Array): number {
   return items.filter(({ key }) => compareBytes(key, end) < 0).length
 }
 

@@ -1,51 +1,51 @@
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { hasWal, startPoint } from '../../etcd/server/start/recover.ts'
-import { chainFrom } from '../../etcd/wal/segments.ts'
+import { hasWal, findStartSnapshot } from '../../etcd/server/start/recover.ts'
+import { findSegmentChain } from '../../etcd/wal/segments.ts'
 import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
-import type { PowerView, StartEnd } from '../../model/protocol/view/disk.ts'
+import type { PowerLossView, StartupOutcome } from '../../model/protocol/view/disk.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { walChain } from './wal-chain.ts'
+import { scanWal } from './wal-chain.ts'
 
-/** *If it lost power now*: tried out on a copy of the whole simulation, by a crash and a start. */
-export function powerView(sim: Simulation, { name }: SimMember): PowerView | null {
+/** Builds the *If it lost power now* preview by crashing and restarting the member in a clone of the simulation. */
+export function buildPowerLossView(sim: Simulation, { name }: SimMember): PowerLossView | null {
   const trial = sim.clone()
   const member = trial.member(name)
   if (member.unstarted) return null
   const running = member.status !== 'down'
   const lost = running ? lostRecords(member) : NOTHING_LOST
-  const vouched = running ? vouchedFor(sim, sim.member(name)) : 0
+  const ackedIndex = running ? highestAcknowledgedIndex(sim, sim.member(name)) : 0
   if (running) trial.apply({ kind: 'crash', member: name })
-  const start = tryStart(trial, name)
+  const start = simulateRestart(trial, name)
   const last = start.kind === 'runs' ? start.last.index : 0
   return {
     running,
     ...lost,
     start,
-    vouched,
-    brokenFrom: vouched > last ? last + 1 : null,
+    ackedIndex,
+    firstLostAckedIndex: ackedIndex > last ? last + 1 : null,
     committed: running ? committedLost(sim, sim.member(name), last) : null,
   }
 }
 
-/** Starts a member that is down, and tells how that ends. */
-export function tryStart(trial: Simulation, name: string): StartEnd {
+/** Restarts a stopped member and returns the outcome. */
+export function simulateRestart(trial: Simulation, name: string): StartupOutcome {
   const { disk } = trial.member(name)
   const fresh = !hasWal(disk)
-  const snapshot = startPoint(disk)?.index ?? 0
-  const segments = chainFrom(disk, snapshot).map(({ path }) => parseSegmentPath(path)?.seq ?? 0)
-  const told = trial.trace.length
+  const snapshot = findStartSnapshot(disk)?.index ?? 0
+  const segments = findSegmentChain(disk, snapshot).map(({ path }) => parseSegmentPath(path)?.seq ?? 0)
+  const traceStart = trial.trace.length
   trial.apply({ kind: 'restart', member: name })
-  return startEnd(trial.trace.since(told), name, { snapshot, segments, fresh })
+  return startOutcome(trial.trace.since(traceStart), name, { snapshot, segments, fresh })
 }
 
-/** What the events of a start say of how it ended. */
-export function startEnd(
+/** Derives the outcome of a member's start from its trace events. */
+export function startOutcome(
   events: readonly TraceEvent[],
   name: string,
   from: { readonly snapshot: number; readonly segments: readonly number[]; readonly fresh: boolean },
-): StartEnd {
-  let end = { kind: 'dies', text: '' } as StartEnd
+): StartupOutcome {
+  let end = { kind: 'dies', text: '' } as StartupOutcome
   for (const event of events) {
     if (event.kind === 'started' && event.member === name) {
       const { term, last, commit } = event
@@ -61,9 +61,9 @@ export function startEnd(
 
 const NOTHING_LOST = { lostRecords: 0, lostBytes: 0, lost: null } as const
 
-function lostRecords({ disk }: SimMember): Pick<PowerView, 'lostRecords' | 'lostBytes' | 'lost'> {
+function lostRecords({ disk }: SimMember): Pick<PowerLossView, 'lostRecords' | 'lostBytes' | 'lost'> {
   let [records, bytes, first, last] = [0, 0, 0, 0]
-  for (const { scan, durableBytes } of walChain(disk)) {
+  for (const { scan, durableBytes } of scanWal(disk)) {
     bytes += Math.max(0, scan.file.length - durableBytes)
     for (let i = scan.records.length - 1; i >= 0; i--) {
       const record = scan.records[i]
@@ -77,15 +77,18 @@ function lostRecords({ disk }: SimMember): Pick<PowerView, 'lostRecords' | 'lost
   return { lostRecords: records, lostBytes: bytes, lost: first === 0 ? null : { first, last } }
 }
 
-/** The highest index that it has told a leader to hold, the answer under way included; a leader tells itself. */
-function vouchedFor(sim: Simulation, { name, id, server }: SimMember): number {
+/**
+ * Returns the highest index that a member has acknowledged to a leader, including responses in flight. A leader
+ * acknowledges to itself.
+ */
+function highestAcknowledgedIndex(sim: Simulation, { name, id, server }: SimMember): number {
   if (server === null) return 0
   const term = server.node.status().term
-  let most = 0
+  let highest = 0
   for (const { server: other } of sim.members) {
     const status = other?.node.status()
     if (status?.role !== 'leader' || status.term !== term) continue
-    most = Math.max(most, status.progress.find((progress) => progress.id === id)?.match ?? 0)
+    highest = Math.max(highest, status.progress.find((progress) => progress.id === id)?.match ?? 0)
   }
   for (const { type, from, message } of sim.flights.values()) {
     if (
@@ -95,23 +98,26 @@ function vouchedFor(sim: Simulation, { name, id, server }: SimMember): number {
       !message.reject &&
       message.term === term
     )
-      most = Math.max(most, message.index)
+      highest = Math.max(highest, message.index)
   }
-  return most
+  return highest
 }
 
-/** The last committed entry that this disk would lack, and how many voters would still hold it durably. */
-function committedLost(sim: Simulation, lacking: SimMember, last: number): PowerView['committed'] {
+/**
+ * Returns the last committed entry that this disk would lose and the number of voters that still have it durably, or
+ * null if it loses none.
+ */
+function committedLost(sim: Simulation, lacking: SimMember, last: number): PowerLossView['committed'] {
   const leader = sim.leader() ?? lacking
   const status = leader.server?.node.status()
   const commit = Math.max(0, ...sim.members.map(({ server }) => server?.node.status().committed ?? 0))
   const index = Math.min(commit, lacking.server?.node.status().lastIndex ?? 0)
   if (status === undefined || index <= last) return null
   const term = leader.server?.node.term(index)
-  const copies = sim.members.filter(({ id, name, server, kept }) => {
+  const copies = sim.members.filter(({ id, name, server, diskState }) => {
     if (name === lacking.name || !status.voters.includes(id)) return false
-    if (server !== null) return server.durable >= index && server.node.term(index) === term
-    return (kept?.snapshot.index ?? 0) >= index || (kept?.entries.at(-1)?.index ?? 0) >= index
+    if (server !== null) return server.durableIndex >= index && server.node.term(index) === term
+    return (diskState?.snapshot.index ?? 0) >= index || (diskState?.entries.at(-1)?.index ?? 0) >= index
   }).length
   return { index, copies, quorum: status.quorum }
 }

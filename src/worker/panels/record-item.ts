@@ -1,41 +1,46 @@
-import { NO_BYTES } from '../../base/bytes.ts'
-import { hexOf, ID_NONE, type Id64 } from '../../base/id64.ts'
-import { entryFacts } from '../../etcd/server/payload.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { summarizeEntry } from '../../etcd/server/payload.ts'
 import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../model/pb/walpb.ts'
-import type { LogEntryView, RecordItem, RecordStanding } from '../../model/protocol/view/bytes.ts'
+import type { LogEntryView, WalRecordItem, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
 
-const TEXT_MOST = 60
-/** Of the length field before each record. */
+const MAX_TEXT_LENGTH = 60
+/** Size of the length field that precedes each WAL record. */
 const LENGTH_BYTES = 8
 
-export type NameOfId = (id: Id64) => string
+export type MemberNameResolver = (id: Id64) => string
 
-/** A record in a picture; `bytes` is its file, `place` the frame in it. */
-export function recordItem(
+/**
+ * Builds the display item for a WAL record. `bytes` is the whole segment file and `location` the record's frame in it.
+ */
+export function buildRecordItem(
   bytes: Uint8Array,
-  place: { readonly offset: number; readonly bytes: number; readonly crc: number },
-  standing: RecordStanding,
-  nameOf: NameOfId,
-): RecordItem {
-  const record = recordAt(bytes, place.offset)
-  const data = record?.data ?? NO_BYTES
+  location: { readonly offset: number; readonly bytes: number; readonly crc: number },
+  status: WalRecordStatus,
+  nameOf: MemberNameResolver,
+): WalRecordItem {
+  const record = decodeRecordAt(bytes, location.offset)
+  const data = record?.data ?? EMPTY_BYTES
   const state = record?.type === 'state' ? decodeHardState(data) : null
   const snapshot = record?.type === 'snapshot' ? decodeWalSnapshot(data) : null
   return {
-    offset: place.offset,
-    bytes: place.bytes,
+    offset: location.offset,
+    bytes: location.bytes,
     kind: record === null || typeof record.type === 'number' ? 'unknown' : record.type,
-    standing,
-    crc: crcText(place.crc),
+    status,
+    crc: formatCrc(location.crc),
     entry: record?.type === 'entry' ? entryView(data, nameOf) : null,
     state: state?.ok === true ? { ...state.value, vote: voteName(state.value.vote, nameOf) } : null,
     snapshot: snapshot?.ok === true ? { index: snapshot.value.index, term: snapshot.value.term } : null,
   }
 }
 
-/** The record whose frame begins there, whether or not its CRC is right; null when it cannot be read. */
-export function recordAt(bytes: Uint8Array, offset: number): WalRecord | null {
+/**
+ * Decodes the WAL record whose frame starts at `offset`, without verifying its CRC. Returns null if it cannot be
+ * decoded.
+ */
+export function decodeRecordAt(bytes: Uint8Array, offset: number): WalRecord | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   if (offset + LENGTH_BYTES > bytes.length) return null
   const start = offset + LENGTH_BYTES
@@ -43,27 +48,27 @@ export function recordAt(bytes: Uint8Array, offset: number): WalRecord | null {
   return record.ok ? record.value : null
 }
 
-export function crcText(crc: number): string {
+export function formatCrc(crc: number): string {
   return crc.toString(16).padStart(8, '0')
 }
 
-function entryView(data: Uint8Array, nameOf: NameOfId): LogEntryView | null {
+function entryView(data: Uint8Array, nameOf: MemberNameResolver): LogEntryView | null {
   const entry = decodeEntry(data)
   if (!entry.ok) return null
-  const { index, term, kind, key, value, subject } = entryFacts(entry.value, nameOf)
-  return { index, term, kind, key: cut(key), value: cut(value), subject: cut(subject) }
+  const { index, term, kind, key, value, subject } = summarizeEntry(entry.value, nameOf)
+  return { index, term, kind, key: truncate(key), value: truncate(value), subject: truncate(subject) }
 }
 
-function voteName(vote: Id64, nameOf: NameOfId): string | null {
+function voteName(vote: Id64, nameOf: MemberNameResolver): string | null {
   return vote === ID_NONE ? null : nameOf(vote)
 }
 
-/** The first characters. A key may be a megabyte. */
-function cut(text: string): string {
-  const characters = Array.from(text.slice(0, 2 * TEXT_MOST))
-  const short = characters.slice(0, TEXT_MOST).join('')
+/** Truncates text for display, because a key can be a megabyte long. */
+function truncate(text: string): string {
+  const characters = Array.from(text.slice(0, 2 * MAX_TEXT_LENGTH))
+  const short = characters.slice(0, MAX_TEXT_LENGTH).join('')
   return short.length === text.length ? text : `${short}…`
 }
 
-/** For files that nobody is named in. */
-export const HEX_NAMES: NameOfId = hexOf
+/** Name resolver that returns IDs in hex, for files whose members have no known names. */
+export const HEX_NAME_RESOLVER: MemberNameResolver = idToHex

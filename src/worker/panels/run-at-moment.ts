@@ -1,7 +1,7 @@
 import type { Pos } from '../../model/position.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 
-/** The run around the moment, for those who must know more than it. */
+/** A position together with its whole run, for panels that need more than the state at that position. */
 export interface RunAtMoment {
   readonly run: SeekableRun
   readonly at: Pos

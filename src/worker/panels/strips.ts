@@ -1,42 +1,43 @@
-import { decodeLength, isTooLarge, LENGTH_BYTES } from '../../etcd/wal/frame.ts'
+import { decodeFrameSize, isFrameTooLarge, FRAME_LENGTH_BYTES } from '../../etcd/wal/frame.ts'
 import type { IndexedRecord } from '../../etcd/wal/segment-index.ts'
 import type {
-  BrokenPlace,
-  FoldItem,
-  RecordItem,
-  RecordStanding,
-  StripItem,
-  StripView,
+  WalDamage,
+  WalRecordGroup,
+  WalRecordItem,
+  WalRecordStatus,
+  WalStripItem,
+  WalStripView,
 } from '../../model/protocol/view/bytes.ts'
-import { crcText, type NameOfId, recordItem } from './record-item.ts'
-import { type ChainSegment, type Reached, standings } from './wal-chain.ts'
+import { formatCrc, type MemberNameResolver, buildRecordItem } from './record-item.ts'
+import { type ScannedSegment, type LogProgress, createRecordClassifier } from './wal-chain.ts'
 
-/** A strip is never told in more pieces, however long its window is. */
-const ITEMS_MOST = 400
+/** Maximum number of items in a strip, regardless of the window's size. */
+const MAX_ITEMS = 400
 
 export interface StripWindow {
-  /** From where on; null: up to the segment's end. */
+  /** Start offset in bytes, or null to show the end of the segment. */
   readonly from: number | null
   readonly bytes: number
-  /** Records narrower than this are folded with their neighbours. */
+  /** Records smaller than this many bytes are merged with their neighbors. */
   readonly foldBytes: number
 }
 
-/** A stretch of a segment, its records as a picture of that scale needs them. */
-export function stripView(
-  segment: ChainSegment,
+/** Builds the strip for a byte range of a WAL segment, merging records that are too small to draw at that scale. */
+export function buildWalStrip(
+  segment: ScannedSegment,
   window: StripWindow,
-  reached: Reached,
-  nameOf: NameOfId,
-): StripView {
+  progress: LogProgress,
+  nameOf: MemberNameResolver,
+): WalStripView {
   const { path, seq, index, scan, durableBytes } = segment
   const file = scan.file.read()
   const from = Math.max(0, Math.floor(window.from ?? file.length - window.bytes))
   const to = Math.min(file.length, from + window.bytes)
-  const broken = brokenPlace(segment)
-  const standing = standings(segment, reached)
-  const folds = new Folding(Math.max(window.foldBytes, Math.ceil((to - from) / ITEMS_MOST)), (record, how) =>
-    recordItem(file, record, how, nameOf),
+  const broken = findSegmentDamage(segment)
+  const standing = createRecordClassifier(segment, progress)
+  const folds = new RecordFolder(
+    Math.max(window.foldBytes, Math.ceil((to - from) / MAX_ITEMS)),
+    (record, status) => buildRecordItem(file, record, status, nameOf),
   )
   const { records } = scan
   for (let i = firstAt(records, from); i < records.length; i++) {
@@ -60,30 +61,31 @@ export function stripView(
     from,
     to,
     items: folds.finish(),
-    crcBefore: crcText(records[0]?.type === 'crc' ? records[0].crc : scan.before),
-    crcAfter: crcText(scan.crc),
+    crcBefore: formatCrc(records[0]?.type === 'crc' ? records[0].crc : scan.initialCrc),
+    crcAfter: formatCrc(scan.crc),
     broken,
   }
 }
 
-export function brokenPlace({ scan }: ChainSegment): BrokenPlace | null {
+export function findSegmentDamage({ scan }: ScannedSegment): WalDamage | null {
   const { end, validBytes } = scan
   if (end.kind === 'clean') return null
   const message = end.kind === 'torn' ? 'unexpected EOF' : end.error
   return { offset: validBytes, kind: end.kind, message }
 }
 
-/** The frame at which reading ended, as far as its length can be believed. */
+/** Returns the extent of the corrupt frame at which reading stopped, using its length field if that is plausible. */
 export function damagedFrame(file: Uint8Array, offset: number): IndexedRecord | null {
   const left = file.length - offset
   if (left <= 0) return null
   const view = new DataView(file.buffer, file.byteOffset, file.length)
-  const size = left < LENGTH_BYTES ? null : decodeLength(view, offset)
-  const whole = size === null || isTooLarge(size) ? left : LENGTH_BYTES + size.recordBytes + size.padBytes
-  return { offset, bytes: Math.min(left, whole), type: 0, crc: 0, index: 0, term: 0 }
+  const size = left < FRAME_LENGTH_BYTES ? null : decodeFrameSize(view, offset)
+  const frameBytes =
+    size === null || isFrameTooLarge(size) ? left : FRAME_LENGTH_BYTES + size.recordBytes + size.padBytes
+  return { offset, bytes: Math.min(left, frameBytes), type: 0, crc: 0, index: 0, term: 0 }
 }
 
-/** Place of the first record that ends behind `offset`. */
+/** Returns the index of the first record that ends after `offset`. */
 function firstAt(records: readonly IndexedRecord[], offset: number): number {
   let low = 0
   let high = records.length
@@ -96,23 +98,25 @@ function firstAt(records: readonly IndexedRecord[], offset: number): number {
   return low
 }
 
-/** Gathers narrow neighbours until they are wide enough. What differs in how it stands is not folded together. */
-class Folding {
-  private readonly items: StripItem[] = []
-  private open: { records: IndexedRecord[]; standing: RecordStanding; bytes: number } | null = null
+/**
+ * Merges adjacent small records until they are wide enough to draw. Records with incompatible statuses stay separate.
+ */
+class RecordFolder {
+  private readonly items: WalStripItem[] = []
+  private open: { records: IndexedRecord[]; standing: WalRecordStatus; bytes: number } | null = null
 
   constructor(
     private readonly foldBytes: number,
-    private readonly told: (record: IndexedRecord, standing: RecordStanding) => RecordItem,
+    private readonly toItem: (record: IndexedRecord, standing: WalRecordStatus) => WalRecordItem,
   ) {}
 
-  add(record: IndexedRecord, standing: RecordStanding): void {
+  add(record: IndexedRecord, standing: WalRecordStatus): void {
     if (record.bytes >= this.foldBytes) {
       this.close()
-      this.items.push(this.told(record, standing))
+      this.items.push(this.toItem(record, standing))
       return
     }
-    if (this.open !== null && !goTogether(this.open.standing, standing)) this.close()
+    if (this.open !== null && !canMerge(this.open.standing, standing)) this.close()
     this.open ??= { records: [], standing, bytes: 0 }
     this.open.records.push(record)
     this.open.bytes += record.bytes
@@ -120,7 +124,7 @@ class Folding {
     if (this.open.bytes >= this.foldBytes) this.close()
   }
 
-  finish(): readonly StripItem[] {
+  finish(): readonly WalStripItem[] {
     this.close()
     return this.items
   }
@@ -130,14 +134,14 @@ class Folding {
     this.open = null
     const [first, ...more] = open?.records ?? []
     if (open === null || first === undefined) return
-    this.items.push(more.length === 0 ? this.told(first, open.standing) : foldOf(open.records, open))
+    this.items.push(more.length === 0 ? this.toItem(first, open.standing) : foldOf(open.records, open))
   }
 }
 
 function foldOf(
   records: readonly IndexedRecord[],
-  { bytes, standing }: { readonly bytes: number; readonly standing: RecordStanding },
-): FoldItem {
+  { bytes, standing: status }: { readonly bytes: number; readonly standing: WalRecordStatus },
+): WalRecordGroup {
   const entries = records.filter(({ type }) => type === 'entry')
   return {
     offset: records[0]?.offset ?? 0,
@@ -146,16 +150,19 @@ function foldOf(
     first: entries[0]?.index ?? null,
     last: entries.at(-1)?.index ?? null,
     terms: [...new Set(entries.map(({ term }) => term))].sort((a, b) => a - b),
-    standing,
+    status,
   }
 }
 
-/** A record that is no entry is only durable, and goes with any that are on the platter. */
-function goTogether(a: RecordStanding, b: RecordStanding): boolean {
+/**
+ * Returns true if two statuses can be merged. Non-entry records are only ever `durable`, so they merge with any live
+ * synced record.
+ */
+function canMerge(a: WalRecordStatus, b: WalRecordStatus): boolean {
   return a === b || (rank(a) > 0 && rank(b) > 0)
 }
 
-function rank(standing: RecordStanding): number {
+function rank(standing: WalRecordStatus): number {
   switch (standing) {
     case 'overwritten':
     case 'buffered':

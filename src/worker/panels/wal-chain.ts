@@ -1,81 +1,83 @@
 import type { Disk } from '../../etcd/disk/disk.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import { type IndexedRecord, indexSegment, type SegmentIndex } from '../../etcd/wal/segment-index.ts'
-import { allSegments, type Segment } from '../../etcd/wal/segments.ts'
-import type { RecordStanding } from '../../model/protocol/view/bytes.ts'
+import { listSegments, type WalSegment } from '../../etcd/wal/segments.ts'
+import type { WalRecordStatus } from '../../model/protocol/view/bytes.ts'
 
-/** A segment with its records, and what is known of the whole log beside it. */
-export interface ChainSegment extends Segment {
+/** A WAL segment with its scanned records and its context within the whole WAL. */
+export interface ScannedSegment extends WalSegment {
   readonly scan: SegmentIndex
   readonly durableBytes: number
-  /** Least index of an entry in any later segment: what is not below it was overwritten. */
+  /** Lowest entry index in any later segment. This segment's entries from that index on were overwritten. */
   readonly overwrittenFrom: number
 }
 
-/** How far a member's log is known to be committed and applied. */
-export interface Reached {
+/** A member's commit index and applied index. */
+export interface LogProgress {
   readonly commit: number
   readonly applied: number
 }
 
 /**
- * Indexes of segments that were read before, by disk path: only a start for the next index, which checks what the two files share, so
- * they may be of another member, moment or run.
+ * Cache of segment scans by path. Each is only a starting point that the next scan verifies, so it may come from
+ * another member, position or run.
  */
-const KNOWN = new Map<string, SegmentIndex>()
-const KNOWN_MOST = 64
+const SCAN_CACHE = new Map<string, SegmentIndex>()
+const MAX_CACHED_SCANS = 64
 
-/** All segments of a disk, each read as etcd reads it: the CRC runs on from one to the next. */
-export function walChain(disk: Disk): readonly ChainSegment[] {
-  const segments = allSegments(disk)
+/** Scans all WAL segments on a disk as etcd reads them, carrying the running CRC from one segment to the next. */
+export function scanWal(disk: Disk): readonly ScannedSegment[] {
+  const segments = listSegments(disk)
   const durable = new Map(disk.list(isWal).map(({ path, durableBytes }) => [path, durableBytes]))
   let crc = 0
   const scanned = segments.flatMap((segment, i) => {
     const file = disk.plainFile(segment.path)
     if (file === null) return []
-    const scan = indexSegment(file, crc, i === segments.length - 1, KNOWN.get(segment.path) ?? null)
+    const scan = indexSegment(file, crc, i === segments.length - 1, SCAN_CACHE.get(segment.path) ?? null)
     remember(segment.path, scan)
-    // Behind a break every segment is read from its own head on.
+    // After a damaged segment, restart the CRC from the next segment's own header.
     crc = scan.end.kind === 'clean' ? scan.crc : 0
     return [{ ...segment, scan, durableBytes: durable.get(segment.path) ?? 0 }]
   })
   let least = Infinity
-  const chain: ChainSegment[] = []
+  const chain: ScannedSegment[] = []
   for (const one of scanned.reverse()) {
     chain.push({ ...one, overwrittenFrom: least })
-    least = Math.min(least, leastIndex(one.scan))
+    least = Math.min(least, minEntryIndex(one.scan))
   }
   return chain.reverse()
 }
 
 function remember(path: string, scan: SegmentIndex): void {
-  KNOWN.delete(path)
-  KNOWN.set(path, scan)
-  for (const oldest of KNOWN.keys()) {
-    if (KNOWN.size <= KNOWN_MOST) break
-    KNOWN.delete(oldest)
+  SCAN_CACHE.delete(path)
+  SCAN_CACHE.set(path, scan)
+  for (const oldest of SCAN_CACHE.keys()) {
+    if (SCAN_CACHE.size <= MAX_CACHED_SCANS) break
+    SCAN_CACHE.delete(oldest)
   }
 }
 
-const LEAST = new WeakMap<readonly IndexedRecord[], number>()
+const MIN_INDEX_CACHE = new WeakMap<readonly IndexedRecord[], number>()
 
-function leastIndex({ records }: SegmentIndex): number {
-  let least = LEAST.get(records)
+function minEntryIndex({ records }: SegmentIndex): number {
+  let least = MIN_INDEX_CACHE.get(records)
   if (least === undefined) {
     least = records.reduce(
-      (most, { type, index }) => (type === 'entry' ? Math.min(most, index) : most),
+      (min, { type, index }) => (type === 'entry' ? Math.min(min, index) : min),
       Infinity,
     )
-    LEAST.set(records, least)
+    MIN_INDEX_CACHE.set(records, least)
   }
   return least
 }
 
-/** How each record of a segment stands, from the place `from` in its list on. */
-export function standings(
-  { scan, durableBytes, overwrittenFrom }: ChainSegment,
-  { commit, applied }: Reached,
-): (record: IndexedRecord, place: number) => RecordStanding {
+/**
+ * Returns a function that gives the status of a segment's record: overwritten, buffered, durable, committed or applied.
+ */
+export function createRecordClassifier(
+  { scan, durableBytes, overwrittenFrom }: ScannedSegment,
+  { commit, applied }: LogProgress,
+): (record: IndexedRecord, position: number) => WalRecordStatus {
   const { records } = scan
   const least = new Float64Array(records.length + 1)
   least[records.length] = overwrittenFrom
@@ -84,8 +86,8 @@ export function standings(
     const later = least[i + 1] ?? Infinity
     least[i] = record?.type === 'entry' ? Math.min(later, record.index) : later
   }
-  return (record, place) => {
-    if (record.type === 'entry' && record.index >= (least[place + 1] ?? Infinity)) return 'overwritten'
+  return (record, position) => {
+    if (record.type === 'entry' && record.index >= (least[position + 1] ?? Infinity)) return 'overwritten'
     if (record.offset + record.bytes > durableBytes) return 'buffered'
     if (record.type !== 'entry') return 'durable'
     if (record.index <= applied) return 'applied'
@@ -93,10 +95,10 @@ export function standings(
   }
 }
 
-export function reachedBy(member: SimMember): Reached {
-  const { server, kept } = member
+export function memberLogProgress(member: SimMember): LogProgress {
+  const { server, diskState } = member
   if (server !== null) return { commit: server.node.status().committed, applied: server.applied }
-  return { commit: kept?.hardState.commit ?? 0, applied: 0 }
+  return { commit: diskState?.hardState.commit ?? 0, applied: 0 }
 }
 
 function isWal(path: string): boolean {

@@ -1,45 +1,57 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { AnswerOf } from '../../model/protocol/view/lens.ts'
-import type { WhyQuestion } from '../../model/protocol/view/why.ts'
-import type { Card } from '../../model/claims/card.ts'
+import type { PanelResponseOf } from '../../model/protocol/view/panel.ts'
+import type { WhyQuery } from '../../model/protocol/view/why.ts'
+import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { Around } from '../../model/explain/around.ts'
-import { decidingOf } from '../../model/explain/deciding.ts'
-import { askedOf, explain, explainEntry, explainProgress } from '../../model/explain/explain.ts'
+import type { ExplainContext } from '../../model/explain/explain-context.ts'
+import { findCodeDecision } from '../../model/explain/find-code-decision.ts'
+import {
+  findEventToExplain,
+  explainEvent,
+  explainEntry,
+  explainProgress,
+} from '../../model/explain/explain.ts'
 import { projectWorld } from '../views/world.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 import type { RunAtMoment } from './run-at-moment.ts'
 
-/** Why something is as it is. `sim` stands right after the event that is asked about, or at the moment shown for what stands still. */
-export function whyView(
+/**
+ * Builds the why-card for an event or a piece of state. `sim` is right after that event, or at the displayed position
+ * for state.
+ */
+export function buildWhyView(
   { run }: RunAtMoment,
   sim: Simulation,
-  question: WhyQuestion,
-): Pick<AnswerOf<WhyQuestion>, 'card' | 'code'> {
+  query: WhyQuery,
+): Pick<PanelResponseOf<WhyQuery>, 'card' | 'code'> {
   const { trace } = sim
-  const event = 'event' in question && question.event < trace.length ? trace.at(question.event) : null
-  const asked = event === null ? null : askedOf(event, trace)
-  if (asked !== null && asked !== event)
-    return whyView({ run, at: sim.pos }, run.simAt(asked), { about: 'why', event: asked.id })
-  const around = aroundOf(run, sim)
-  const card = cardOf(question, asked, around)
-  return { card, code: card === null ? null : decidingOf(card, around) }
+  const event = 'event' in query && query.event < trace.length ? trace.at(query.event) : null
+  const subject = event === null ? null : findEventToExplain(event, trace)
+  if (subject !== null && subject !== event)
+    return buildWhyView({ run, at: sim.pos }, run.simAt(subject), { about: 'why', event: subject.id })
+  const context = buildWhyContext(run, sim)
+  const card = buildWhyCard(query, subject, context)
+  return { card, code: card === null ? null : findCodeDecision(card, context) }
 }
 
-/** What the answers about a moment are made of. */
-export function aroundOf(run: SeekableRun, sim: Simulation): Around {
+/** Gathers the context from which why-cards are explained, at the simulation's current position. */
+export function buildWhyContext(run: SeekableRun, sim: Simulation): ExplainContext {
   const { trace, config, pos } = sim
   return {
-    world: projectWorld(sim, run.knownAt(pos)),
+    world: projectWorld(sim, run.analysisAt(pos)),
     config,
     past: trace,
     entryOf: (request) => run.history.outcomes.entryOf(request, trace.length),
-    came: (request) => run.cameAfter(pos.at, request),
+    outcomeOf: (request) => run.writeOutcome(pos.at, request),
   }
 }
 
-export function cardOf(question: WhyQuestion, asked: TraceEvent | null, around: Around): Card | null {
-  if ('peer' in question) return explainProgress(question.member, question.peer, around)
-  if ('index' in question) return explainEntry(question.index, question.term, around)
-  return asked === null ? null : explain(asked, around)
+export function buildWhyCard(
+  query: WhyQuery,
+  subject: TraceEvent | null,
+  context: ExplainContext,
+): WhyCardData | null {
+  if ('peer' in query) return explainProgress(query.member, query.peer, context)
+  if ('index' in query) return explainEntry(query.index, query.term, context)
+  return subject === null ? null : explainEvent(subject, context)
 }

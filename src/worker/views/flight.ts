@@ -3,45 +3,45 @@ import type { SimFlight } from '../../sim/cluster/flight.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { Flight } from '../../model/protocol/view/world.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { DropReason } from '../../model/events/sent-facts.ts'
-import type { TraceEvent, TraceOf } from '../../model/events/trace.ts'
+import type { DropReason } from '../../model/events/sent-event.ts'
+import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 
-/** How long an ended flight stays in a fresh window: its track is still fading. */
+/** How long a finished flight is still included in a new window, while its trail fades. */
 const LINGER = 1_000_000
 
-type Died = { readonly at: SimMicros; readonly why: DropReason } | null
+type Drop = { readonly at: SimMicros; readonly why: DropReason } | null
 
-/** A message that is on its way now; its end is told as it is fixed now. */
-export function flightNow(sim: Simulation, flight: SimFlight): Flight {
-  const died: Died =
+/** Builds the view of an in-flight message, with its currently scheduled arrival or drop. */
+export function projectActiveFlight(sim: Simulation, flight: SimFlight): Flight {
+  const died: Drop =
     flight.diesAt < 0 ? null : { at: flight.diesAt, why: defined(flight.why, 'a dying message has a reason') }
   return flightOf(sentEvent(sim, flight.sentId), flight.arrivesAt, died, flight.delayed)
 }
 
-/** The flight that a `received` or `dropped` event ended. */
-export function flightEnded(
+/** Builds the view of the flight that a `received` or `dropped` event ended. */
+export function projectEndedFlight(
   sim: Simulation,
-  end: TraceOf<'received'> | TraceOf<'dropped'>,
+  end: TraceEventOf<'received'> | TraceEventOf<'dropped'>,
   delayed: boolean,
 ): Flight {
-  const died: Died = end.kind === 'dropped' ? { at: end.at, why: end.why } : null
+  const died: Drop = end.kind === 'dropped' ? { at: end.at, why: end.why } : null
   return flightOf(sentEvent(sim, end.sent), end.at, died, delayed)
 }
 
-/** In flight at the simulation's position, and ended within the last virtual second; by id. */
-export function flightsOfWindow(sim: Simulation): readonly Flight[] {
+/** Returns the messages in flight and those that ended within the last simulated second, sorted by ID. */
+export function projectRecentFlights(sim: Simulation): readonly Flight[] {
   const out: Flight[] = []
   const { trace } = sim
-  for (let id = trace.length - 1; id >= trace.firstHeld; id--) {
+  for (let id = trace.length - 1; id >= trace.firstRetainedId; id--) {
     const event = trace.at(id)
     if (event.at < sim.pos.at - LINGER) break
-    if (event.kind === 'received' || event.kind === 'dropped') out.push(flightEnded(sim, event, false))
+    if (event.kind === 'received' || event.kind === 'dropped') out.push(projectEndedFlight(sim, event, false))
   }
-  for (const flight of sim.flights.values()) out.push(flightNow(sim, flight))
+  for (const flight of sim.flights.values()) out.push(projectActiveFlight(sim, flight))
   return out.sort((a, b) => a.id - b.id)
 }
 
-function flightOf(sent: TraceOf<'sent'>, arrivesAt: SimMicros, died: Died, delayed: boolean): Flight {
+function flightOf(sent: TraceEventOf<'sent'>, arrivesAt: SimMicros, dropped: Drop, delayed: boolean): Flight {
   const pos: Pos = { at: sent.at, seq: sent.seq }
   return {
     id: sent.msg,
@@ -59,13 +59,13 @@ function flightOf(sent: TraceOf<'sent'>, arrivesAt: SimMicros, died: Died, delay
     request: sent.request,
     sent: pos,
     arrivesAt,
-    died,
+    dropped,
     delayed,
   }
 }
 
-function sentEvent(sim: Simulation, id: number): TraceOf<'sent'> {
+function sentEvent(sim: Simulation, id: number): TraceEventOf<'sent'> {
   const event: TraceEvent = sim.trace.at(id)
-  if (event.kind !== 'sent') throw new TypeError(`trace event ${id} is the sending of a message`)
+  if (event.kind !== 'sent') throw new TypeError(`trace event ${id} is not a sent event`)
   return event
 }

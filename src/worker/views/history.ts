@@ -1,22 +1,23 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { ViolationView } from '../../model/protocol/view/world.ts'
-import type { ChronicleEvent } from '../../model/protocol/view/chronicle.ts'
-import type { TapeMark } from '../../model/protocol/view/tape.ts'
+import type { EventLogEntry } from '../../model/protocol/view/event-log.ts'
+import type { TimelineMark } from '../../model/protocol/view/timeline-mark.ts'
 import type { Name } from '../../model/input/input.ts'
-import { isNews } from '../../model/events/telling.ts'
-import type { EntryKind, TraceEvent, TraceOf } from '../../model/events/trace.ts'
-import { Outcomes } from '../../model/explain/outcomes.ts'
-import { isChronicled } from './chronicle.ts'
-import { EntriesTold } from './entries-told.ts'
+import { isNotableEvent } from '../../model/events/event-display.ts'
+import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
+import { belongsInEventLog } from './event-log.ts'
+import { EntryCatalog } from './entry-catalog.ts'
 
-type Lane = Extract<TapeMark, { readonly kind: 'lane' }>
+type Lane = Extract<TimelineMark, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
 
-/** What may change a key; other entries are applied at the revision before them. */
+/** Entry kinds that can change a key. Other entries leave the revision unchanged. */
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
 
-export interface RevisionMade {
-  /** Trace id. */
+/** Identifies the log entry that created an MVCC revision. */
+export interface RevisionOrigin {
+  /** Trace ID of the `applied` event. */
   readonly id: number
   readonly revision: number
   readonly index: number
@@ -24,27 +25,27 @@ export interface RevisionMade {
 }
 
 /**
- * What the page keeps of a whole run, gathered once from its events in order: tape marks, entry texts, the chronicle.
- * Invariant: each ascends by trace id, so that a fork is a cut.
+ * Whole-run data for the page, collected once from the events in order: timeline marks, entry texts and the event log.
+ * Invariant: each list is sorted by trace ID, so a fork only truncates it.
  */
-export class History {
-  readonly marks: TapeMark[] = []
-  readonly entries = new EntriesTold()
-  readonly chronicle: ChronicleEvent[] = []
-  /** Which entry made a revision, as the first member that applied it tells. Ascends by revision too. */
-  readonly revisions: RevisionMade[] = []
-  readonly outcomes = new Outcomes()
+export class RunHistory {
+  readonly marks: TimelineMark[] = []
+  readonly entries = new EntryCatalog()
+  readonly eventLog: EventLogEntry[] = []
+  /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
+  readonly revisions: RevisionOrigin[] = []
+  readonly outcomes = new WriteOutcomeIndex()
   private lanes = new Map<Name, Lane>()
-  /** `key=value` of the reader's writes whose entry is not seen yet, and indexes of those that are. */
-  private readonly wishes = new Set<string>()
-  private readonly byReader = new Set<number>()
+  /** The user's writes that have no entry yet, as `key=value`, and the log indexes of those that do. */
+  private readonly pendingUserWrites = new Set<string>()
+  private readonly userWriteIndexes = new Set<number>()
 
-  /** `sim`: as it stands after the event's step. */
+  /** Records an event. `sim` is the state after the event's step. */
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
-    if (isChronicled(event)) this.chronicle.push(event)
-    if (isNews(event)) this.mark(event, { kind: 'news', event })
+    if (belongsInEventLog(event)) this.eventLog.push(event)
+    if (isNotableEvent(event)) this.mark(event, { kind: 'news', event })
     switch (event.kind) {
       case 'started':
         return this.lane(event, event.member, { role: 'follower', term: event.term, status: 'running' })
@@ -69,8 +70,8 @@ export class History {
         if (event.leads) this.committed(event)
         return
       case 'client-sent':
-        if (event.byReader && (event.what.verb === 'put' || event.what.verb === 'del'))
-          this.wishes.add(wishOf(event.what))
+        if (event.byUser && (event.what.verb === 'put' || event.what.verb === 'del'))
+          this.pendingUserWrites.add(writeKey(event.what))
         return
       case 'appended':
         return this.appended(event)
@@ -81,41 +82,42 @@ export class History {
     }
   }
 
-  violated(violation: ViolationView, id: number, seq: number): void {
+  addViolation(violation: ViolationView, id: number, seq: number): void {
     this.marks.push({ id, at: violation.at, seq, kind: 'violation', claim: violation.claim })
   }
 
-  /** The history of the run up to the event before `id`. */
-  cut(id: number): void {
-    this.outcomes.cut(id)
+  /** Discards everything from trace event `id` on. */
+  truncateFrom(id: number): void {
+    this.outcomes.truncateFrom(id)
     while ((this.marks.at(-1)?.id ?? -1) >= id) this.marks.pop()
-    this.entries.cut(id)
-    while ((this.chronicle.at(-1)?.id ?? -1) >= id) this.chronicle.pop()
+    this.entries.truncateFrom(id)
+    while ((this.eventLog.at(-1)?.id ?? -1) >= id) this.eventLog.pop()
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
     this.lanes = new Map()
     for (const mark of this.marks) if (mark.kind === 'lane') this.lanes.set(mark.member, mark)
   }
 
-  private appended(event: TraceOf<'appended'>): void {
+  private appended(event: TraceEventOf<'appended'>): void {
     for (const entry of event.entries) {
-      const wish = wishOf(entry)
-      if ((entry.kind === 'put' || entry.kind === 'delete') && this.wishes.delete(wish))
-        this.byReader.add(entry.index)
+      const key = writeKey(entry)
+      if ((entry.kind === 'put' || entry.kind === 'delete') && this.pendingUserWrites.delete(key))
+        this.userWriteIndexes.add(entry.index)
     }
   }
 
-  private applied({ id, index, term, entry, revision }: TraceOf<'applied'>): void {
+  private applied({ id, index, term, entry, revision }: TraceEventOf<'applied'>): void {
     if (revision <= (this.revisions.at(-1)?.revision ?? 1) || !WRITES.has(entry)) return
     this.revisions.push({ id, revision, index, term })
   }
 
-  private committed(event: TraceOf<'committed'>): void {
-    let byReader = false
-    for (let index = event.from; index <= event.to; index++) byReader = this.byReader.has(index) || byReader
-    this.mark(event, { kind: 'commit', member: event.member, index: event.to, byReader })
+  private committed(event: TraceEventOf<'committed'>): void {
+    let byUser = false
+    for (let index = event.from; index <= event.to; index++)
+      byUser = this.userWriteIndexes.has(index) || byUser
+    this.mark(event, { kind: 'commit', member: event.member, index: event.to, byUser })
   }
 
-  /** One mark a member and step: a later change of the same step replaces the earlier. */
+  /** Adds a lane mark for a member. A later change in the same step replaces the earlier one. */
   private lane(event: TraceEvent, member: Name, change: LaneChange): void {
     const before = this.lanes.get(member)
     const { role, term, status } = {
@@ -144,13 +146,13 @@ export class History {
     this.marks.push(mark)
   }
 
-  private mark(event: TraceEvent, facts: DistributiveOmit<TapeMark, 'id' | 'at' | 'seq'>): void {
+  private mark(event: TraceEvent, facts: DistributiveOmit<TimelineMark, 'id' | 'at' | 'seq'>): void {
     this.marks.push({ id: event.id, at: event.at, seq: event.seq, ...facts })
   }
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never
 
-function wishOf(write: { readonly key: string; readonly value?: string }): string {
+function writeKey(write: { readonly key: string; readonly value?: string }): string {
   return `${write.key}=${write.value ?? ''}`
 }

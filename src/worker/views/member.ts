@@ -1,4 +1,4 @@
-import { hexOf, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
@@ -11,12 +11,12 @@ import type {
   QuorumCheckView,
   TimerView,
 } from '../../model/protocol/view/world.ts'
-import { quorumIn } from '../../model/recording/quorum-in.ts'
+import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import type { Name } from '../../model/input/input.ts'
-import { listOf } from './list.ts'
-import { termRuns } from './term-runs.ts'
+import { projectKeyList } from './key-list.ts'
+import { findTermRuns } from './term-runs.ts'
 
-/** One member as pictures need it; a member that is down shows what its disk keeps. */
+/** Builds the page's view of a member. A member that is down shows the state on its disk. */
 export function projectMember(sim: Simulation, member: SimMember): MemberView {
   return member.server === null ? projectDown(sim, member) : projectRunning(sim, member)
 }
@@ -29,35 +29,35 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
   const first = node.firstIndex
   return {
     name: member.name,
-    id: hexOf(member.id),
-    clusterId: hexOf(member.identity.clusterId),
+    id: idToHex(member.id),
+    clusterId: idToHex(member.identity.clusterId),
     status: member.status,
-    isLearner: member.standing === 'learner',
-    isVoter: member.standing === 'voter',
+    isLearner: member.membershipStatus === 'learner',
+    isVoter: member.membershipStatus === 'voter',
     unstarted: member.unstarted,
     role: status.role,
     term: status.term,
     vote: nameOf(sim, status.vote),
     lead: nameOf(sim, status.lead),
     believesItLeads: server.isLeader,
-    halves: [status.voters, status.votersOutgoing]
+    voterSets: [status.voters, status.votersOutgoing]
       .filter((ids) => ids.length > 0)
       .map((ids) => {
-        const names = sorted(sim, ids)
+        const names = namesInMemberOrder(sim, ids)
         return {
           names,
-          quorum: quorumIn(sim.config, ids.length),
-          ...(names.length < ids.length && { isPart: true as const }),
+          quorum: configuredQuorum(sim.config, ids.length),
+          ...(names.length < ids.length && { isIncomplete: true as const }),
         }
       }),
-    runs: termRuns(first, status.lastIndex, (index) => node.term(index)),
+    runs: findTermRuns(first, status.lastIndex, (index) => node.term(index)),
     firstIndex: first,
     last: { index: status.lastIndex, term: status.lastTerm },
-    durable: server.durable,
+    durable: server.durableIndex,
     commit: status.committed,
     applied: server.applied,
     revision: server.kv.rev,
-    list: listOf(server.kv, member.had),
+    list: projectKeyList(server.kv, member.lastKvStore),
     timer: timerOf(member, status),
     quorumCheck: quorumCheckOf(sim, member, status),
     ballots: ballotsOf(sim, status),
@@ -68,35 +68,35 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
   }
 }
 
-/** Role and term of a dead process are what its disk says: a follower in the term it had promised. */
+/** Builds the view of a stopped member from its disk: a follower in its persisted term. */
 function projectDown(_sim: Simulation, member: SimMember): MemberView {
-  const kept = member.kept
+  const kept = member.diskState
   const entries = kept?.entries ?? []
   const before = kept?.snapshot ?? { index: 0, term: 0 }
   const first = before.index + 1
   const last = entries.at(-1) ?? before
   return {
     name: member.name,
-    id: hexOf(member.id),
-    clusterId: hexOf(member.identity.clusterId),
+    id: idToHex(member.id),
+    clusterId: idToHex(member.identity.clusterId),
     status: 'down',
-    isLearner: member.standing === 'learner',
-    isVoter: member.standing === 'voter',
+    isLearner: member.membershipStatus === 'learner',
+    isVoter: member.membershipStatus === 'voter',
     unstarted: member.unstarted,
     role: 'follower',
     term: kept?.hardState.term ?? 0,
     vote: kept === null ? null : nameOf(_sim, kept.hardState.vote),
     lead: null,
     believesItLeads: false,
-    halves: [],
-    runs: termRuns(first, last.index, (index) => entries[index - first]?.term ?? 0),
+    voterSets: [],
+    runs: findTermRuns(first, last.index, (index) => entries[index - first]?.term ?? 0),
     firstIndex: first,
     last: { index: last.index, term: last.term },
     durable: last.index,
     commit: kept?.hardState.commit ?? 0,
     applied: 0,
     revision: 0,
-    list: listOf(member.had, null),
+    list: projectKeyList(member.lastKvStore, null),
     timer: null,
     quorumCheck: null,
     ballots: null,
@@ -107,7 +107,7 @@ function projectDown(_sim: Simulation, member: SimMember): MemberView {
   }
 }
 
-/** The timer counts whole ticks, so it began at the member's last tick before it was reset. */
+/** Computes the election timer. It counts whole ticks, so it started at the member's last tick before the reset. */
 function timerOf(member: SimMember, status: RaftStatus): TimerView | null {
   if (status.role === 'leader' || member.status !== 'running') return null
   const tick = member.tickMicros
@@ -123,7 +123,7 @@ function quorumCheckOf(sim: Simulation, member: SimMember, status: RaftStatus): 
   return {
     startedAt: Math.max(0, startedAt),
     checksAt: startedAt + status.electionTimeout * tick,
-    active: sorted(
+    active: namesInMemberOrder(
       sim,
       active.map(({ id }) => id),
     ),
@@ -138,9 +138,9 @@ function ballotsOf(sim: Simulation, status: RaftStatus): BallotsView | null {
     pre,
     term: pre ? status.term + 1 : status.term,
     quorum: status.quorum,
-    voters: sorted(sim, status.voters),
-    outgoing: sorted(sim, status.votersOutgoing),
-    votes: status.votes.map(([id, granted]) => ({ voter: nameOf(sim, id) ?? hexOf(id), granted })),
+    voters: namesInMemberOrder(sim, status.voters),
+    outgoing: namesInMemberOrder(sim, status.votersOutgoing),
+    votes: status.votes.map(([id, granted]) => ({ voter: nameOf(sim, id) ?? idToHex(id), granted })),
   }
 }
 
@@ -166,11 +166,11 @@ function diskOf(member: SimMember): DiskView {
 }
 
 function nameOf(sim: Simulation, id: Id64): Name | null {
-  return id === ID_NONE ? null : (sim.memberById(id)?.name ?? hexOf(id))
+  return id === ID_NONE ? null : (sim.memberById(id)?.name ?? idToHex(id))
 }
 
-/** Names in member order. */
-export function sorted(sim: Simulation, ids: readonly Id64[]): readonly Name[] {
+/** Returns the names of the given member IDs, in member order. */
+export function namesInMemberOrder(sim: Simulation, ids: readonly Id64[]): readonly Name[] {
   return sim.members.filter(({ id }) => ids.includes(id)).map(({ name }) => name)
 }
 

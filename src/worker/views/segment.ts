@@ -4,8 +4,8 @@ import type { Pos, SimMicros } from '../../model/position.ts'
 
 const SECOND = 1_000_000
 
-/** What pacing needs in [from, to): episodes and stretches that may reach into it. */
-export function segmentOf(
+/** Builds the pacing segment for [from, to), with the episodes and leader periods that may overlap it. */
+export function buildPacingSegment(
   episodes: EpisodeBuilder,
   from: Pos,
   to: Pos | null,
@@ -15,8 +15,8 @@ export function segmentOf(
   return {
     from,
     to,
-    episodes: episodes.episodes().filter(({ a, b }) => (b ?? a + SECOND) >= since),
-    led: episodes.led().filter((stretch) => (stretch.to ?? Infinity) >= since),
+    episodes: episodes.episodes().filter(({ start, end }) => (end ?? start + SECOND) >= since),
+    leaderIntervals: episodes.leaderIntervals().filter((period) => (period.to ?? Infinity) >= since),
     simulatedTo,
   }
 }

@@ -1,11 +1,15 @@
-import type { TermRun } from '../../model/protocol/view/world.ts'
+import type { TermRange } from '../../model/protocol/view/world.ts'
 
 /**
- * A log as runs of equal term, from `first` to `last`. Terms never fall along a log, so each run's end is found by
- * halving: a long log of few terms costs few looks.
+ * Splits a log from `first` to `last` into runs of equal term. Terms never decrease, so each run's end is found by
+ * binary search.
  */
-export function termRuns(first: number, last: number, termAt: (index: number) => number): readonly TermRun[] {
-  const runs: TermRun[] = []
+export function findTermRuns(
+  first: number,
+  last: number,
+  termAt: (index: number) => number,
+): readonly TermRange[] {
+  const runs: TermRange[] = []
   let index = first
   while (index <= last) {
     const term = termAt(index)

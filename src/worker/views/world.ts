@@ -1,5 +1,5 @@
-import { hexOf } from '../../base/id64.ts'
-import { quorumIn } from '../../model/recording/quorum-in.ts'
+import { idToHex } from '../../base/id64.ts'
+import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { WorldPatch } from '../../model/protocol/messages.ts'
@@ -9,72 +9,79 @@ import type {
   JointView,
   LinksView,
   MemberView,
-  MixedView,
-  StandingView,
+  MixedReleasesView,
+  MembershipView,
   RequestView,
   ViolationView,
   World,
 } from '../../model/protocol/view/world.ts'
-import { READER } from '../../model/input/client-name.ts'
-import type { WriteCame } from '../../model/claims/claim.ts'
+import { USER_CLIENT } from '../../model/input/client-name.ts'
+import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { Name } from '../../model/input/input.ts'
 import {
   compareReleases,
-  minorNameOf,
+  minorVersionOf,
   type Release,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
-import type { Outcomes } from '../../model/explain/outcomes.ts'
-import { projectMember, sorted } from './member.ts'
-import { shared } from './share.ts'
+import type { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
+import { projectMember, namesInMemberOrder } from './member.ts'
+import { reuseIfEqual } from './reuse-if-equal.ts'
 
-/** What is known of the run beside its simulation. */
-export interface Known {
+/** Data derived from a run that is not part of its simulation state: violations, checker count and write outcomes. */
+export interface RunAnalysis {
   readonly violations: readonly ViolationView[]
   readonly checkers: number | null
-  readonly outcomes: Outcomes
+  readonly outcomes: WriteOutcomeIndex
 }
 
-/** A client's record is never changed in place, so one view of it is enough. */
+/** Cache of client views. Client records are immutable, so each needs only one. */
 const CLIENT_VIEWS = new WeakMap<Simulation['clients'][number], ClientView>()
-const SILENT: Simulation['clients'][number] = { name: READER, requests: [], files: new Map(), parked: null }
-/** Requests of a client that are shown, beside the reader's own. */
+const IDLE_USER_CLIENT: Simulation['clients'][number] = {
+  name: USER_CLIENT,
+  requests: [],
+  files: new Map(),
+  deferredTasks: null,
+}
+/** Number of a client's recent requests to show, in addition to the user's own. */
 const REQUESTS_SHOWN = 6
 
 /**
- * The simulation as the page sees it. Parts that say the same as in `before` are `before`'s own objects, so that
- * `===` tells what must be drawn again. Only members that `mayDiffer` are looked at.
+ * Projects the simulation into the `World` that the page renders. Unchanged parts reuse the objects of `before`, so
+ * `===` shows what needs redrawing. Only members for which `mayDiffer` is true are recomputed.
  */
 export function projectWorld(
   sim: Simulation,
-  known: Known,
+  known: RunAnalysis,
   before?: World,
   mayDiffer: (member: Name) => boolean = () => true,
 ): World {
   const members = sim.members.map((member, i) => {
     const known = before?.members[i]
-    return known !== undefined && !mayDiffer(member.name) ? known : shared(known, projectMember(sim, member))
+    return known !== undefined && !mayDiffer(member.name)
+      ? known
+      : reuseIfEqual(known, projectMember(sim, member))
   })
   const { outcomes, violations } = known
   const { length } = sim.trace
   const clients = clientsOf(sim).map((client, i) =>
-    shared(
+    reuseIfEqual(
       before?.clients[i],
-      withOutcomes(projectClient(client, sim), (request) => outcomes.came(request, length)),
+      withOutcomes(projectClient(client, sim), (request) => outcomes.outcomeOf(request, length)),
     ),
   )
   const world: World = {
     members: sameElements(before?.members, members),
-    links: shared(before?.links, projectLinks(sim)),
+    links: reuseIfEqual(before?.links, projectLinks(sim)),
     clients: sameElements(before?.clients, clients),
-    cluster: shared(before?.cluster, projectCluster(sim, members, known)),
+    cluster: reuseIfEqual(before?.cluster, projectCluster(sim, members, known)),
     violations,
   }
-  return before !== undefined && isEmpty(patchOf(before, world)) ? before : world
+  return before !== undefined && isEmptyPatch(diffWorlds(before, world)) ? before : world
 }
 
-/** What must be told to get from one world to the next. */
-export function patchOf(before: World, after: World): WorldPatch {
+/** Returns the patch that turns one world into the next. */
+export function diffWorlds(before: World, after: World): WorldPatch {
   const members = after.members.filter((member, i) => member !== before.members[i])
   const clients = after.clients.filter((client, i) => client !== before.clients[i])
   return {
@@ -86,7 +93,7 @@ export function patchOf(before: World, after: World): WorldPatch {
   }
 }
 
-export function isEmpty(patch: WorldPatch): boolean {
+export function isEmptyPatch(patch: WorldPatch): boolean {
   return Object.keys(patch).length === 0
 }
 
@@ -100,28 +107,31 @@ function projectLinks(sim: Simulation): LinksView {
   return { groups, cuts, lossPermille }
 }
 
-/** The reader comes first, and stands there before any request: the port is a place to write from. */
+/**
+ * Returns the clients with the user's first. It is present even before any request, so that the user can write from its
+ * card.
+ */
 function clientsOf(sim: Simulation): Simulation['clients'] {
   const { clients } = sim
-  const reader = clients.find(({ name }) => name === READER) ?? SILENT
-  return [reader, ...clients.filter((client) => client !== reader)]
+  const user = clients.find(({ name }) => name === USER_CLIENT) ?? IDLE_USER_CLIENT
+  return [user, ...clients.filter((client) => client !== user)]
 }
 
 function projectClient(client: Simulation['clients'][number], { members }: Simulation): ClientView {
   const known = CLIENT_VIEWS.get(client)
   if (known !== undefined) return known
   const from = client.requests.length - REQUESTS_SHOWN
-  const shown = client.requests.filter(({ byReader }, place) => byReader || place >= from)
+  const shown = client.requests.filter(({ byUser }, i) => byUser || i >= from)
   const requests = shown.map((one): RequestView => {
-    const { request, what, to, byReader, sentAt, deadline, state, doneAt, text, value, revision } = one
-    const heard = one.heard.count
-    const about = 'id' in what ? members.find(({ id }) => hexOf(id) === what.id)?.name : undefined
+    const { request, what, to, byUser, sentAt, deadline, state, doneAt, text, value, revision } = one
+    const responseCount = one.received.count
+    const about = 'id' in what ? members.find(({ id }) => idToHex(id) === what.id)?.name : undefined
     return {
       request,
       what,
       to,
       ...(about !== undefined && { about }),
-      byReader,
+      byUser,
       sentAt,
       deadline,
       state,
@@ -129,52 +139,61 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
       text,
       value,
       revision,
-      heard,
-      came: null,
+      responseCount,
+      outcome: null,
     }
   })
-  const view = { name: client.name, requests, ...(client.parked !== null && { stalled: true as const }) }
+  const view = {
+    name: client.name,
+    requests,
+    ...(client.deferredTasks !== null && { stalled: true as const }),
+  }
   CLIENT_VIEWS.set(client, view)
   return view
 }
 
-/** What its client does not know: whether a write without an answer was committed since. */
-function withOutcomes(client: ClientView, cameOf: (request: number) => WriteCame | null): ClientView {
+/** Adds what the client cannot know: whether a write that got no response was committed later. */
+function withOutcomes(client: ClientView, cameOf: (request: number) => WriteOutcome | null): ClientView {
   let changed = false
   const requests = client.requests.map((one) => {
-    const came = one.state === 'timeout' || one.state === 'lost' ? cameOf(one.request) : null
-    changed ||= came !== null
-    return came === null ? one : { ...one, came }
+    const outcome = one.state === 'timeout' || one.state === 'lost' ? cameOf(one.request) : null
+    changed ||= outcome !== null
+    return outcome === null ? one : { ...one, outcome }
   })
   return changed ? { ...client, requests } : client
 }
 
-/** A quorum follows the leader when so many voters in its term name it as theirs, itself among them. */
+/**
+ * Builds the cluster summary. The leader has a quorum if enough voters in its term, including itself, name it as their
+ * leader.
+ */
 function projectCluster(
   sim: Simulation,
   members: readonly MemberView[],
-  { checkers, outcomes }: Known,
+  { checkers, outcomes }: RunAnalysis,
 ): ClusterView {
   const leader = sim.leader()
   const running = members.filter(({ status }) => status === 'running')
-  const knowing = leader ?? sim.members.find(({ server }) => server !== null)
-  const asked = leader?.name ?? running.find(({ isVoter }) => isVoter)?.name ?? running[0]?.name ?? null
-  const joint = jointOf(sim, knowing?.server?.node.status())
+  const source = leader ?? sim.members.find(({ server }) => server !== null)
+  const contactMember =
+    leader?.name ?? running.find(({ isVoter }) => isVoter)?.name ?? running[0]?.name ?? null
+  const joint = jointOf(sim, source?.server?.node.status())
   const voting =
-    joint?.incoming ?? sim.members.filter(({ standing }) => standing === 'voter').map(({ name }) => name)
+    joint?.incoming ??
+    sim.members.filter(({ membershipStatus }) => membershipStatus === 'voter').map(({ name }) => name)
   const voters = voting.length
-  const quorum = quorumIn(sim.config, voters)
+  const quorum = configuredQuorum(sim.config, voters)
   const view = members.find(({ name }) => name === leader?.name)
   const followers = running.filter(
     ({ name, lead, term }) => voting.includes(name) && lead === view?.name && term === view?.term,
   )
-  const standings = sim.members.map(({ name, id, standing, unstarted, server, release }) => ({
+  const memberships = sim.members.map(({ name, id, membershipStatus, unstarted, server, release }) => ({
     name,
-    standing,
+    membership: membershipStatus,
     unstarted,
     release: server?.options.etcd.release ?? release ?? sim.config.release,
-    peerURLs: knowing?.server?.membership.member(id)?.peerURLs ?? [],
-    ...connectionOf(sim, asked, name),
+    peerURLs: source?.server?.membership.member(id)?.peerURLs ?? [],
+    ...connectionOf(sim, contactMember, name),
   }))
   return {
     leader: view?.name ?? null,
@@ -187,39 +206,39 @@ function projectCluster(
     running: running.filter(({ name }) => voting.includes(name)).length,
     checkers,
     committed: outcomes.committed(sim.trace.length),
-    asked,
-    version: knowing?.server?.clusterVersion ?? null,
-    standings,
-    mixed: mixedOf(standings),
+    contactMember,
+    version: source?.server?.clusterVersion ?? null,
+    memberships,
+    mixed: mixedOf(memberships),
   }
 }
 
-function mixedOf(standings: readonly StandingView[]): MixedView | null {
-  const present = standings.filter(({ standing }) => standing !== 'removed')
+function mixedOf(standings: readonly MembershipView[]): MixedReleasesView | null {
+  const present = standings.filter(({ membership }) => membership !== 'removed')
   const releases = [...new Set(present.map(({ release }) => release))].toSorted(compareReleases)
   const newest = releases.at(-1)
   if (newest === undefined || releases.length === 1) return null
-  // Where no two patches of one minor run, the minor says it.
-  const isShort = new Set(releases.map(minorNameOf)).size === releases.length
-  const said = (release: Release): ReleaseName => (isShort ? minorNameOf(release) : release)
+  // Use the minor version alone unless two patches of the same minor are running.
+  const isShort = new Set(releases.map(minorVersionOf)).size === releases.length
+  const label = (release: Release): ReleaseName => (isShort ? minorVersionOf(release) : release)
   return {
-    of: Object.fromEntries(present.map(({ name, release }) => [name, said(release)])),
-    newest: said(newest),
+    byMember: Object.fromEntries(present.map(({ name, release }) => [name, label(release)])),
+    newest: label(newest),
   }
 }
 
 function jointOf(sim: Simulation, status: RaftStatus | undefined): JointView | null {
   if (status === undefined || status.votersOutgoing.length === 0) return null
   const { voters, votersOutgoing, autoLeave } = status
-  // A voter that only a forked history added has no machine, and counts all the same.
+  // A voter added only in a forked history has no machine, but still counts.
   const all = (ids: RaftStatus['voters']) => [
-    ...sorted(sim, ids),
+    ...namesInMemberOrder(sim, ids),
     ...ids.filter((id) => sim.memberById(id) === undefined).map((id) => sim.nameOf(id)),
   ]
   return {
     incoming: all(voters),
     outgoing: all(votersOutgoing),
-    outgoingQuorum: quorumIn(sim.config, votersOutgoing.length),
+    outgoingQuorum: configuredQuorum(sim.config, votersOutgoing.length),
     autoLeave,
   }
 }
@@ -228,8 +247,8 @@ function connectionOf(
   sim: Simulation,
   asked: Name | null,
   name: Name,
-): Pick<StandingView, 'connectedSince' | 'countsAfter'> {
+): Pick<MembershipView, 'connectedSince' | 'countsAfter'> {
   return asked === null || asked === name
     ? { connectedSince: null, countsAfter: null }
-    : { connectedSince: sim.connectedSince(asked, name), countsAfter: sim.countsAfter(asked, name) }
+    : { connectedSince: sim.connectedSince(asked, name), countsAfter: sim.connectionHealthyAt(asked, name) }
 }

@@ -1,31 +1,34 @@
 import type { ClaimedKind } from '../../../src/model/claims/claim.ts'
-import type { TraceEvent, TraceOf } from '../../../src/model/events/trace.ts'
-import type { Seen } from './witness.ts'
+import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
+import type { RunObservation } from './run-observer.ts'
 
-/** Whether what the sentences about an event say is true of the run, right after the event's step. */
-export type Holds<K extends ClaimedKind = ClaimedKind> = {
-  readonly [L in K]: (claim: TraceOf<L>, seen: Seen) => boolean
+/**
+ * For each event kind, a function that verifies the event's captions against the simulation right after the event's
+ * step.
+ */
+export type ClaimCheckers<K extends ClaimedKind = ClaimedKind> = {
+  readonly [L in K]: (claim: TraceEventOf<L>, seen: RunObservation) => boolean
 }
 
 /**
- * The last events of their kind and subject in one step: what a later one overtook cannot be looked at, nor what a process did
- * that ended in the same step.
+ * Returns the events of one step that can still be verified afterward: the last of each kind and subject, except those
+ * of a process that exited later in the step.
  */
-export function standing(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const last = new Map(events.map((event) => [subjectOf(event), event]))
-  const ends = new Map(events.filter(isEnd).map(({ member, id }) => [member, id]))
+export function verifiableEvents(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const last = new Map(events.map((event) => [eventKey(event), event]))
+  const ends = new Map(events.filter(isProcessExit).map(({ member, id }) => [member, id]))
   return events.filter(
     (event) =>
-      last.get(subjectOf(event)) === event &&
+      last.get(eventKey(event)) === event &&
       !('member' in event && event.id < (ends.get(event.member) ?? 0) && event.kind !== 'started'),
   )
 }
 
-function isEnd(event: TraceEvent): event is TraceOf<'stopped' | 'crashed'> {
+function isProcessExit(event: TraceEvent): event is TraceEventOf<'stopped' | 'crashed'> {
   return event.kind === 'stopped' || event.kind === 'crashed'
 }
 
-function subjectOf(event: TraceEvent): string {
+function eventKey(event: TraceEvent): string {
   const peer = 'peer' in event ? event.peer : 'path' in event ? event.path : ''
   const request = 'request' in event ? event.request : ''
   return `${event.kind} ${'member' in event ? event.member : ''} ${peer} ${request}`

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 
-import type { Rule } from '../../../src/model/claims/card.ts'
+import type { CitedRule } from '../../../src/model/claims/why-card.ts'
 import { defaultConfig } from '../../../src/model/recording/config.ts'
 import { parseLabScript } from '../../../src/model/script/lab-script.ts'
-import type { TraceFacts } from '../../../src/model/events/trace.ts'
+import type { TraceEventData } from '../../../src/model/events/trace.ts'
 import { LabRunner } from '../../../src/sim/script/lab-runner.ts'
 import { Player } from '../../../src/sim/cluster/player.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
-import { refutedBy } from './rules.ts'
-import { Witness, type Seen, type Was } from './witness.ts'
+import { rulesRefutedBy } from './rules.ts'
+import { RunObserver, type RunObservation, type MemberSnapshot } from './run-observer.ts'
 
-/** n1 leads and has written, leased, deleted and compacted; n3 is cut off, and asks in vain whether it could win. */
+/** n1 becomes leader, grants a lease, writes and compacts. n3 is partitioned and keeps losing pre-votes. */
 const SCRIPT = `wait 50ms
 campaign n1
 wait 500ms
@@ -50,7 +50,7 @@ const committed = {
   stored: [],
   voters: 3,
 } as const
-const refusal = {
+const rejection = {
   kind: 'member-refused',
   member: 'n1',
   request: 9,
@@ -129,13 +129,13 @@ const done = {
   revision: 0,
   value: null,
 } as const
-const dies = (text: string): TraceFacts => ({ kind: 'stopped', member: 'n2', why: 'fatal', text })
+const fatalExit = (text: string): TraceEventData => ({ kind: 'stopped', member: 'n2', why: 'fatal', text })
 
-/** Beside the events, checkers watch over these. */
-type Watched = 'majority-wins' | 'log-matching' | 'read-index'
+/** Rules that the invariant checkers verify, rather than individual events. */
+type CheckedByInvariant = 'majority-wins' | 'log-matching' | 'read-index'
 
-/** What never happens, if the rule is true. */
-const BROKEN: Readonly<Record<Exclude<Rule, Watched>, TraceFacts>> = {
+/** For each rule, an event that cannot happen if the rule is true. */
+const COUNTEREXAMPLES: Readonly<Record<Exclude<CitedRule, CheckedByInvariant>, TraceEventData>> = {
   'one-vote': { ...vote, votedFor: 'n1' },
   'pre-vote': { ...campaign, member: 'n2' },
   'up-to-date': { ...vote, theirs: { term: 1, index: 99 } },
@@ -185,9 +185,9 @@ const BROKEN: Readonly<Record<Exclude<Rule, Watched>, TraceFacts>> = {
   'through-the-log': { ...configured, index: LAST + 1 },
   learner: { ...configured, change: 'learner-added' },
   removed: { ...configured, change: 'removed' },
-  'strict-check': refusal,
-  'ready-learner': { ...refusal, reason: 'learner-not-ready', percent: 95 },
-  'valid-change': { ...refusal, reason: 'id-exists' },
+  'strict-check': rejection,
+  'ready-learner': { ...rejection, reason: 'learner-not-ready', percent: 95 },
+  'valid-change': { ...rejection, reason: 'id-exists' },
   joint: { ...committed, to: LAST + 1 },
   handover: { ...sent, type: 'MsgTimeoutNow', from: 'n1', to: 'n3' },
   'told-to-campaign': { ...campaign, type: 'transfer' },
@@ -200,41 +200,43 @@ const BROKEN: Readonly<Record<Exclude<Rule, Watched>, TraceFacts>> = {
     member: 'n2',
     index: LAST + 1,
     term: 2,
-    holds: 0,
+    consistentIndex: 0,
     revision: 0,
   },
-  'kept-promise': dies('panic: tocommit(9) is out of range'),
-  'empty-dir': dies('discovery failed: member 1 has already been bootstrapped'),
-  'no-room': dies('write member/snap/db: no space left on device'),
-  'only-copy': dies('panic: freepages: failed to get all reachable pages'),
-  'hard-state': dies('panic: 1 state.commit 9 is out of range [1, 2]'),
-  'torn-end': dies('discovery failed: walpb: crc mismatch'),
+  'kept-promise': fatalExit('panic: tocommit(9) is out of range'),
+  'empty-dir': fatalExit('discovery failed: member 1 has already been bootstrapped'),
+  'no-room': fatalExit('write member/snap/db: no space left on device'),
+  'only-copy': fatalExit('panic: freepages: failed to get all reachable pages'),
+  'hard-state': fatalExit('panic: 1 state.commit 9 is out of range [1, 2]'),
+  'torn-end': fatalExit('discovery failed: walpb: crc mismatch'),
 }
 
-test('each general sentence is refuted by an event that breaks it, and by nothing that happened', () => {
+test('each cited rule is refuted by an event that violates it, and by no event of a real run', () => {
   const lines = parseLabScript(SCRIPT)
   if (!lines.ok) throw new Error(lines.error)
   const runner = new LabRunner(Simulation.create(1, config))
   runner.runScript(lines.value)
   const recording = { version: 1 as const, seed: 1, config, inputs: runner.inputs }
-  const witness = new Witness(Player.start(recording).sim)
+  const witness = new RunObserver(Player.start(recording).sim)
   const refuted: string[] = []
   Player.start(recording).runTo({ ...runner.pos, seq: Infinity }, (sim) =>
-    witness.observe(sim, (events) => refuted.push(...events.flatMap((event) => refutedBy(event, witness)))),
+    witness.observe(sim, (events) =>
+      refuted.push(...events.flatMap((event) => rulesRefutedBy(event, witness))),
+    ),
   )
   expect(refuted).toEqual([])
   expect(witness.sim.member('n1').server?.node.status()).toMatchObject({ role: 'leader', lastIndex: LAST })
-  // As if the step had brought a term, and an entry were open that somebody waits for.
-  const moved: Seen = Object.assign(Object.create(witness) as Witness, {
-    before: (name: string): Was => {
+  // Pretend that the step raised the term, and that a client is waiting for an uncommitted entry.
+  const moved: RunObservation = Object.assign(Object.create(witness) as RunObserver, {
+    before: (name: string): MemberSnapshot => {
       const was = witness.before(name)
       return { ...was, raft: was.raft === null ? null : { ...was.raft, term: 1 } }
     },
     entryOf: (request: number) => (request === 99 ? { term: 2, index: LAST + 1 } : witness.entryOf(request)),
   })
   const { at, seq } = witness.sim.pos
-  for (const [rule, facts] of Object.entries(BROKEN))
-    expect([rule, refutedBy({ id: 1e6, at, seq, cause: -1, ...facts }, moved)]).toEqual([
+  for (const [rule, facts] of Object.entries(COUNTEREXAMPLES))
+    expect([rule, rulesRefutedBy({ id: 1e6, at, seq, cause: -1, ...facts }, moved)]).toEqual([
       rule,
       expect.arrayContaining([rule]),
     ])
@@ -244,11 +246,12 @@ test('the handover and snapshot rules still apply after the sender has stepped d
   const lines = parseLabScript(`${SCRIPT}\npartition n1 | n2 n3\nwait 5s\nheal\nwait 1s`)
   if (!lines.ok) throw new Error(lines.error)
   const sim = Simulation.create(1, config)
-  const witness = new Witness(sim)
+  const witness = new RunObserver(sim)
   new LabRunner(sim, () => witness.observe(sim, () => {})).runScript(lines.value)
   expect(sim.member('n1').server?.node.status()).toMatchObject({ role: 'follower', term: 3 })
-  const refutes = (facts: TraceFacts) => refutedBy({ id: 1e6, ...sim.pos, cause: -1, ...facts }, witness)
-  expect(refutes(BROKEN.handover)).toEqual(['handover'])
+  const refutes = (facts: TraceEventData) =>
+    rulesRefutedBy({ id: 1e6, ...sim.pos, cause: -1, ...facts }, witness)
+  expect(refutes(COUNTEREXAMPLES.handover)).toEqual(['handover'])
   expect(refutes({ ...sent, type: 'MsgTimeoutNow', from: 'n1', to: 'n2' })).toEqual([])
-  expect(refutes(BROKEN.snapshot)).toEqual(['snapshot'])
+  expect(refutes(COUNTEREXAMPLES.snapshot)).toEqual(['snapshot'])
 })

@@ -1,32 +1,38 @@
-import { isBehind } from '../../../src/model/events/is-behind.ts'
+import { isLogBehind } from '../../../src/model/events/is-log-behind.ts'
 import { ID_NONE } from '../../../src/base/id64.ts'
-import { bugsAgainst, missingFor, type Rule } from '../../../src/model/claims/card.ts'
+import {
+  findBugsBreakingRule,
+  findDisabledPrerequisites,
+  type CitedRule,
+} from '../../../src/model/claims/why-card.ts'
 import type { Name } from '../../../src/model/input/input.ts'
-import type { TraceEvent, TraceKind, TraceOf } from '../../../src/model/events/trace.ts'
+import type { TraceEvent, TraceKind, TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
-import type { CheckerKind } from '../../../src/sim/cluster/checkers/checker.ts'
-import { checkQuorum } from '../../../src/sim/cluster/checkers/check-quorum.ts'
-import { electionSafety } from '../../../src/sim/cluster/checkers/election-safety.ts'
-import { leaderCompleteness } from '../../../src/sim/cluster/checkers/leader-completeness.ts'
-import { linearizability } from '../../../src/sim/cluster/checkers/linearizability.ts'
-import { logMatching } from '../../../src/sim/cluster/checkers/log-matching.ts'
-import { whileDisksAreTrusted } from '../../../src/sim/cluster/checkers/trusted-disks.ts'
-import { revisionMadeBy } from './of-facts.ts'
-import { isDbReplaced, nameOf, raftOf, stepOf, termAt } from './raft-of.ts'
-import type { Seen } from './witness.ts'
+import type { CheckerDefinition } from '../../../src/sim/cluster/checkers/checker.ts'
+import { checkQuorumChecker } from '../../../src/sim/cluster/checkers/check-quorum.ts'
+import { electionSafetyChecker } from '../../../src/sim/cluster/checkers/election-safety.ts'
+import { leaderCompletenessChecker } from '../../../src/sim/cluster/checkers/leader-completeness.ts'
+import { linearizabilityChecker } from '../../../src/sim/cluster/checkers/linearizability.ts'
+import { logMatchingChecker } from '../../../src/sim/cluster/checkers/log-matching.ts'
+import { unlessDisksTampered } from '../../../src/sim/cluster/checkers/trusted-disks.ts'
+import { revisionCreatedBy } from './state-claims.ts'
+import { isDbReplaced, memberNameOf, raftStatusOf, eventsOfStep, termAt } from './sim-queries.ts'
+import type { RunObservation } from './run-observer.ts'
 
-/** True of each event of a kind, in every run. */
-type Always = { readonly [K in TraceKind]?: (event: TraceOf<K>, seen: Seen) => boolean }
+/** Predicates that must hold for every event of a kind, in every run. */
+type EventChecks = { readonly [K in TraceKind]?: (event: TraceEventOf<K>, seen: RunObservation) => boolean }
 
-/** When each general sentence is true. `i18n/why/rules.ts` has the sentences. */
-const CHECKS: Readonly<Record<Rule, Always>> = {
+/** The checks for each rule that a why-card can cite. The rules' texts are in `i18n/why/rules.ts`. */
+const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
   'one-vote': {
     vote: ({ granted, pre, votedFor, candidate, own, theirs }) =>
-      !granted || pre || ((votedFor === null || votedFor === candidate) && !isBehind(theirs, own)),
+      !granted || pre || ((votedFor === null || votedFor === candidate) && !isLogBehind(theirs, own)),
     sent: ({ type, reject, from, to, term }, { sim }) => {
       if (type !== 'MsgVoteResp' || reject) return true
       const kept = sim.member(from).server?.node.storage.hardState
-      return kept === undefined || kept.term > term || (kept.term === term && nameOf(sim, kept.vote) === to)
+      return (
+        kept === undefined || kept.term > term || (kept.term === term && memberNameOf(sim, kept.vote) === to)
+      )
     },
   },
   'pre-vote': {
@@ -38,21 +44,25 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   },
   'up-to-date': {
     vote: ({ granted, reason, own, theirs }) =>
-      granted ? !isBehind(theirs, own) : reason !== 'stale-log' || isBehind(theirs, own),
+      granted ? !isLogBehind(theirs, own) : reason !== 'stale-log' || isLogBehind(theirs, own),
   },
   'known-leader': {
     vote: ({ granted, pre, member, candidate, votedFor }, { sim }) =>
-      !granted || pre || votedFor === candidate || nameOf(sim, raftOf(sim, member)?.lead ?? ID_NONE) === null,
+      !granted ||
+      pre ||
+      votedFor === candidate ||
+      memberNameOf(sim, raftStatusOf(sim, member)?.lead ?? ID_NONE) === null,
   },
   'old-term': {
-    vote: (event, seen) => event.reason !== 'lower-term' || hasNotMoved(event.member, seen),
+    vote: (event, seen) => event.reason !== 'lower-term' || isTermAndVoteUnchanged(event.member, seen),
   },
   'leaders-lease': {
-    vote: (event, seen) => event.reason !== 'in-lease' || hasNotMoved(event.member, seen),
+    vote: (event, seen) => event.reason !== 'in-lease' || isTermAndVoteUnchanged(event.member, seen),
   },
   'majority-wins': {},
   'cannot-win': {
-    election: ({ result, member }, { sim }) => result === 'won' || raftOf(sim, member)?.role === 'follower',
+    election: ({ result, member }, { sim }) =>
+      result === 'won' || raftStatusOf(sim, member)?.role === 'follower',
   },
   'log-matching': {},
   'leaders-log': {
@@ -65,23 +75,24 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
     committed: ({ leads, member, to, term }, { sim }) => !leads || termAt(sim, member, to) === term,
   },
   'check-quorum': {
-    'quorum-lost': ({ member }, { sim }) => raftOf(sim, member)?.role === 'follower',
+    'quorum-lost': ({ member }, { sim }) => raftStatusOf(sim, member)?.role === 'follower',
   },
   'later-term': {
     term: ({ member, to, by }, { sim }) => {
-      const raft = raftOf(sim, member)
+      const raft = raftStatusOf(sim, member)
       return by === null || raft === null || raft.term > to || raft.role !== 'leader'
     },
   },
   'fsync-first': {
     sent: ({ type, reject, from, index }, { sim }) =>
-      type !== 'MsgAppResp' || reject || index <= (sim.member(from).server?.durable ?? index),
+      type !== 'MsgAppResp' || reject || index <= (sim.member(from).server?.durableIndex ?? index),
   },
   'no-answer': {
     'client-done': ({ status, request }, seen) => {
       const entry = seen.entryOf(request)
       if (status !== 'ok' || entry === null) return true
-      // A release with this bug answers too early. The durability checker reports that, so only such entries are exempt.
+      // A release with this bug responds too early. The durability checker reports that, so only such entries are
+      // exempt.
       return seen.committed.term(entry.index) === entry.term || seen.wasAppliedUnsaved(entry)
     },
   },
@@ -90,18 +101,18 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
       if (status !== 'error' && status !== 'unavailable') return true
       const entry = seen.entryOf(request)
       const isTooLate = /space exceeded|timed out|deadline exceeded|interrupted/.test(text)
-      return entry === null || isTooLate || revisionMadeBy(entry.index, seen.end) === 0
+      return entry === null || isTooLate || revisionCreatedBy(entry.index, seen.end) === 0
     },
   },
   'leader-appends': {
-    appended: ({ own, member }, { sim }) => !own || raftOf(sim, member)?.role === 'leader',
+    appended: ({ own, member }, { sim }) => !own || raftStatusOf(sim, member)?.role === 'leader',
     'client-done': ({ status, request, what }, seen) =>
       status !== 'ok' || !['put', 'del'].includes(what.verb) || seen.entryOf(request) !== null,
   },
   'read-index': {},
   lease: {
     applied: ({ entry, index, term, member }, seen) => {
-      const id = seen.written(index, term, member)?.subject
+      const id = seen.entryWritten(index, term, member)?.subject
       const lessor = seen.sim.member(member).server?.api.lessor
       return entry !== 'lease-revoke' || lessor?.all.every((lease) => lease.id !== id) !== false
     },
@@ -109,14 +120,14 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
   'leases-anew': {
     'leases-restarted': ({ member }, { sim }) => {
       const { server, clock } = sim.member(member)
-      const now = clock.shows(sim.pos.at)
+      const now = clock.toLocalTime(sim.pos.at)
       const leases = server?.api.lessor.all ?? []
       return leases.every(({ ttl, expiry }) => expiry !== null && expiry >= now + ttl * 1_000_000)
     },
   },
   compaction: {
     compacted: ({ id, member, revision, ...pos }, { sim }) => {
-      const isOvertaken = stepOf(pos, sim).some((event) => event.kind === 'compacted' && event.id > id)
+      const isOvertaken = eventsOfStep(pos, sim).some((event) => event.kind === 'compacted' && event.id > id)
       if (isOvertaken) return true
       const kv = sim.member(member).server?.kv
       const all = Uint8Array.of(0)
@@ -124,13 +135,15 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
     },
   },
   defragmentation: {
-    // A small file without free room may even grow by a page.
+    // A small file without free pages may even grow by a page.
     defragmented: ({ id, stage, member, ...pos }, { sim }) => {
       // The size is read at the end of the step. In two cases the defragmented file is gone by then: a received snapshot
       // replaced it, or this member applied queued entries on a release that commits at once, which frees pages again.
       const isFollowed =
         sim.member(member).server?.options.etcd.has('saves-index-before-rows') === true &&
-        stepOf(pos, sim).some((event) => event.kind === 'applied' && event.member === member && event.id > id)
+        eventsOfStep(pos, sim).some(
+          (event) => event.kind === 'applied' && event.member === member && event.id > id,
+        )
       const { total, inUse } = sim.member(member).server?.backend.size ?? { total: 0, inUse: 0 }
       return (
         stage === 'begun' ||
@@ -144,17 +157,18 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
     alarm: ({ raised, member }, { sim }) => !raised || sim.member(member).server?.api.alarms.length !== 0,
   },
   'through-the-log': {
-    configured: ({ member, index }, { sim }) => (raftOf(sim, member)?.committed ?? index) >= index,
+    configured: ({ member, index }, { sim }) => (raftStatusOf(sim, member)?.committed ?? index) >= index,
   },
   learner: {
     configured: ({ member, change, subject }, { sim }) =>
       change !== 'learner-added' ||
-      raftOf(sim, member)?.voters.every((id) => nameOf(sim, id) !== subject) !== false,
+      raftStatusOf(sim, member)?.voters.every((id) => memberNameOf(sim, id) !== subject) !== false,
   },
   removed: {
     configured: ({ member, change, subject }, { sim }) =>
       change !== 'removed' ||
-      sim.member(member).server?.membership.members.every(({ id }) => nameOf(sim, id) !== subject) !== false,
+      sim.member(member).server?.membership.members.every(({ id }) => memberNameOf(sim, id) !== subject) !==
+        false,
   },
   'strict-check': {
     'member-refused': ({ reason, what, started, quorum, after, connected, needs }) => {
@@ -182,13 +196,13 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
       // A blocked Ready loop can send this after the leader has stepped down.
       const raft = seen.asLeader(from)
       if (raft?.term !== term) return false
-      const match = raft.progress.find(({ id }) => nameOf(seen.sim, id) === to)?.match
+      const match = raft.progress.find(({ id }) => memberNameOf(seen.sim, id) === to)?.match
       return match === undefined || match === raft.lastIndex
     },
   },
   'told-to-campaign': {
     campaign: ({ type, member }, { sim }) =>
-      type !== 'transfer' || raftOf(sim, member)?.role !== 'pre-candidate',
+      type !== 'transfer' || raftStatusOf(sim, member)?.role !== 'pre-candidate',
   },
   probe: { progress: ({ state, inflight }) => state !== 'StateProbe' || inflight === 0 },
   replicate: { progress: ({ inflight }, { sim }) => inflight <= sim.config.maxInflightMsgs },
@@ -197,11 +211,12 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
       // A blocked Ready loop can send this after the leader has stepped down.
       const raft = seen.asLeader(member)
       if (raft === undefined) return false
-      const known = raft.progress.find(({ id }) => nameOf(seen.sim, id) === to)
+      const known = raft.progress.find(({ id }) => memberNameOf(seen.sim, id) === to)
       if (known === undefined) return true
-      // A follower that is ahead of its leader also gets one, and the caption says so. That takes a broken Raft rule.
-      if (known.match > raft.lastIndex) return missingFor('commit', seen.sim.config).length > 0
-      // An answer that was under way may show that the follower has caught up in the meantime.
+      // A follower that is ahead of its leader also gets a snapshot, and the caption says so. That requires a disabled
+      // Raft rule.
+      if (known.match > raft.lastIndex) return findDisabledPrerequisites('commit', seen.sim.config).length > 0
+      // A response that was in flight may show that the follower has caught up in the meantime.
       return known.state === 'StateSnapshot' ? known.match + 1 < first : known.match + 1 >= first
     },
   },
@@ -209,97 +224,110 @@ const CHECKS: Readonly<Record<Rule, Always>> = {
     'snapshot-restored': ({ member, index }, { sim }) =>
       (sim.member(member).server?.applied ?? index) >= index,
   },
-  'kept-promise': dies(/^panic: tocommit/, ({ tampered }) => tampered),
-  'empty-dir': dies(/already been bootstrapped/, ({ tampered }) => tampered),
-  'no-room': dies(/no space left on device/, ({ full }) => full),
-  'only-copy': dies(/database|freepages|v3 backend|mvccpb|smaller revision/, ({ tampered }) => tampered),
-  'hard-state': dies(/state\.commit/, ({ tampered }) => tampered),
-  'torn-end': dies(/crc mismatch/, ({ tampered }) => tampered),
+  'kept-promise': fatalOnlyIf(/^panic: tocommit/, ({ tampered }) => tampered),
+  'empty-dir': fatalOnlyIf(/already been bootstrapped/, ({ tampered }) => tampered),
+  'no-room': fatalOnlyIf(/no space left on device/, ({ full }) => full),
+  'only-copy': fatalOnlyIf(
+    /database|freepages|v3 backend|mvccpb|smaller revision/,
+    ({ tampered }) => tampered,
+  ),
+  'hard-state': fatalOnlyIf(/state\.commit/, ({ tampered }) => tampered),
+  'torn-end': fatalOnlyIf(/crc mismatch/, ({ tampered }) => tampered),
 }
 
-type Check = readonly [rule: Rule, isTrue: (event: TraceEvent, seen: Seen) => boolean]
+type Check = readonly [rule: CitedRule, isTrue: (event: TraceEvent, seen: RunObservation) => boolean]
 
 const BY_KIND = new Map<TraceKind, Check[]>()
-for (const [rule, always] of Object.entries(CHECKS) as readonly [Rule, Always][])
-  for (const [kind, isTrue] of Object.entries(always) as readonly [TraceKind, Check[1]][])
+for (const [rule, eventChecks] of Object.entries(CHECKS) as readonly [CitedRule, EventChecks][])
+  for (const [kind, isTrue] of Object.entries(eventChecks) as readonly [TraceKind, Check[1]][])
     BY_KIND.set(kind, [...(BY_KIND.get(kind) ?? []), [rule, isTrue]])
 
-/** Rules that an event refutes. On disks that somebody has damaged, only how a process dies is still ruled. */
-export function refutedBy(event: TraceEvent, seen: Seen): readonly Rule[] {
+/**
+ * Returns the rules that an event refutes. Once a disk has been tampered with, only the rules about fatal exits still
+ * apply.
+ */
+export function rulesRefutedBy(event: TraceEvent, seen: RunObservation): readonly CitedRule[] {
   const checks = seen.sim.tampered && event.kind !== 'stopped' ? [] : (BY_KIND.get(event.kind) ?? [])
   return checks.flatMap(([rule, isTrue]) => (isTrue(event, seen) ? [] : [rule]))
 }
 
-/** Promises that are watched anyway, and the rules that break with them. */
-export const PROMISES: ReadonlyMap<CheckerKind, readonly Rule[]> = new Map([
-  [electionSafety, ['majority-wins', 'later-term']],
-  [leaderCompleteness, ['up-to-date', 'leaders-log', 'commit']],
-  [logMatching, ['log-matching']],
-  [checkQuorum, ['check-quorum']],
-  [linearizability, ['read-index']],
+/** Maps each invariant checker to the rules that its violation refutes. */
+export const RULES_BY_CHECKER: ReadonlyMap<CheckerDefinition, readonly CitedRule[]> = new Map([
+  [electionSafetyChecker, ['majority-wins', 'later-term']],
+  [leaderCompletenessChecker, ['up-to-date', 'leaders-log', 'commit']],
+  [logMatchingChecker, ['log-matching']],
+  [checkQuorumChecker, ['check-quorum']],
+  [linearizabilityChecker, ['read-index']],
 ])
 
-/** Watches every rule through one run. */
-export class RuleWatch {
-  private readonly checkers = [...PROMISES].map(
-    ([kind, rules]) => [whileDisksAreTrusted(kind).create(), rules] as const,
+/** Checks every cited rule throughout one run. */
+export class RuleMonitor {
+  private readonly checkers = [...RULES_BY_CHECKER].map(
+    ([kind, rules]) => [unlessDisksTampered(kind).create(), rules] as const,
   )
 
-  /** Which rules the events of a step refute. */
-  observe(events: readonly TraceEvent[], seen: Seen): readonly Rule[] {
-    const broken = this.checkers.flatMap(([checker, rules]) =>
+  /** Returns the rules that the events of a step refute. */
+  observe(events: readonly TraceEvent[], seen: RunObservation): readonly CitedRule[] {
+    const violated = this.checkers.flatMap(([checker, rules]) =>
       checker.observe(events, seen.sim).length > 0 ? rules : [],
     )
-    const refuted = new Set([...broken, ...events.flatMap((event) => refutedBy(event, seen))])
+    const refuted = new Set([...violated, ...events.flatMap((event) => rulesRefutedBy(event, seen))])
     // The page does not claim these: the card names the disabled Raft rules and the release's bugs that can break them.
     // Stale reads on such releases still fail the `read-index` claim and the fuzzer's linearizability checker.
     const { config } = seen.sim
     return [...refuted].filter(
-      (rule) => missingFor(rule, config).length + bugsAgainst(rule, config).length === 0,
+      (rule) =>
+        findDisabledPrerequisites(rule, config).length + findBugsBreakingRule(rule, config).length === 0,
     )
   }
 }
 
-function hasNotMoved(member: Name, seen: Seen): boolean {
-  const [before, after] = [seen.before(member).raft, raftOf(seen.sim, member)]
+function isTermAndVoteUnchanged(member: Name, seen: RunObservation): boolean {
+  const [before, after] = [seen.before(member).raft, raftStatusOf(seen.sim, member)]
   return before === null || after === null || (before.term === after.term && before.vote === after.vote)
 }
 
 /**
- * By those who counted before the step, since the entry may have changed the members; or by the new ones, where an earlier entry did so in
- * this step.
+ * Returns whether a majority stored a committed entry. Uses the configuration from before the step, since the entry may
+ * itself change it, or the new one if an earlier entry changed it in this step.
  */
 function isStoredByMajorities(
-  { leads, member, from, to, ...pos }: TraceOf<'committed'>,
-  seen: Seen,
+  { leads, member, from, to, ...pos }: TraceEventOf<'committed'>,
+  seen: RunObservation,
 ): boolean {
-  const raft = raftOf(seen.sim, member)
+  const raft = raftStatusOf(seen.sim, member)
   if (!leads || raft === null) return true
-  const durable = seen.sim.member(member).server?.durable ?? 0
+  const durable = seen.sim.member(member).server?.durableIndex ?? 0
   const isStoredBy = (counting: RaftStatus | null): boolean =>
     [counting?.voters ?? [], counting?.votersOutgoing ?? []].every((voters) => {
-      const stored = voters.filter((id) => reaches(raft, id, to, durable))
+      const stored = voters.filter((id) => hasReplicated(raft, id, to, durable))
       return stored.length * 2 > voters.length || voters.length === 0
     })
   const isEarlierChange = (event: TraceEvent): boolean =>
     event.kind === 'applied' && event.member === member && event.entry === 'conf-change' && event.index < from
   return (
-    isStoredBy(seen.before(member).raft) || (stepOf(pos, seen.sim).some(isEarlierChange) && isStoredBy(raft))
+    isStoredBy(seen.before(member).raft) ||
+    (eventsOfStep(pos, seen.sim).some(isEarlierChange) && isStoredBy(raft))
   )
 }
 
-function reaches({ id: own, progress }: RaftStatus, id: string, index: number, durable: number): boolean {
-  // Who is no longer known was removed by this very entry.
+function hasReplicated(
+  { id: own, progress }: RaftStatus,
+  id: string,
+  index: number,
+  durable: number,
+): boolean {
+  // A peer without progress was removed by this very entry.
   return (id === own ? durable : (progress.find((peer) => peer.id === id)?.match ?? index)) >= index
 }
 
-interface Machine {
+interface DiskCondition {
   readonly tampered: boolean
   readonly full: boolean
 }
 
-/** A process dies with such a line only when something was done to its disk. */
-function dies(line: RegExp, why: (machine: Machine) => boolean): Always {
+/** Builds a rule that a fatal error matching `line` occurs only when the disk is in the given condition. */
+function fatalOnlyIf(line: RegExp, why: (machine: DiskCondition) => boolean): EventChecks {
   return {
     stopped: ({ text, member }, { sim }) =>
       !line.test(text) || why({ tampered: sim.tampered, full: sim.member(member).disk.full }),

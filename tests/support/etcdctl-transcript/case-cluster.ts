@@ -1,4 +1,4 @@
-import { ok, refuse, type Result } from '../../../src/base/result.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
 import {
   defaultConfig,
   type ClusterConfig,
@@ -9,18 +9,23 @@ import { RELEASE_SCHEMA } from '../../../src/model/input/input-fields.ts'
 import type { Release } from '../../../src/model/releases/releases.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 
-/** What a session tells of its cluster. */
-interface ClusterShape {
+/** The cluster that a captured session describes. */
+interface ClusterDescription {
   readonly release: Release
   readonly token: string
   readonly members: readonly { readonly name: string; readonly client: number; readonly peer: number }[]
 }
 
-/** The cluster that a case names: its release, members, ports and token. On loopback, as it was recorded: hardly any latency. */
-export function clusterOf(first: EtcdctlCase): Result<ClusterConfig> {
-  const shape = first.cluster.startsWith('{') ? shapeOfData(first.cluster) : shapeOfWords(first)
-  if (!shape.ok) return refuse(`${first.case}: ${shape.error}`)
-  const { release, token, members } = shape.value
+/**
+ * Builds the cluster config for a case: its release, members, ports and token. Latency is minimal, because sessions
+ * were recorded on loopback.
+ */
+export function caseClusterConfig(first: EtcdctlCase): Result<ClusterConfig> {
+  const description = first.cluster.startsWith('{')
+    ? parseJsonDescription(first.cluster)
+    : parseProseDescription(first)
+  if (!description.ok) return err(`${first.case}: ${description.error}`)
+  const { release, token, members } = description.value
   const initialCluster = members.map(({ name, client, peer }): ConfiguredMember => {
     return { name, peerURLs: [`http://127.0.0.1:${peer}`], clientURLs: [`http://127.0.0.1:${client}`] }
   })
@@ -34,31 +39,37 @@ export function clusterOf(first: EtcdctlCase): Result<ClusterConfig> {
   })
 }
 
-const MEMBERS_MOST = 16
-const PORT_MOST = 65_535
+const MAX_MEMBERS = 16
+const MAX_PORT = 65_535
 
-/** `{release, token, members:[{name, client, peer}]}`, with their ports. */
-function shapeOfData(text: string): Result<ClusterShape> {
-  const port = integer(1, PORT_MOST)
+/**
+ * Parses a JSON cluster description: `{release, token, members:[{name, client, peer}]}`, where `client` and `peer` are
+ * ports.
+ */
+function parseJsonDescription(text: string): Result<ClusterDescription> {
+  const port = integer(1, MAX_PORT)
   const members = where(
-    list(object({ name: string(), client: port, peer: port }), MEMBERS_MOST),
+    list(object({ name: string(), client: port, peer: port }), MAX_MEMBERS),
     (all) => all.length > 0,
     'is empty',
   )
   return validate(object({ release: RELEASE_SCHEMA, token: string(), members }), JSON.parse(text), 'cluster')
 }
 
-/** `three members infra1 infra2 infra3`, `single member s1`, of 3.4; the first `before` may tell the ports and the token. */
-function shapeOfWords({ cluster, before }: EtcdctlCase): Result<ClusterShape> {
+/**
+ * Parses a prose description of a 3.4 cluster, such as `three members infra1 infra2 infra3` or `single member s1`. The
+ * `before` lines may give the ports and the token.
+ */
+function parseProseDescription({ cluster, before }: EtcdctlCase): Result<ClusterDescription> {
   const names = cluster.split(/[\s,]+/).filter((word) => /^[A-Za-z_-]+\d+$/.test(word))
-  if (names.length === 0) return refuse(`"${cluster}" names no members`)
-  const told = [cluster, ...before].join(' ')
-  const token = /token (\S+?)[;,. ]|token (\S+)$/.exec(told)
-  const ports = { client: /client (\d+)/.exec(told)?.[1], peer: /peer (\d+)/.exec(told)?.[1] }
+  if (names.length === 0) return err(`"${cluster}" names no members`)
+  const text = [cluster, ...before].join(' ')
+  const token = /token (\S+?)[;,. ]|token (\S+)$/.exec(text)
+  const ports = { client: /client (\d+)/.exec(text)?.[1], peer: /peer (\d+)/.exec(text)?.[1] }
   const members = names.map((name, i) => {
     const client = Number(ports.client ?? (i === 0 ? 2379 : (i + 1) * 10_000 + 2379))
     return { name, client, peer: Number(ports.peer ?? client + 1) }
   })
-  const otherwise = names.length === 1 ? 'etcd-cluster' : 'etcd-cluster-1'
-  return ok({ release: '3.4.23', token: token?.[1] ?? token?.[2] ?? otherwise, members })
+  const defaultToken = names.length === 1 ? 'etcd-cluster' : 'etcd-cluster-1'
+  return ok({ release: '3.4.23', token: token?.[1] ?? token?.[2] ?? defaultToken, members })
 }

@@ -1,11 +1,14 @@
-/** One captured command of a session. */
+/** One command captured from a real etcdctl session, with its context and output. */
 export interface EtcdctlCase {
   readonly case: string
   readonly argv: readonly string[]
-  /** What was set for it; `ETCDCTL_…` stands for a flag. */
+  /** The command's environment variables. An `ETCDCTL_…` variable is equivalent to a flag. */
   readonly env: Readonly<Record<string, string>>
   readonly stdin: string
-  /** In words, or as data: what `clusterOf` reads. Cases of one cluster say the same. */
+  /**
+   * Description of the cluster in prose or JSON, as parsed by `caseClusterConfig`. It is identical for all cases on one
+   * cluster.
+   */
   readonly cluster: string
   readonly before: readonly string[]
   readonly leader: string | null
@@ -15,8 +18,8 @@ export interface EtcdctlCase {
   readonly exit: number | 'interrupted'
   readonly stdout: string
   readonly stderr: string
-  /** Why it is passed over; null when it is run. */
+  /** Reason for skipping the case, or null if it is run. */
   readonly notRun: string | null
-  /** Why it is run for the later ones alone; null when what it says is compared. */
+  /** Reason why the case is run only for its side effects, or null if its output is compared. */
   readonly notCompared: string | null
 }

@@ -1,14 +1,14 @@
-import { inEnvironment } from '../../../src/etcd/etcdctl/environment.ts'
-import { hostPort } from '../../../src/etcd/etcdctl/host-port.ts'
+import { withEnvironment } from '../../../src/etcd/etcdctl/environment.ts'
+import { normalizeHostPort } from '../../../src/etcd/etcdctl/host-port.ts'
 import { EtcdctlJobs } from '../../../src/sim/script/etcdctl-jobs.ts'
-import { leaderIsFollowed } from '../../../src/sim/script/wait-goals.ts'
-import { refusesInWords } from '../../../src/sim/script/refuses-in-words.ts'
+import { hasStableLeader } from '../../../src/sim/script/wait-goals.ts'
+import { inputErrorMessage } from '../../../src/sim/script/input-error-message.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { ok, type Result } from '../../../src/base/result.ts'
-import { splitWords, plainText } from '../../../src/model/script/lab-words.ts'
+import { tokenizeLabLine, literalText } from '../../../src/model/script/lab-words.ts'
 import type { Input } from '../../../src/model/input/input.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
-import { clusterOf } from './case-cluster.ts'
+import { caseClusterConfig } from './case-cluster.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 
 export interface SessionOutput {
@@ -18,83 +18,93 @@ export interface SessionOutput {
 }
 
 const SECOND: SimMicros = 1_000_000
-/** What starting a process takes on the machine that recorded the sessions. */
+/** Time to start a process on the machine that recorded the sessions. */
 const BETWEEN_COMMANDS: SimMicros = 20_000
-/** A large value took longer there than the backend's beat, so each had a commit of its own. That decides how many a quota holds. */
+/**
+ * On that machine, putting a large value took longer than the backend's batch interval, so each had its own commit.
+ * That determines how many fit in a quota.
+ */
 const BETWEEN_LARGE: SimMicros = 120_000
 const LARGE_BYTES = 1 << 20
 const DURING_STARTS: SimMicros = SECOND / 2
 const DURING_PAUSE: SimMicros = 150_000
-/** How long a command that does not end by itself was watched. */
-const WATCHED: SimMicros = 10 * SECOND
-/** No command of a session takes longer. */
-const LONGEST: SimMicros = 60 * SECOND
+/** How long a streaming command was observed before it was interrupted. */
+const STREAM_MICROS: SimMicros = 10 * SECOND
+/** Upper bound on the duration of any command in a session. */
+const MAX_COMMAND_MICROS: SimMicros = 60 * SECOND
 const LEADER_WITHIN: SimMicros = 10 * SECOND
 const STOPS_WITHIN: SimMicros = 10 * SECOND
 const ETCDCTL_DEFAULT = ['127.0.0.1:2379']
 const ENDPOINTS_FLAG = '--endpoints='
 const SEED = 1
 
-/** A simulated cluster on which the cases of a captured session are run in order. */
+/** A simulated cluster that runs the cases of a captured session in order. */
 export class EtcdctlSession {
   private readonly jobs: EtcdctlJobs
-  private place = 0
+  private jobId = 0
 
   private constructor(private readonly sim: Simulation) {
     this.jobs = new EtcdctlJobs(sim, (input) => {
-      const refusal = refusesInWords(sim, input)
-      if (refusal === null) sim.apply(input)
-      return refusal
+      const error = inputErrorMessage(sim, input)
+      if (error === null) sim.apply(input)
+      return error
     })
   }
 
-  /** The cluster that a case names: its members, their ports and the token. */
+  /** Starts the cluster that a case describes, with its members, ports and token. */
   static start(first: EtcdctlCase): Result<EtcdctlSession> {
-    const config = clusterOf(first)
+    const config = caseClusterConfig(first)
     if (!config.ok) return config
     const session = new EtcdctlSession(Simulation.create(SEED, config.value))
     session.advanceTo(0)
     return ok(session)
   }
 
-  /** What happened to the cluster since the case before; refuses what it does not understand. */
+  /**
+   * Applies what happened to the cluster since the previous case. Returns an error message if a step is not understood,
+   * or else null.
+   */
   before(one: EtcdctlCase): string | null {
     for (const step of one.before) {
-      const refusal = this.happen(step)
-      if (refusal !== null) return refusal
+      const error = this.applyStep(step)
+      if (error !== null) return error
     }
     return one.leader === null ? null : this.makeLeader(one.leader)
   }
 
   run(one: EtcdctlCase, argv: readonly string[]): SessionOutput {
     this.advance(BETWEEN_COMMANDS)
-    const place = ++this.place
+    const jobId = ++this.jobId
     const startedAt = this.sim.pos.at
     const interrupted = one.exit === 'interrupted'
     const interactive = argv.includes('watch') && (argv.includes('-i') || argv.includes('--interactive'))
-    this.jobs.start(place, argv, {
+    this.jobs.start(jobId, argv, {
       client: 'c1',
       stdin: one.stdin,
       stdinStaysOpen: interactive,
       endpoints: ETCDCTL_DEFAULT,
-      program: inEnvironment(
+      program: withEnvironment(
         new Map(Object.entries(one.env)),
         () => this.sim.config.epochMs * 1000 + this.sim.pos.at,
       ),
     })
-    const asked = argv.find((word) => word.startsWith(ENDPOINTS_FLAG))
-    this.during(one.during, startedAt, asked?.slice(ENDPOINTS_FLAG.length).split(',') ?? ETCDCTL_DEFAULT)
-    const hasEnded = (): boolean => this.jobs.job(place)?.exit !== null
-    if (interrupted || interactive) this.runWhile(() => !hasEnded(), startedAt + WATCHED)
-    if (interactive && !interrupted) this.jobs.endInput(place)
-    if (!interrupted) this.runWhile(() => !hasEnded(), startedAt + LONGEST)
-    if (!hasEnded()) this.jobs.interrupt(place)
-    const job = this.jobs.take(place)
+    const endpointsFlag = argv.find((word) => word.startsWith(ENDPOINTS_FLAG))
+    this.during(
+      one.during,
+      startedAt,
+      endpointsFlag?.slice(ENDPOINTS_FLAG.length).split(',') ?? ETCDCTL_DEFAULT,
+    )
+    const hasEnded = (): boolean => this.jobs.job(jobId)?.exit !== null
+    if (interrupted || interactive) this.runWhile(() => !hasEnded(), startedAt + STREAM_MICROS)
+    if (interactive && !interrupted) this.jobs.endInput(jobId)
+    if (!interrupted) this.runWhile(() => !hasEnded(), startedAt + MAX_COMMAND_MICROS)
+    if (!hasEnded()) this.jobs.interrupt(jobId)
+    const job = this.jobs.take(jobId)
     const exit = interrupted ? 'interrupted' : (job?.exit ?? 0)
     return { stdout: job?.stdout ?? '', stderr: job?.stderr ?? '', exit }
   }
 
-  /** Another client's commands meanwhile, to the same endpoints. */
+  /** Runs another client's commands against the same endpoints while the case's command is running. */
   private during(commands: readonly string[], startedAt: SimMicros, endpoints: readonly string[]): void {
     for (const [i, command] of commands.entries()) {
       this.advanceTo(startedAt + DURING_STARTS + i * DURING_PAUSE)
@@ -103,23 +113,23 @@ export class EtcdctlSession {
   }
 
   private command(text: string, endpoints: readonly string[]): void {
-    const tokens = splitWords(text)
+    const tokens = tokenizeLabLine(text)
     const argv = tokens.ok
-      ? tokens.value.map((token) => (token.kind === 'word' ? plainText(token.word) : null))
+      ? tokens.value.map((token) => (token.kind === 'word' ? literalText(token.word) : null))
       : []
-    const place = ++this.place
+    const jobId = ++this.jobId
     const words = argv.filter((word) => word !== null)
-    this.jobs.start(place, ['etcdctl', ...words], {
+    this.jobs.start(jobId, ['etcdctl', ...words], {
       client: 'c2',
       stdin: null,
       stdinStaysOpen: false,
       endpoints,
     })
-    this.runWhile(() => this.jobs.job(place)?.exit === null, this.sim.pos.at + LONGEST)
-    this.jobs.take(place)
+    this.runWhile(() => this.jobs.job(jobId)?.exit === null, this.sim.pos.at + MAX_COMMAND_MICROS)
+    this.jobs.take(jobId)
   }
 
-  private happen(step: string): string | null {
+  private applyStep(step: string): string | null {
     const [verb = '', name = ''] = step.split(/\s+/)
     const seconds = /^sleep ([\d.]+)$/.exec(step)?.[1]
     if (seconds !== undefined) {
@@ -127,13 +137,15 @@ export class EtcdctlSession {
       return null
     }
     if (verb === 'restart')
-      return this.happen(step.replace('restart', 'stop')) ?? this.happen(step.replace('restart', 'start'))
+      return (
+        this.applyStep(step.replace('restart', 'stop')) ?? this.applyStep(step.replace('restart', 'start'))
+      )
     if (verb === 'start' || verb === 'stop' || verb === 'kill') return this.startOrStop(verb, name, step)
     const puts = /^(\d+) puts of (\w*?)N \(N=\d+\.\.\d+\) with (\d+) bytes of (.) each/.exec(step)
     if (puts !== null) {
       const [, count = '0', key = '', bytes = '0', letter = 'x'] = puts
       for (let i = 0; i < Number(count); i++) {
-        // etcdctl's library asks one member after the other.
+        // etcdctl's client library uses the endpoints round-robin.
         const endpoints = this.endpoints()
         const [turn] = endpoints.splice(i % endpoints.length, 1)
         this.command(`put ${key}${i} ${letter.repeat(Number(bytes))}`, [
@@ -151,14 +163,14 @@ export class EtcdctlSession {
       }
       return null
     }
-    // A sentence about the cluster itself, which `start` has read.
+    // A description of the cluster itself, which `start` has already handled.
     return /^a separate/.test(step) ? null : `"${step}" is not understood`
   }
 
-  /** Of all that run. */
+  /** Returns the client endpoints of all running members. */
   private endpoints(): string[] {
     const running = this.sim.members.filter(({ status }) => status === 'running')
-    return running.flatMap(({ identity }) => identity.clientURLs.map(hostPort))
+    return running.flatMap(({ identity }) => identity.clientURLs.map(normalizeHostPort))
   }
 
   private startOrStop(verb: 'start' | 'stop' | 'kill', name: string, step: string): string | null {
@@ -166,9 +178,9 @@ export class EtcdctlSession {
     if (member === undefined) return `there is no member ${name}`
     if (verb !== 'start') {
       if (member.status === 'down') return null
-      const refusal = this.make({ kind: verb === 'stop' ? 'stop' : 'crash', member: name })
+      const error = this.applyInput({ kind: verb === 'stop' ? 'stop' : 'crash', member: name })
       this.runWhile(() => member.status !== 'down', this.sim.pos.at + STOPS_WITHIN)
-      return refusal
+      return error
     }
     if (member.unstarted) this.sim.apply({ kind: 'start', member: name })
     else if (member.status === 'down') {
@@ -179,19 +191,19 @@ export class EtcdctlSession {
     return null
   }
 
-  private make(input: Input): string | null {
-    const refusal = refusesInWords(this.sim, input)
-    if (refusal === null) this.sim.apply(input)
-    return refusal
+  private applyInput(input: Input): string | null {
+    const error = inputErrorMessage(this.sim, input)
+    if (error === null) this.sim.apply(input)
+    return error
   }
 
   private makeLeader(name: string): string | null {
-    const isLeader = (): boolean => this.sim.leader()?.name === name && leaderIsFollowed(this.sim)
+    const isLeader = (): boolean => this.sim.leader()?.name === name && hasStableLeader(this.sim)
     if (!isLeader()) {
       this.runWhile(() => this.sim.leader() === null, this.sim.pos.at + LEADER_WITHIN)
       if (this.sim.leader()?.name !== name) {
-        const refusal = refusesInWords(this.sim, { kind: 'transfer', member: name })
-        if (refusal !== null) return refusal
+        const error = inputErrorMessage(this.sim, { kind: 'transfer', member: name })
+        if (error !== null) return error
         this.sim.apply({ kind: 'transfer', member: name })
       }
       this.runWhile(() => !isLeader(), this.sim.pos.at + LEADER_WITHIN)
@@ -207,8 +219,8 @@ export class EtcdctlSession {
     this.runWhile(() => true, Math.round(at))
   }
 
-  private runWhile(goesOn: () => boolean, until: SimMicros): void {
-    while (goesOn()) {
+  private runWhile(shouldContinue: () => boolean, until: SimMicros): void {
+    while (shouldContinue()) {
       const next = this.sim.nextAt()
       if (next === null || next > until) {
         this.sim.advanceTo(until)

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { normalise } from './etcdctl-normal.ts'
+import { normalizeCaseOutput } from './normalize-output.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 import { devtool } from '../devtool.ts'
 import { readSession } from './read-session.ts'
@@ -27,40 +27,40 @@ test.each([
   ['users-3.5', '131 passed, 0 failed, 0 skipped'],
   ['users-3.6', '131 passed, 0 failed, 0 skipped'],
   ['users-3.7', '131 passed, 0 failed, 0 skipped'],
-])('session %s: ours prints what a real etcdctl printed', { timeout: 60_000 }, async (name, counts) => {
-  expect(await run(sessionOf(name))).toEqual({ out: `${counts}\n`, err: '', exit: 0 })
-})
-
-test(
-  'as JSON it tells what every case printed, and the ids that it created',
+])(
+  'session %s: the simulated etcdctl prints what the real one printed',
   { timeout: 60_000 },
-  async () => {
-    const { cases } = JSON.parse((await run(SESSION, '--json')).out) as {
-      cases: { case: string; stdout: string; stderr: string; exit: unknown; ids: Record<string, string> }[]
-    }
-    expect(cases).toHaveLength(249)
-    expect(cases[0]).toEqual({ case: '001-put', stdout: 'OK\n', stderr: '', exit: 0, ids: {} })
-    const granted = cases.find((one) => one.case === '095-lease-grant')
-    expect(granted?.stdout).toBe(`lease ${granted?.ids.lease1?.padStart(16, '0')} granted with TTL(60s)\n`)
+  async (name, counts) => {
+    expect(await run(sessionOf(name))).toEqual({ out: `${counts}\n`, err: '', exit: 0 })
   },
 )
 
-test('what holds no session is refused', async () => {
+test("--json reports each case's output and the IDs that it created", { timeout: 60_000 }, async () => {
+  const { cases } = JSON.parse((await run(SESSION, '--json')).out) as {
+    cases: { case: string; stdout: string; stderr: string; exit: unknown; ids: Record<string, string> }[]
+  }
+  expect(cases).toHaveLength(249)
+  expect(cases[0]).toEqual({ case: '001-put', stdout: 'OK\n', stderr: '', exit: 0, ids: {} })
+  const granted = cases.find((one) => one.case === '095-lease-grant')
+  expect(granted?.stdout).toBe(`lease ${granted?.ids.lease1?.padStart(16, '0')} granted with TTL(60s)\n`)
+})
+
+test('a missing or invalid session path is a usage error', async () => {
   expect((await run('/nonexistent')).exit).toBe(2)
   expect((await run()).err).toContain('one session')
 })
 
-/** A session's record, or its own outputs changed, compared with the record. */
+/** Returns whether a case's recorded output differs from a modified copy after normalization. */
 function differs(name: string, change: (one: EtcdctlCase) => Partial<EtcdctlCase>): boolean {
   const cases = readSession(SESSION)
   if (!cases.ok) throw new Error(cases.error)
   const one = cases.value.find((other) => other.case === name)
   if (one === undefined) throw new Error(name)
-  const [want, got] = [one, { ...one, ...change(one) }].map((run) => normalise(one, run, {}))
+  const [want, got] = [one, { ...one, ...change(one) }].map((run) => normalizeCaseOutput(one, run, {}))
   return JSON.stringify(want) !== JSON.stringify(got)
 }
 
-test('the comparison sees a changed word, byte, order, number or exit code', () => {
+test('the comparison detects a changed word, whitespace, number or exit code', () => {
   const swap = (a: string, b: string) => (one: EtcdctlCase) => ({ stdout: one.stdout.replace(a, b) })
   expect(differs('021-get-json', swap('"count":1', '"count":2'))).toBe(true)
   expect(differs('021-get-json', swap('"count"', ' "count"'))).toBe(true)
@@ -70,11 +70,11 @@ test('the comparison sees a changed word, byte, order, number or exit code', () 
   expect(differs('119-member-list-table', swap('started', 'stopped'))).toBe(true)
 })
 
-test('the comparison does not see what differs from run to run', () => {
+test('the comparison ignores values that vary between runs', () => {
   const swap = (a: string | RegExp, b: string) => (one: EtcdctlCase) => ({ stdout: one.stdout.replace(a, b) })
   expect(differs('021-get-json', swap('"raft_term":2', '"raft_term":9'))).toBe(false)
   expect(differs('102-lease-timetolive', swap('remaining(59s)', 'remaining(58s)'))).toBe(false)
   expect(differs('132-endpoint-hashkv', swap(/3678473140/g, '1'))).toBe(false)
-  const shout = (one: EtcdctlCase) => ({ stderr: `{"level":"warn"}\n${one.stderr}` })
-  expect(differs('086-compact-older', shout)).toBe(false)
+  const addLogNoise = (one: EtcdctlCase) => ({ stderr: `{"level":"warn"}\n${one.stderr}` })
+  expect(differs('086-compact-older', addLogNoise)).toBe(false)
 })

@@ -1,29 +1,29 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { ok, refuse, type Result } from '../../../src/base/result.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 import { parseSession } from './session-file.ts'
 
-/** The cases of a session: a file, or a folder with a JSON file for each, in the order of their names. */
+/** Reads a session's cases from a session file, or from a folder with one JSON file per case, in name order. */
 export function readSession(path: string): Result<readonly EtcdctlCase[]> {
   const found = statSync(path, { throwIfNoEntry: false })
-  if (found === undefined) return refuse(`there is no ${path}`)
-  if (found.isDirectory()) return casesIn(path)
+  if (found === undefined) return err(`there is no ${path}`)
+  if (found.isDirectory()) return readCaseFolder(path)
   const session = parseSession(readFileSync(path, 'utf8'))
-  return session.ok ? session : refuse(`${path}: ${session.error}`)
+  return session.ok ? session : err(`${path}: ${session.error}`)
 }
 
-function casesIn(dir: string): Result<readonly EtcdctlCase[]> {
+function readCaseFolder(dir: string): Result<readonly EtcdctlCase[]> {
   const names = readdirSync(dir)
     .filter((name) => name.endsWith('.json'))
     .sort()
   const cases: EtcdctlCase[] = []
   for (const name of names) {
     const one = parseCase(readFileSync(join(dir, name), 'utf8'))
-    if (!one.ok) return refuse(`${join(dir, name)}: ${one.error}`)
+    if (!one.ok) return err(`${join(dir, name)}: ${one.error}`)
     cases.push(one.value)
   }
-  return cases.length === 0 ? refuse(`no *.json in ${dir}`) : ok(cases)
+  return cases.length === 0 ? err(`no *.json in ${dir}`) : ok(cases)
 }
 
 function parseCase(text: string): Result<EtcdctlCase> {
@@ -31,20 +31,20 @@ function parseCase(text: string): Result<EtcdctlCase> {
   try {
     json = JSON.parse(text)
   } catch {
-    return refuse('no JSON')
+    return err('no JSON')
   }
-  if (typeof json !== 'object' || json === null) return refuse('no record')
+  if (typeof json !== 'object' || json === null) return err('no record')
   const record = json as Readonly<Record<string, unknown>>
   const { argv, exit } = record
-  if (typeof record.case !== 'string' || !Array.isArray(argv)) return refuse('no case')
-  if (exit !== 'interrupted' && typeof exit !== 'number') return refuse('no exit')
+  if (typeof record.case !== 'string' || !Array.isArray(argv)) return err('no case')
+  if (exit !== 'interrupted' && typeof exit !== 'number') return err('no exit')
   const stdin = textOr(record.stdin, '')
   return ok({
     case: record.case,
     argv: texts(argv),
     env: textRecord(record.env),
-    // Where the cluster is data, so is the input.
-    stdin: typeof record.cluster === 'string' ? wholeInput(stdin) : stdin,
+    // Cases with a JSON cluster description store their input unabbreviated.
+    stdin: typeof record.cluster === 'string' ? expandInput(stdin) : stdin,
     cluster: typeof record.cluster === 'object' ? JSON.stringify(record.cluster) : textOr(record.cluster, ''),
     before: texts(record.before),
     leader: typeof record.leader === 'string' ? record.leader : null,
@@ -55,7 +55,7 @@ function parseCase(text: string): Result<EtcdctlCase> {
     stdout: textOr(record.stdout, ''),
     stderr: textOr(record.stderr, ''),
     notRun:
-      record.in_scope === true || isThereNow(record)
+      record.in_scope === true || isNowSupported(record)
         ? null
         : textOr(record.out_of_scope_because, 'out of scope'),
     notCompared: record.volatile_outcome
@@ -64,19 +64,19 @@ function parseCase(text: string): Result<EtcdctlCase> {
   })
 }
 
-/** Of the commands that a session calls out of scope these still are, or print the ids of leases that nobody names. */
-const STILL_OUT = ['check', 'make-mirror', 'migrate', 'lock', 'elect']
+/** Commands that remain out of scope, because they are not implemented or print lease IDs that no case binds. */
+const UNSUPPORTED_COMMANDS = ['check', 'make-mirror', 'migrate', 'lock', 'elect']
 
-function isThereNow({ out_of_scope_because: reason, argv }: Readonly<Record<string, unknown>>): boolean {
-  return reason === 'command out of scope' && !texts(argv).some((word) => STILL_OUT.includes(word))
+function isNowSupported({ out_of_scope_because: reason, argv }: Readonly<Record<string, unknown>>): boolean {
+  return reason === 'command out of scope' && !texts(argv).some((word) => UNSUPPORTED_COMMANDS.includes(word))
 }
 
-/** A long input is shortened in the file and says so: `yyyy...(1638400 bytes)` or `1638400 bytes of y`. */
-function wholeInput(text: string): string {
+/** Expands an input that is abbreviated in the file as `yyyy...(1638400 bytes)` or `1638400 bytes of y`. */
+function expandInput(text: string): string {
   const short = /^(.)\1*\.\.\.\((\d+) bytes\)$/.exec(text)
   if (short !== null) return (short[1] ?? '').repeat(Number(short[2]))
-  const told = /^(\d+) bytes of (.)$/.exec(text)
-  return told === null ? text : (told[2] ?? '').repeat(Number(told[1]))
+  const described = /^(\d+) bytes of (.)$/.exec(text)
+  return described === null ? text : (described[2] ?? '').repeat(Number(described[1]))
 }
 
 function textOr(value: unknown, otherwise: string): string {

@@ -4,16 +4,16 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 import { readSession } from './read-session.ts'
-import { parseSession, printSession } from './session-file.ts'
+import { parseSession, formatSession } from './session-file.ts'
 
 test.each([
-  ['a last line that does not end', 'one\ntwo'],
+  ['an unterminated last line', 'one\ntwo'],
   ['empty lines', '\n\na\n\n'],
-  ['blanks at the end of a line', 'a \n\t\n'],
-  ['what nobody sees', 'a\0b\r\n\x1b[0m\n'],
-  ['what looks like a sign', '"a"*3\n> b\n'],
+  ['trailing whitespace', 'a \n\t\n'],
+  ['a control character', 'a\0b\r\n\x1b[0m\n'],
+  ['text that looks like a line prefix', '"a"*3\n> b\n'],
   ['a large value', 'y'.repeat(20_000)],
-])('%s is the same when it is read again', (_, text) => {
+])('%s survives a round trip', (_, text) => {
   const [first] = casesOf('== a\n$ etcdctl get a\n')
   const cases = [
     {
@@ -24,17 +24,17 @@ test.each([
       stderr: text,
     },
   ]
-  expect(casesOf(printSession(cases))).toEqual(cases)
+  expect(casesOf(formatSession(cases))).toEqual(cases)
 })
 
-test('an id that a line created is known in the lines after it', () => {
+test('an ID bound by one case is tracked in later cases', () => {
   const [, second] = casesOf(
     '== a\n$ etcdctl lease grant 9\nbinds lease1=75cc\n== b\n$ etcdctl lease revoke 75cc\n',
   )
   expect(second?.uses).toEqual({ lease1: '75cc' })
 })
 
-test('a line that cannot be read is named', () => {
+test('a parse error names the line', () => {
   expect(parseSession('== a\n$ etcdctl get a\nexit well\n')).toEqual({
     ok: false,
     error: 'line 3: exit takes a number, or interrupted',
@@ -43,7 +43,7 @@ test('a line that cannot be read is named', () => {
   expect(parseSession('== a\n')).toEqual({ ok: false, error: 'a has no command line' })
 })
 
-test('a folder with a JSON file for each case is a session, too', () => {
+test('a folder with one JSON file per case is read as a session', () => {
   const dir = mkdtempSync(join(tmpdir(), 'etcdscope-session-'))
   const record = {
     case: '01',

@@ -1,34 +1,37 @@
-import { ok, refuse, type Result } from '../../../src/base/result.ts'
-import { shellWord } from '../../../src/base/shell-word.ts'
-import { plainText, splitWords } from '../../../src/model/script/lab-words.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
+import { shellQuote } from '../../../src/base/shell-quote.ts'
+import { literalText, tokenizeLabLine } from '../../../src/model/script/lab-words.ts'
 import type { EtcdctlCase } from './etcdctl-case.ts'
 
-/** A captured session as one text. `tests/fixtures/etcdctl/README.md` explains its lines. */
+/** The text format of a captured session, as documented in `tests/fixtures/etcdctl/README.md`. */
 
-/** What a line adds to its case, by the line's first word; a text says what is wrong with it. */
-type Reader = (one: EtcdctlCase, told: string) => EtcdctlCase | string
-const READERS: Readonly<Record<string, Reader>> = {
+/**
+ * Applies one line to its case, and returns the updated case or an error message. The line's first word selects the
+ * parser.
+ */
+type LineParser = (one: EtcdctlCase, arg: string) => EtcdctlCase | string
+const LINE_PARSERS: Readonly<Record<string, LineParser>> = {
   $: withCommand,
-  '<': (one, told) => ({ ...one, stdin: one.stdin + told }),
-  '>': (one, told) => ({ ...one, stdout: one.stdout + told }),
-  '!': (one, told) => ({ ...one, stderr: one.stderr + told }),
-  before: (one, told) => ({ ...one, before: [...one.before, told] }),
-  during: (one, told) => ({ ...one, during: [...one.during, told] }),
-  leader: (one, told) => ({ ...one, leader: told }),
-  binds(one, told) {
-    const [, name, id] = /^(\w+)=([0-9a-f]+)$/.exec(told) ?? []
+  '<': (one, arg) => ({ ...one, stdin: one.stdin + arg }),
+  '>': (one, arg) => ({ ...one, stdout: one.stdout + arg }),
+  '!': (one, arg) => ({ ...one, stderr: one.stderr + arg }),
+  before: (one, arg) => ({ ...one, before: [...one.before, arg] }),
+  during: (one, arg) => ({ ...one, during: [...one.during, arg] }),
+  leader: (one, arg) => ({ ...one, leader: arg }),
+  binds(one, arg) {
+    const [, name, id] = /^(\w+)=([0-9a-f]+)$/.exec(arg) ?? []
     if (name === undefined || id === undefined) return 'binds takes a name, = and an id in hex'
     return { ...one, binds: { ...one.binds, [name]: id } }
   },
-  exit(one, told) {
-    if (told === 'interrupted') return { ...one, exit: told }
-    return /^\d+$/.test(told) ? { ...one, exit: Number(told) } : 'exit takes a number, or interrupted'
+  exit(one, arg) {
+    if (arg === 'interrupted') return { ...one, exit: arg }
+    return /^\d+$/.test(arg) ? { ...one, exit: Number(arg) } : 'exit takes a number, or interrupted'
   },
-  'not-run': (one, told) => ({ ...one, notRun: told }),
-  'not-compared': (one, told) => ({ ...one, notCompared: told }),
+  'not-run': (one, arg) => ({ ...one, notRun: arg }),
+  'not-compared': (one, arg) => ({ ...one, notCompared: arg }),
 }
 
-const NOTHING: Omit<EtcdctlCase, 'case' | 'cluster'> = {
+const EMPTY_CASE: Omit<EtcdctlCase, 'case' | 'cluster'> = {
   argv: [],
   env: {},
   stdin: '',
@@ -44,48 +47,51 @@ const NOTHING: Omit<EtcdctlCase, 'case' | 'cluster'> = {
   notCompared: null,
 }
 
-/** The cases in their order; refuses the first line that cannot be read. */
+/** Parses a session file into its cases, in order. Fails on the first invalid line. */
 export function parseSession(text: string): Result<readonly EtcdctlCase[]> {
   const cases: EtcdctlCase[] = []
   let cluster = ''
   let bound: EtcdctlCase['binds'] = {}
   for (const [i, line] of text.split('\n').entries()) {
     if (line.trim() === '' || line.startsWith('#')) continue
-    const [word, told] = wordOf(line)
+    const [word, arg] = splitKeyword(line)
     const last = cases.at(-1)
-    if (word === 'cluster') cluster = told
-    else if (word === '==') cases.push({ ...NOTHING, case: told, cluster })
+    if (word === 'cluster') cluster = arg
+    else if (word === '==') cases.push({ ...EMPTY_CASE, case: arg, cluster })
     else {
-      const reader = Object.hasOwn(READERS, word) ? READERS[word] : undefined
+      const parser = Object.hasOwn(LINE_PARSERS, word) ? LINE_PARSERS[word] : undefined
       const next =
-        last === undefined ? 'a case begins with ==' : (reader?.(last, told) ?? `what is "${word}"?`)
-      if (typeof next === 'string') return refuse(`line ${i + 1}: ${next}`)
+        last === undefined ? 'a case begins with ==' : (parser?.(last, arg) ?? `what is "${word}"?`)
+      if (typeof next === 'string') return err(`line ${i + 1}: ${next}`)
       const uses = Object.entries(bound).filter(([, id]) => next.argv.some((one) => one.includes(id)))
       cases[cases.length - 1] = { ...next, uses: Object.fromEntries(uses) }
       bound = { ...bound, ...next.binds }
     }
   }
   const empty = cases.find(({ argv }) => argv.length === 0)
-  if (empty !== undefined) return refuse(`${empty.case} has no command line`)
-  return cases.length === 0 ? refuse('there is no case') : ok(cases)
+  if (empty !== undefined) return err(`${empty.case} has no command line`)
+  return cases.length === 0 ? err('there is no case') : ok(cases)
 }
 
-/** `> text` is a line of a stream. `>"text\n"` is exactly this text, and `>"y"*3` three times. */
-function wordOf(line: string): readonly [string, string] {
+/**
+ * Splits a line into its keyword and value. `> text` is one line of a stream, `>"text"` is exactly that JSON string,
+ * and `>"y"*3` repeats it three times.
+ */
+function splitKeyword(line: string): readonly [string, string] {
   const exact = /^([$<>!])("(?:[^"\\]|\\.)*")(?:\*(\d+))?$/.exec(line)
   if (exact !== null) {
-    const [, sign = '', json = '""', times = '1'] = exact
-    return [sign, String(JSON.parse(json)).repeat(Number(times))]
+    const [, prefix = '', json = '""', times = '1'] = exact
+    return [prefix, String(JSON.parse(json)).repeat(Number(times))]
   }
-  const [, word = '', told = ''] = /^(\S+) ?(.*)$/.exec(line) ?? []
-  return [word, /^[<>!]$/.test(word) ? `${told}\n` : told]
+  const [, word = '', arg = ''] = /^(\S+) ?(.*)$/.exec(line) ?? []
+  return [word, /^[<>!]$/.test(word) ? `${arg}\n` : arg]
 }
 
-/** `ETCDCTL_HEX=true etcdctl get a`, quoted as for a shell. */
+/** Parses a shell-quoted command line such as `ETCDCTL_HEX=true etcdctl get a` into the case's `env` and `argv`. */
 function withCommand(one: EtcdctlCase, line: string): EtcdctlCase | string {
-  const tokens = splitWords(line)
+  const tokens = tokenizeLabLine(line)
   if (!tokens.ok) return tokens.error
-  const words = tokens.value.map((token) => (token.kind === 'word' ? plainText(token.word) : null))
+  const words = tokens.value.map((token) => (token.kind === 'word' ? literalText(token.word) : null))
   if (words.includes(null)) return 'a command is plain words: quote | & and $'
   const argv = words.filter((word) => word !== null)
   const tool = argv.findIndex((word) => !/^[A-Z_]+=/.test(word))
@@ -96,8 +102,8 @@ function withCommand(one: EtcdctlCase, line: string): EtcdctlCase | string {
   return { ...one, env: Object.fromEntries(env), argv: argv.slice(Math.max(0, tool)) }
 }
 
-/** The same cases as a text that `parseSession` reads. */
-export function printSession(cases: readonly EtcdctlCase[]): string {
+/** Formats cases as a session file that `parseSession` can read. */
+export function formatSession(cases: readonly EtcdctlCase[]): string {
   let cluster = ''
   return cases
     .map((one) => {
@@ -109,40 +115,42 @@ export function printSession(cases: readonly EtcdctlCase[]): string {
 }
 
 function linesOf(one: EtcdctlCase): readonly string[] {
-  const env = Object.entries(one.env).map(([name, value]) => `${name}=${shellWord(value)}`)
-  const many = (word: string, told: readonly string[]): readonly string[] =>
-    told.map((text) => `${word} ${text}`)
-  const maybe = (word: string, told: string | null): readonly string[] =>
-    told === null ? [] : [`${word} ${told}`]
+  const env = Object.entries(one.env).map(([name, value]) => `${name}=${shellQuote(value)}`)
+  const repeated = (word: string, arg: readonly string[]): readonly string[] =>
+    arg.map((text) => `${word} ${text}`)
+  const maybe = (word: string, arg: string | null): readonly string[] =>
+    arg === null ? [] : [`${word} ${arg}`]
   return [
     `== ${one.case}`,
     ...maybe('not-run', one.notRun),
     ...maybe('not-compared', one.notCompared),
-    ...many('before', one.before),
+    ...repeated('before', one.before),
     ...maybe('leader', one.leader),
-    ...many('during', one.during),
-    signed('$', [...env, ...one.argv.map(shellWord)].join(' '), ''),
-    ...streamed('<', one.stdin),
-    ...streamed('>', one.stdout),
-    ...streamed('!', one.stderr),
+    ...repeated('during', one.during),
+    formatPrefixedLine('$', [...env, ...one.argv.map(shellQuote)].join(' '), ''),
+    ...formatStream('<', one.stdin),
+    ...formatStream('>', one.stdout),
+    ...formatStream('!', one.stderr),
     ...(one.exit === 0 ? [] : [`exit ${one.exit}`]),
-    ...many(
+    ...repeated(
       'binds',
       Object.entries(one.binds).map((pair) => pair.join('=')),
     ),
   ]
 }
 
-function streamed(sign: string, text: string): readonly string[] {
+function formatStream(prefix: string, text: string): readonly string[] {
   const [, same, rest] = /^(.)(\1{999,})$/.exec(text) ?? []
-  if (same !== undefined && rest !== undefined) return [`${sign}${JSON.stringify(same)}*${rest.length + 1}`]
+  if (same !== undefined && rest !== undefined) return [`${prefix}${JSON.stringify(same)}*${rest.length + 1}`]
   return (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map((line) =>
-    line.endsWith('\n') ? signed(sign, line.slice(0, -1), '\n') : `${sign}${JSON.stringify(line)}`,
+    line.endsWith('\n')
+      ? formatPrefixedLine(prefix, line.slice(0, -1), '\n')
+      : `${prefix}${JSON.stringify(line)}`,
   )
 }
 
-/** What an editor would not show, or take away, is written out. */
-function signed(sign: string, line: string, end: string): string {
+/** Formats a prefixed line, as a JSON string if it has characters that an editor would hide or strip. */
+function formatPrefixedLine(prefix: string, line: string, end: string): string {
   const isPlain = !/[^\P{Cc}\t]|[\ufffd\ufeff]|\s$/u.test(line)
-  return isPlain ? `${sign} ${line}`.trimEnd() : `${sign}${JSON.stringify(line + end)}`
+  return isPlain ? `${prefix} ${line}`.trimEnd() : `${prefix}${JSON.stringify(line + end)}`
 }

@@ -1,13 +1,13 @@
 import type { Role } from '../../../src/model/pb/raft-state.ts'
-import { decimalOf, hexOf, ID_NONE, type Id64 } from '../../../src/base/id64.ts'
+import { idToDecimal, idToHex, ID_NONE, type Id64 } from '../../../src/base/id64.ts'
 import type { ConfState, Entry, HardState, Message, Snapshot } from '../../../src/model/pb/raftpb.ts'
-import { asV2, confChangeIn } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
+import { asV2, confChangeFromEntry } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/make-ready.ts'
 import type { Ready } from '../../../src/etcd/raft/ready.ts'
-import { confChangeWords } from './conf-change-words.ts'
-import { quoted } from '../../../src/base/go-quoted.ts'
+import { formatConfChangeWords } from './conf-change-words.ts'
+import { goQuoteBytes } from '../../../src/base/go-quote.ts'
 
-/** The library's own descriptions, character for character. */
+/** Formats Raft values exactly as the raft library's own `Describe…` functions do. */
 
 export const STATE_NAMES: Readonly<Record<Role, string>> = {
   follower: 'StateFollower',
@@ -19,7 +19,7 @@ export const STATE_NAMES: Readonly<Record<Role, string>> = {
 export function describeReady(rd: Ready): string {
   let text = ''
   if (rd.softState !== null) {
-    text += `Lead:${decimalOf(rd.softState.lead)} State:${STATE_NAMES[rd.softState.role]}\n`
+    text += `Lead:${idToDecimal(rd.softState.lead)} State:${STATE_NAMES[rd.softState.role]}\n`
   }
   if (rd.hardState !== null) text += `HardState ${describeHardState(rd.hardState)}\n`
   if (rd.readStates.length > 0) {
@@ -37,7 +37,7 @@ export function describeReady(rd: Ready): string {
 }
 
 function describeHardState(state: HardState): string {
-  const vote = state.vote === ID_NONE ? '' : ` Vote:${decimalOf(state.vote)}`
+  const vote = state.vote === ID_NONE ? '' : ` Vote:${idToDecimal(state.vote)}`
   return `Term:${state.term}${vote} Commit:${state.commit}`
 }
 
@@ -50,9 +50,9 @@ function describeEntry(entry: Entry): string {
 }
 
 function describePayload(entry: Entry): string {
-  const change = confChangeIn(entry)
-  if (change === null) return ` ${quoted(entry.data ?? new Uint8Array(0))}`
-  const words = confChangeWords(asV2(change).changes)
+  const change = confChangeFromEntry(entry)
+  if (change === null) return ` ${goQuoteBytes(entry.data ?? new Uint8Array(0))}`
+  const words = formatConfChangeWords(asV2(change).changes)
   return words === '' ? '' : ` ${words}`
 }
 
@@ -62,7 +62,7 @@ function describeSnapshot(snapshot: Snapshot): string {
 }
 
 function describeConfState(state: ConfState): string {
-  const list = (ids: readonly Id64[]): string => `[${ids.map(decimalOf).join(' ')}]`
+  const list = (ids: readonly Id64[]): string => `[${ids.map(idToDecimal).join(' ')}]`
   return (
     `Voters:${list(state.voters)} VotersOutgoing:${list(state.votersOutgoing)} ` +
     `Learners:${list(state.learners)} LearnersNext:${list(state.learnersNext)} AutoLeave:${state.autoLeave}`
@@ -73,7 +73,7 @@ export function describeMessage(m: Message, indent = ''): string {
   let text = `${indent}${target(m.from)}->${target(m.to)} ${m.type} Term:${m.term} Log:${m.logTerm}/${m.index}`
   if (m.reject) text += ` Rejected (Hint: ${m.rejectHint})`
   if (m.commit !== 0) text += ` Commit:${m.commit}`
-  if (m.vote !== ID_NONE) text += ` Vote:${decimalOf(m.vote)}`
+  if (m.vote !== ID_NONE) text += ` Vote:${idToDecimal(m.vote)}`
   const [first] = m.entries
   if (first !== undefined) {
     text +=
@@ -95,5 +95,5 @@ function target(id: Id64): string {
   if (id === ID_NONE) return 'None'
   if (id === LOCAL_APPEND_THREAD) return 'AppendThread'
   if (id === LOCAL_APPLY_THREAD) return 'ApplyThread'
-  return hexOf(id)
+  return idToHex(id)
 }

@@ -1,19 +1,35 @@
-import { utf8 } from '../../../src/base/bytes.ts'
-import { bigintOf, decimalOf, id64 } from '../../../src/base/id64.ts'
-import { ok, refuse, type Result } from '../../../src/base/result.ts'
-import { type ConfChange, type ConfChangeV2, message, MESSAGE_TYPES } from '../../../src/model/pb/raftpb.ts'
-import { progressText } from '../../../src/etcd/raft/tracker/progress.ts'
-import { all, argument, bareWords, boolArgument, idArgument, single, wholeNumber } from './arguments.ts'
+import { encodeUtf8 } from '../../../src/base/bytes.ts'
+import { idToBigint, idToDecimal, id64 } from '../../../src/base/id64.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
+import {
+  type ConfChange,
+  type ConfChangeV2,
+  createMessage,
+  MESSAGE_TYPES,
+} from '../../../src/model/pb/raftpb.ts'
+import { formatProgress } from '../../../src/etcd/raft/tracker/progress.ts'
+import {
+  parseAll,
+  findArgument,
+  positionalArgs,
+  parseBoolArgument,
+  parseIdArgument,
+  singleArgument,
+  parseUint,
+} from './arguments.ts'
 import { addNodes } from './add-nodes.ts'
 import { parseConfChangeWords } from './conf-change-words.ts'
 import { describeEntries, STATE_NAMES } from './describe.ts'
-import { type ErrorText, errorText, type InteractionEnv, type Recipient } from './interaction-env.ts'
-import { quoted } from '../../../src/base/go-quoted.ts'
+import { type RaftErrorText, stepErrorText, type InteractionEnv, type Recipient } from './interaction-env.ts'
+import { goQuoteBytes } from '../../../src/base/go-quote.ts'
 import type { Directive } from './transcript-file.ts'
-import { LEVEL_NAMES } from './transcript-output.ts'
+import { LOG_LEVEL_NAMES } from './transcript-output.ts'
 
-/** What a directive did: an error of the library is part of the output, a refusal breaks the transcript. */
-type Outcome = Result<ErrorText>
+/**
+ * Result of a directive. A raft library error is a success value that becomes part of the output, while a failed result
+ * aborts the script.
+ */
+type Outcome = Result<RaftErrorText>
 type Handler = (env: InteractionEnv, directive: Directive) => Outcome
 type Node = InteractionEnv['nodes'][number]
 
@@ -26,7 +42,7 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
   compact,
   'deliver-msgs': deliverMsgs,
   'forget-leader': onNode((env, node) => env.on(node, (raw) => raw.forgetLeader())),
-  'log-level': (env, directive) => setLevel(env, bareWords(directive)[0] ?? ''),
+  'log-level': (env, directive) => setLevel(env, positionalArgs(directive)[0] ?? ''),
   'process-append-thread': onEach('processing append thread', (env, node) => env.processAppendThread(node)),
   'process-apply-thread': onEach('processing apply thread', (env, node) => env.processApplyThread(node)),
   'process-ready': onEach('handling Ready', (env, node) => env.processReady(node)),
@@ -48,7 +64,7 @@ export function isInteractionDirective(name: string): boolean {
   return Object.hasOwn(HANDLERS, name)
 }
 
-/** The directive's output; `ok` stands for none. */
+/** Runs an interaction directive and returns its output, or `ok` if it printed nothing. */
 export function runInteractionDirective(env: InteractionEnv, directive: Directive): Result<string> {
   const handler = HANDLERS[directive.name] as Handler
   env.begin()
@@ -56,22 +72,22 @@ export function runInteractionDirective(env: InteractionEnv, directive: Directiv
   if (!outcome.ok) return outcome
   const printed = env.output.take()
   const error = outcome.value
-  // Errors are told even when everything else is silenced.
+  // Errors are printed even when all other output is silenced.
   const text = error === null ? printed : env.output.quiet ? error : printed + error
   return ok(text === '' ? 'ok' : text)
 }
 
 function nodeAt(env: InteractionEnv, text: string): Result<Node> {
-  const number = wholeNumber(text)
+  const number = parseUint(text)
   if (!number.ok) return number
   const node = env.nodes[number.value - 1]
-  return node === undefined ? refuse(`there is no node ${text}`) : ok(node)
+  return node === undefined ? err(`there is no node ${text}`) : ok(node)
 }
 
-/** For the node that the first word names. */
+/** Builds a handler that acts on the node named by the first argument. */
 function onNode(act: (env: InteractionEnv, node: Node) => unknown): Handler {
   return (env, directive) => {
-    const node = nodeAt(env, bareWords(directive)[0] ?? '')
+    const node = nodeAt(env, positionalArgs(directive)[0] ?? '')
     if (!node.ok) return node
     act(env, node.value)
     return DONE
@@ -79,16 +95,16 @@ function onNode(act: (env: InteractionEnv, node: Node) => unknown): Handler {
 }
 
 function nodesOf(env: InteractionEnv, directive: Directive): Result<readonly Node[]> {
-  return all(bareWords(directive), (word) => nodeAt(env, word))
+  return parseAll(positionalArgs(directive), (word) => nodeAt(env, word))
 }
 
-/** For every node that is named, none without names; several have their headings. */
-function onEach(heading: string, act: (env: InteractionEnv, node: Node) => ErrorText): Handler {
+/** Builds a handler that acts on each named node. With several nodes, each one's output gets a heading. */
+function onEach(heading: string, act: (env: InteractionEnv, node: Node) => RaftErrorText): Handler {
   return (env, directive) => {
     const nodes = nodesOf(env, directive)
     if (!nodes.ok) return nodes
     for (const node of nodes.value) {
-      if (nodes.value.length > 1) env.output.write(`> ${bigintOf(node.raw.id)} ${heading}\n`)
+      if (nodes.value.length > 1) env.output.write(`> ${idToBigint(node.raw.id)} ${heading}\n`)
       const error = nodes.value.length > 1 ? env.output.indented(() => act(env, node)) : act(env, node)
       if (error !== null) return ok(error)
     }
@@ -97,20 +113,20 @@ function onEach(heading: string, act: (env: InteractionEnv, node: Node) => Error
 }
 
 function setLevel(env: InteractionEnv, name: string): Outcome {
-  const level = LEVEL_NAMES.findIndex((known) => known === name.toUpperCase())
-  if (level < 0) return ok(`log levels must be either of [${LEVEL_NAMES.join(' ')}]`)
+  const level = LOG_LEVEL_NAMES.findIndex((known) => known === name.toUpperCase())
+  if (level < 0) return ok(`log levels must be either of [${LOG_LEVEL_NAMES.join(' ')}]`)
   env.output.level = level
   return DONE
 }
 
 function compact(env: InteractionEnv, directive: Directive): Outcome {
-  const [nodeText = '', indexText = ''] = bareWords(directive)
+  const [nodeText = '', indexText = ''] = positionalArgs(directive)
   const node = nodeAt(env, nodeText)
   if (!node.ok) return node
-  const index = wholeNumber(indexText)
+  const index = parseUint(indexText)
   if (!index.ok) return index
   const { storage } = node.value.raw
-  if (index.value > storage.lastIndex()) return refuse(`compact ${index.value} is beyond the last index`)
+  if (index.value > storage.lastIndex()) return err(`compact ${index.value} is beyond the last index`)
   if (storage.compact(index.value) !== null) {
     return ok('requested index is unavailable due to compaction')
   }
@@ -119,19 +135,19 @@ function compact(env: InteractionEnv, directive: Directive): Outcome {
 }
 
 function deliverMsgs(env: InteractionEnv, directive: Directive): Outcome {
-  const typeText = argument(directive, 'type')?.values[0]
+  const typeText = findArgument(directive, 'type')?.values[0]
   const type = MESSAGE_TYPES.find((known) => known === typeText) ?? null
-  if (typeText !== undefined && type === null) return refuse(`unknown message type "${typeText}"`)
+  if (typeText !== undefined && type === null) return err(`unknown message type "${typeText}"`)
   const recipients: Recipient[] = []
   for (const { key, values } of directive.args) {
     if (key === 'type') continue
-    if (values.length > 0 && key !== 'drop') return refuse(`unknown argument "${key}"`)
-    const ids = all(values.length === 0 ? [key] : values, idArgument)
+    if (values.length > 0 && key !== 'drop') return err(`unknown argument "${key}"`)
+    const ids = parseAll(values.length === 0 ? [key] : values, parseIdArgument)
     if (!ids.ok) return ids
     for (const id of ids.value) {
       const drop = values.length > 0
       if (drop && recipients.some((other) => other.id === id)) {
-        return refuse(`can't both deliver and drop msgs to ${decimalOf(id)}`)
+        return err(`can't both deliver and drop msgs to ${idToDecimal(id)}`)
       }
       recipients.push({ id, drop })
     }
@@ -141,12 +157,11 @@ function deliverMsgs(env: InteractionEnv, directive: Directive): Outcome {
 }
 
 function propose(env: InteractionEnv, directive: Directive): Outcome {
-  const [nodeText = '', data] = bareWords(directive)
+  const [nodeText = '', data] = positionalArgs(directive)
   const node = nodeAt(env, nodeText)
   if (!node.ok) return node
-  if (data === undefined || directive.args.length !== 2)
-    return refuse('expected exactly one key with no vals')
-  return ok(errorText(env.on(node.value, (raw) => raw.propose(utf8(data)))))
+  if (data === undefined || directive.args.length !== 2) return err('expected exactly one key with no vals')
+  return ok(stepErrorText(env.on(node.value, (raw) => raw.propose(encodeUtf8(data)))))
 }
 
 const TRANSITIONS: Readonly<Record<string, ConfChangeV2['transition']>> = {
@@ -156,16 +171,16 @@ const TRANSITIONS: Readonly<Record<string, ConfChangeV2['transition']>> = {
 }
 
 function proposeConfChange(env: InteractionEnv, directive: Directive): Outcome {
-  const node = nodeAt(env, bareWords(directive)[0] ?? '')
+  const node = nodeAt(env, positionalArgs(directive)[0] ?? '')
   if (!node.ok) return node
   const unknown = directive.args.find(
     ({ key, values }) => values.length > 0 && key !== 'v1' && key !== 'transition',
   )
   if (unknown !== undefined) return ok(`unknown command ${unknown.key}`)
-  const v1Text = argument(directive, 'v1')?.values[0] ?? 'false'
-  const v1 = boolArgument(v1Text)
-  if (!v1.ok) return ok(`strconv.ParseBool: parsing ${quoted(utf8(v1Text))}: invalid syntax`)
-  const transitionText = argument(directive, 'transition')?.values[0] ?? 'auto'
+  const v1Text = findArgument(directive, 'v1')?.values[0] ?? 'false'
+  const v1 = parseBoolArgument(v1Text)
+  if (!v1.ok) return ok(`strconv.ParseBool: parsing ${goQuoteBytes(encodeUtf8(v1Text))}: invalid syntax`)
+  const transitionText = findArgument(directive, 'transition')?.values[0] ?? 'auto'
   const transition = TRANSITIONS[transitionText]
   if (transition === undefined) return ok(`unknown transition ${transitionText}`)
   const changes = parseConfChangeWords(directive.input)
@@ -176,11 +191,11 @@ function proposeConfChange(env: InteractionEnv, directive: Directive): Outcome {
     if (changes.value.length > 1 || transitionText !== 'auto') {
       return ok('v1 conf change can only have one operation and no transition')
     }
-    if (only === undefined) return refuse('a v1 conf change needs an operation')
+    if (only === undefined) return err('a v1 conf change needs an operation')
     change = { id: id64(0), type: only.type, nodeId: only.nodeId, context: null }
   }
   const proposed = change
-  return ok(errorText(env.on(node.value, (raw) => raw.proposeConfChange(proposed))))
+  return ok(stepErrorText(env.on(node.value, (raw) => raw.proposeConfChange(proposed))))
 }
 
 function raftLog(env: InteractionEnv, node: Node): void {
@@ -200,7 +215,7 @@ function raftState(env: InteractionEnv): Outcome {
     const { id, role, term, lead, voters, votersOutgoing } = raw.status()
     const votes = voters.includes(id) || votersOutgoing.includes(id) ? 'Voter' : 'Non-Voter'
     env.output.write(
-      `${decimalOf(id)}: ${STATE_NAMES[role]} (${votes}) Term:${term} Lead:${decimalOf(lead)}\n`,
+      `${idToDecimal(id)}: ${STATE_NAMES[role]} (${votes}) Term:${term} Lead:${idToDecimal(lead)}\n`,
     )
   }
   return DONE
@@ -211,10 +226,10 @@ function sendSnapshot(env: InteractionEnv, directive: Directive): Outcome {
   if (!nodes.ok) return nodes
   const [from, to] = nodes.value
   if (from === undefined || to === undefined || nodes.value.length !== 2) {
-    return refuse('send-snapshot needs two nodes')
+    return err('send-snapshot needs two nodes')
   }
   const { id, term } = from.raw.status()
-  env.inject(message('MsgSnap', { term, from: id, to: to.raw.id, snapshot: env.latestSnapshot(from) }))
+  env.inject(createMessage('MsgSnap', { term, from: id, to: to.raw.id, snapshot: env.latestSnapshot(from) }))
   return DONE
 }
 
@@ -230,10 +245,10 @@ function reportUnreachable(env: InteractionEnv, directive: Directive): Outcome {
 }
 
 function setRandomizedElectionTimeout(env: InteractionEnv, directive: Directive): Outcome {
-  const node = nodeAt(env, bareWords(directive)[0] ?? '')
+  const node = nodeAt(env, positionalArgs(directive)[0] ?? '')
   if (!node.ok) return node
-  const text = single(directive, 'timeout')
-  const timeout = text.ok ? wholeNumber(text.value) : text
+  const text = singleArgument(directive, 'timeout')
+  const timeout = text.ok ? parseUint(text.value) : text
   if (!timeout.ok) return timeout
   node.value.raw.setRandomizedElectionTimeout(timeout.value)
   return DONE
@@ -243,7 +258,7 @@ function stabilize(env: InteractionEnv, directive: Directive): Outcome {
   const nodes = nodesOf(env, directive)
   if (!nodes.ok) return nodes
   const former = env.output.level
-  const level = argument(directive, 'log-level')?.values[0]
+  const level = findArgument(directive, 'log-level')?.values[0]
   if (level !== undefined) {
     const set = setLevel(env, level)
     if (!set.ok || set.value !== null) return set
@@ -256,7 +271,7 @@ function stabilize(env: InteractionEnv, directive: Directive): Outcome {
 function status(env: InteractionEnv, node: Node): void {
   const { role, progress } = node.raw.status()
   if (role !== 'leader') return
-  for (const pr of progress) env.output.write(`${decimalOf(pr.id)}: ${progressText(pr)}\n`)
+  for (const pr of progress) env.output.write(`${idToDecimal(pr.id)}: ${formatProgress(pr)}\n`)
 }
 
 function tick(env: InteractionEnv, node: Node, ticks: number): void {
@@ -264,12 +279,12 @@ function tick(env: InteractionEnv, node: Node, ticks: number): void {
 }
 
 function transferLeadership(env: InteractionEnv, directive: Directive): Outcome {
-  const from = single(directive, 'from')
-  const to = single(directive, 'to')
+  const from = singleArgument(directive, 'from')
+  const to = singleArgument(directive, 'to')
   if (!from.ok) return from
   if (!to.ok) return to
   const node = nodeAt(env, from.value)
-  const transferee = idArgument(to.value)
+  const transferee = parseIdArgument(to.value)
   if (!node.ok) return node
   if (!transferee.ok) return transferee
   env.on(node.value, (raw) => raw.transferLeader(transferee.value))

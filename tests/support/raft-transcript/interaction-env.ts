@@ -1,6 +1,6 @@
 import { assert } from '../../../src/base/assert.ts'
 import { concatBytes } from '../../../src/base/bytes.ts'
-import { bigintOf, id64, type Id64 } from '../../../src/base/id64.ts'
+import { idToBigint, id64, type Id64 } from '../../../src/base/id64.ts'
 import { Rng } from '../../../src/base/rng.ts'
 import type {
   ConfState,
@@ -11,26 +11,26 @@ import type {
   Snapshot,
 } from '../../../src/model/pb/raftpb.ts'
 import type { RaftConfig } from '../../../src/etcd/raft/config.ts'
-import { confChangeIn } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
+import { confChangeFromEntry } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/make-ready.ts'
 import { RawNode, type StepResult } from '../../../src/etcd/raft/raw-node.ts'
 import { EMPTY_SNAPSHOT, MemoryStorage } from '../../../src/etcd/raft/storage.ts'
 import { describeMessage, describeReady } from './describe.ts'
 import { TranscriptOutput } from './transcript-output.ts'
 
-/** Far more than a directive needs: one that wants more goes round in circles. */
-const STEPS_MOST = 100_000
+/** Step limit per directive. It is far above normal use, so exceeding it means an infinite loop. */
+const MAX_STEPS = 100_000
 
-/** A directive that is given up. */
-export class EndlessDirective extends Error {}
+/** Thrown when a directive exceeds the step limit. */
+export class StepLimitError extends Error {}
 
-/** Everything of a node's config that a transcript can set. */
+/** The parts of a node's config that a script can set. */
 export type NodeOptions = Omit<
   RaftConfig,
   'id' | 'storage' | 'rng' | 'release' | 'debugLines' | 'reportsPanics' | 'rulesOff'
 >
 
-export const DEFAULT_OPTIONS: NodeOptions = {
+export const DEFAULT_NODE_OPTIONS: NodeOptions = {
   electionTick: 3,
   heartbeatTick: 1,
   applied: 0,
@@ -51,7 +51,7 @@ export const DEFAULT_OPTIONS: NodeOptions = {
 interface TranscriptNode {
   readonly raw: RawNode
   readonly options: NodeOptions
-  /** The state machine after every applied entry: it appends what it is given. */
+  /** The state machine's snapshot after each applied entry. The state is the concatenation of all applied data. */
   readonly history: Snapshot[]
   readonly appendWork: Message[]
   readonly applyWork: Message[]
@@ -68,32 +68,35 @@ const ERROR_TEXTS: Readonly<Record<Exclude<StepResult, null>, string>> = {
   ErrStepPeerNotFound: 'raft: cannot step as peer not found',
 }
 
-/** An error in the library's words; null when it went well. */
-export type ErrorText = string | null
+/** An error message from the raft library, or null on success. */
+export type RaftErrorText = string | null
 
-export function errorText(result: StepResult): ErrorText {
+export function stepErrorText(result: StepResult): RaftErrorText {
   return result === null ? null : ERROR_TEXTS[result]
 }
 
 /**
- * Nodes 1, 2, 3, … with their storage, state machine and threads, and one queue of messages between them that
- * nothing leaves but by a directive (etcd's rafttest.InteractionEnv).
+ * A port of etcd's rafttest.InteractionEnv: nodes 1, 2, 3, … with their storage, state machines and threads, and one
+ * message queue that only directives drain.
  */
 export class InteractionEnv {
   readonly output = new TranscriptOutput()
   readonly nodes: TranscriptNode[] = []
   private messages: Message[] = []
-  /** Left to the directive that runs: new nodes, Readys, deliveries, work of the threads. */
+  /**
+   * Remaining steps of the current directive. Adding a node, a Ready, a delivery and a thread's work item each count as
+   * one.
+   */
   private steps = 0
 
-  constructor(private readonly stepsMost = STEPS_MOST) {}
+  constructor(private readonly maxSteps = MAX_STEPS) {}
 
-  /** To be called before each directive. */
+  /** Resets the step limit. Call it before each directive. */
   begin(): void {
-    this.steps = this.stepsMost
+    this.steps = this.maxSteps
   }
 
-  addNodes(count: number, options: NodeOptions, bootstrap: Snapshot | null): ErrorText {
+  addNodes(count: number, options: NodeOptions, bootstrap: Snapshot | null): RaftErrorText {
     for (let i = 0; i < count; i++) {
       this.countStep()
       const storage = new MemoryStorage()
@@ -121,14 +124,14 @@ export class InteractionEnv {
     return null
   }
 
-  /** Lets a node do something, and prints its log lines. */
+  /** Runs an action on a node, and prints the log lines that it produced. */
   on<T>(node: TranscriptNode, act: (raw: RawNode) => T): T {
     const result = act(node.raw)
     this.flush(node.raw)
     return result
   }
 
-  processReady(node: TranscriptNode): ErrorText {
+  processReady(node: TranscriptNode): RaftErrorText {
     this.countStep()
     const rd = node.raw.ready()
     this.output.write(describeReady(rd))
@@ -146,7 +149,7 @@ export class InteractionEnv {
     return null
   }
 
-  processAppendThread(node: TranscriptNode): ErrorText {
+  processAppendThread(node: TranscriptNode): RaftErrorText {
     this.countStep()
     const m = node.appendWork.shift()
     if (m === undefined) {
@@ -161,7 +164,7 @@ export class InteractionEnv {
     return error
   }
 
-  processApplyThread(node: TranscriptNode): ErrorText {
+  processApplyThread(node: TranscriptNode): RaftErrorText {
     this.countStep()
     const m = node.applyWork.shift()
     if (m === undefined) {
@@ -174,7 +177,7 @@ export class InteractionEnv {
     return null
   }
 
-  /** In their order; gives how many there were. */
+  /** Delivers or drops the matching messages in order, and returns how many there were. */
   deliver(type: MessageType | null, recipients: readonly Recipient[]): number {
     let delivered = 0
     for (const recipient of recipients) {
@@ -187,8 +190,8 @@ export class InteractionEnv {
     return delivered
   }
 
-  /** Until no node has anything to do and nothing is under way to them. */
-  stabilize(nodes: readonly TranscriptNode[]): ErrorText {
+  /** Processes Readys, messages and thread work until the given nodes are idle. */
+  stabilize(nodes: readonly TranscriptNode[]): RaftErrorText {
     const rounds: readonly ((node: TranscriptNode) => boolean | string)[] = [
       (node) => this.readyRound(node),
       (node) => this.messageRound(node),
@@ -209,27 +212,27 @@ export class InteractionEnv {
     return null
   }
 
-  /** Puts a message under way by hand, and prints it. */
+  /** Queues a manually constructed message, and prints it. */
   inject(m: Message): void {
     this.messages.push(m)
     this.output.write(describeMessage(m))
   }
 
-  /** The state machine as it is applied now. */
+  /** Returns a snapshot of the node's state machine as currently applied. */
   latestSnapshot(node: TranscriptNode): Snapshot {
     return node.history[node.history.length - 1] as Snapshot
   }
 
   private readyRound(node: TranscriptNode): boolean | string {
     if (!node.raw.hasReady()) return false
-    this.output.write(`> ${bigintOf(node.raw.id)} handling Ready\n`)
+    this.output.write(`> ${idToBigint(node.raw.id)} handling Ready\n`)
     return this.output.indented(() => this.processReady(node)) ?? true
   }
 
   private messageRound(node: TranscriptNode): boolean {
     const recipient = { id: node.raw.id, drop: false }
     if (!this.messages.some((m) => isFor(m, recipient))) return false
-    this.output.write(`> ${bigintOf(node.raw.id)} receiving messages\n`)
+    this.output.write(`> ${idToBigint(node.raw.id)} receiving messages\n`)
     this.output.indented(() => this.deliver(null, [recipient]))
     return true
   }
@@ -238,10 +241,10 @@ export class InteractionEnv {
     node: TranscriptNode,
     work: readonly Message[],
     name: string,
-    processOne: () => ErrorText,
+    processOne: () => RaftErrorText,
   ): boolean | string {
     if (work.length === 0) return false
-    this.output.write(`> ${bigintOf(node.raw.id)} processing ${name} thread\n`)
+    this.output.write(`> ${idToBigint(node.raw.id)} processing ${name} thread\n`)
     while (work.length > 0) {
       const error = this.output.indented(processOne)
       if (error !== null) return error
@@ -250,16 +253,16 @@ export class InteractionEnv {
   }
 
   private countStep(): void {
-    if (this.steps-- === 0) throw new EndlessDirective(`it has not ended after ${this.stepsMost} steps`)
+    if (this.steps-- === 0) throw new StepLimitError(`it has not ended after ${this.maxSteps} steps`)
   }
 
   private deliverOne(m: Message, drop: boolean): void {
     this.countStep()
     this.output.write(`${drop ? 'dropped: ' : ''}${describeMessage(m)}\n`)
     if (drop) return
-    const node = this.nodes[Number(bigintOf(m.to)) - 1]
-    assert(node !== undefined, `there is no node ${bigintOf(m.to)} to deliver to`)
-    const error = errorText(this.on(node, (raw) => raw.step(m)))
+    const node = this.nodes[Number(idToBigint(m.to)) - 1]
+    assert(node !== undefined, `there is no node ${idToBigint(m.to)} to deliver to`)
+    const error = stepErrorText(this.on(node, (raw) => raw.step(m)))
     if (error !== null) this.output.write(`${error}\n`)
   }
 
@@ -268,7 +271,7 @@ export class InteractionEnv {
     hardState: HardState | null,
     entries: readonly Entry[],
     snapshot: Snapshot | null,
-  ): ErrorText {
+  ): RaftErrorText {
     const { storage } = node.raw
     if (hardState !== null) storage.setHardState(hardState)
     if (snapshot !== null && snapshot.metadata.index > 0) {
@@ -283,7 +286,7 @@ export class InteractionEnv {
   private apply(node: TranscriptNode, entries: readonly Entry[]): void {
     for (const entry of entries) {
       const former = this.latestSnapshot(node)
-      const change = confChangeIn(entry)
+      const change = confChangeFromEntry(entry)
       let confState: ConfState = former.metadata.confState
       if (change !== null) confState = this.on(node, (raw) => raw.applyConfChange(change)) ?? confState
       const update = change === null ? entry.data : change.context
@@ -307,7 +310,10 @@ export class InteractionEnv {
   }
 }
 
-/** A node's messages to itself and its threads cannot be lost. */
+/**
+ * Returns whether a message matches a recipient. Messages from a node to itself or from its own threads cannot be
+ * dropped.
+ */
 function isFor(m: Message, { id, drop }: Recipient): boolean {
   const local = m.from === m.to || m.from === LOCAL_APPEND_THREAD || m.from === LOCAL_APPLY_THREAD
   return m.to === id && !(drop && local)

@@ -1,56 +1,56 @@
-import { decimalOf, hexOf, type Id64 } from '../../../src/base/id64.ts'
-import { ok, refuse, type Result } from '../../../src/base/result.ts'
+import { idToDecimal, idToHex, type Id64 } from '../../../src/base/id64.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
 import { jointCommittedIndex, jointVoters, jointVoteResult } from '../../../src/etcd/raft/quorum/joint.ts'
 import type { AckedIndexer, MajorityConfig } from '../../../src/etcd/raft/quorum/majority.ts'
-import { all, argument, idArgument, wholeNumber } from './arguments.ts'
+import { parseAll, findArgument, parseIdArgument, parseUint } from './arguments.ts'
 import type { Directive } from './transcript-file.ts'
 
-/** `committed` and `vote`: what a majority or joint configuration decides. */
+/** Runs a `committed` or `vote` directive, which evaluates a majority or joint configuration. */
 export function runQuorumDirective(directive: Directive): Result<string> {
-  const incoming = all(argument(directive, 'cfg')?.values ?? [], idArgument)
+  const incoming = parseAll(findArgument(directive, 'cfg')?.values ?? [], parseIdArgument)
   if (!incoming.ok) return incoming
-  // `zero` stands for an empty outgoing half, so that the configuration is taken as a joint one.
-  const outgoingText = argument(directive, 'cfgj')?.values ?? []
-  const outgoing = all(outgoingText[0] === 'zero' ? [] : outgoingText, idArgument)
+  // `zero` means an empty outgoing voter set, so that the configuration is treated as joint.
+  const outgoingText = findArgument(directive, 'cfgj')?.values ?? []
+  const outgoing = parseAll(outgoingText[0] === 'zero' ? [] : outgoingText, parseIdArgument)
   if (!outgoing.ok) return outgoing
   const sorted = (ids: readonly Id64[]): MajorityConfig => [...new Set(ids)].sort()
   const config = [sorted(incoming.value), sorted(outgoing.value)] as const
-  const values = argument(directive, directive.name === 'vote' ? 'votes' : 'idx')?.values ?? []
+  const values = findArgument(directive, directive.name === 'vote' ? 'votes' : 'idx')?.values ?? []
   const voters = jointVoters(config)
-  if (values.length !== voters.length) return ok(mismatched(voters, values))
-  // Values belong to the voters in the order in which they were named first.
+  if (values.length !== voters.length) return ok(mismatchError(voters, values))
+  // Values are assigned to the voters in order of first mention.
   const named = [...new Set([...incoming.value, ...outgoing.value])]
 
   if (directive.name === 'vote') {
-    const votes = valuesOf(values, named, vote)
+    const votes = parseVoterValues(values, named, vote)
     return votes.ok ? ok(`${jointVoteResult(config, votes.value, true)}\n`) : votes
   }
-  const acked = valuesOf(values, named, ackedIndex)
+  const acked = parseVoterValues(values, named, ackedIndex)
   if (!acked.ok) return acked
   const lookup: AckedIndexer = (id) => acked.value.get(id)
   const index = jointCommittedIndex(config, lookup, true)
-  return ok(`${describe(voters, lookup)}${index === Infinity ? '∞' : index}\n`)
+  return ok(`${describeAckedIndexes(voters, lookup)}${index === Infinity ? '∞' : index}\n`)
 }
 
 function vote(text: string): Result<boolean> {
-  return text === 'y' || text === 'n' ? ok(text === 'y') : refuse(`not a vote: "${text}"`)
+  return text === 'y' || text === 'n' ? ok(text === 'y') : err(`not a vote: "${text}"`)
 }
 
-/** `_` says nothing, so 0 is no index. */
+/** Parses an acknowledged index. 0 is rejected, because "no index" is written as `_`. */
 function ackedIndex(text: string): Result<number> {
-  const index = wholeNumber(text)
-  return index.ok && index.value === 0 ? refuse('cannot use 0 as idx') : index
+  const index = parseUint(text)
+  return index.ok && index.value === 0 ? err('cannot use 0 as idx') : index
 }
 
-/** As Go prints a set of ids, and the values: votes are 2 for yes, 1 for no, and nothing said is 0. */
-function mismatched(voters: MajorityConfig, values: readonly string[]): string {
-  const ids = voters.map((id) => `${decimalOf(id)}:{}`)
+/** Formats the error for a wrong number of values as Go prints it. Votes are 2 for yes, 1 for no and 0 for missing. */
+function mismatchError(voters: MajorityConfig, values: readonly string[]): string {
+  const ids = voters.map((id) => `${idToDecimal(id)}:{}`)
   const numbers = values.map((text) => ({ _: '0', n: '1', y: '2' })[text] ?? text)
   return `error: mismatched input (explicit or _) for voters map[${ids.join(' ')}]: [${numbers.join(' ')}]\n`
 }
 
-/** One value for each voter, in the order in which they were named. */
-function valuesOf<T>(
+/** Parses one value per voter, in the order in which the voters were named. `_` means no value. */
+function parseVoterValues<T>(
   texts: readonly string[],
   ids: readonly Id64[],
   parse: (text: string) => Result<T>,
@@ -65,8 +65,8 @@ function valuesOf<T>(
   return ok(values)
 }
 
-/** One line a voter, its bar as long as the number of voters that are behind it. */
-function describe(ids: MajorityConfig, acked: AckedIndexer): string {
+/** Draws one line per voter, with a bar as long as the number of voters behind it. */
+function describeAckedIndexes(ids: MajorityConfig, acked: AckedIndexer): string {
   if (ids.length === 0) return '<empty majority quorum>'
   const width = ids.length
   let text = `${' '.repeat(width)}    idx\n`
@@ -75,7 +75,7 @@ function describe(ids: MajorityConfig, acked: AckedIndexer): string {
     const behind = ids.filter((other) => (acked(other) ?? 0) < (index ?? 0)).length
     const bar =
       index === undefined ? `?${' '.repeat(width)}` : `${'x'.repeat(behind)}>${' '.repeat(width - behind)}`
-    text += `${bar} ${String(index ?? 0).padStart(5)}    (id=${hexOf(id)})\n`
+    text += `${bar} ${String(index ?? 0).padStart(5)}    (id=${idToHex(id)})\n`
   }
   return text
 }

@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { runTranscript } from './run-transcript.ts'
-import { refuse, ok, type Result } from '../../../src/base/result.ts'
-import { flagOf, type Args } from '../../../src/node/cli/args.ts'
-import { badUsage, type Io } from '../../../src/node/cli/io.ts'
+import { err, ok, type Result } from '../../../src/base/result.ts'
+import { getFlag, type ParsedArgs } from '../../../src/node/cli/args.ts'
+import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
 
 interface Options {
   readonly paths: readonly string[]
@@ -12,46 +12,46 @@ interface Options {
   readonly json: boolean
 }
 
-/** A script, and where it is found under the path that was named. */
+/** A script file, and its path relative to the command-line argument under which it was found. */
 interface Script {
   readonly file: string
   readonly relative: string
 }
 
 /**
- * `raft-transcript PATH… [--rewrite [--out DIR]] [--json]`: runs data-driven raft scripts. Exit code 0 when all passed, 1 when
- * one failed or is broken, 2 for bad usage.
+ * `raft-transcript PATH… [--rewrite [--out DIR]] [--json]`: runs data-driven Raft scripts. Returns exit code 0 if all
+ * pass, 1 if one fails or is invalid, and 2 for bad usage.
  */
-export function raftTranscript(args: Args, io: Io): number {
-  const options = optionsOf(args)
-  const scripts = options.ok ? scriptsUnder(options.value.paths) : options
+export function raftTranscript(args: ParsedArgs, io: CommandIo): number {
+  const options = parseOptions(args)
+  const scripts = options.ok ? findScripts(options.value.paths) : options
   if (!options.ok || !scripts.ok)
-    return badUsage(io, options.ok ? (scripts.ok ? '' : scripts.error) : options.error)
-  const ran = scripts.value.map((script) => runScript(script, options.value))
-  const passed = ran.filter((one) => one.passed).length
-  const failed = ran.length - passed
-  if (options.value.json) io.out(`${JSON.stringify({ files: ran, passed, failed })}\n`)
+    return usageError(io, options.ok ? (scripts.ok ? '' : scripts.error) : options.error)
+  const reports = scripts.value.map((script) => runScript(script, options.value))
+  const passed = reports.filter((one) => one.passed).length
+  const failed = reports.length - passed
+  if (options.value.json) io.out(`${JSON.stringify({ files: reports, passed, failed })}\n`)
   else {
-    for (const one of ran) tell(one, io)
+    for (const one of reports) printReport(one, io)
     io.out(`${passed} passed, ${failed} failed\n`)
   }
   return failed === 0 ? 0 : 1
 }
 
-/** What came of one script, as `--json` tells it. */
-interface Ran {
+/** The result of one script, as reported by `--json`. */
+interface ScriptReport {
   readonly file: string
   readonly passed: boolean
-  /** Why it could not be read. */
+  /** Why the script could not be parsed or run to its end. */
   readonly error?: { readonly line: number; readonly reason: string }
   readonly failures: readonly { readonly line: number; readonly directive: string; readonly diff: string }[]
 }
 
-function runScript(script: Script, options: Options): Ran {
+function runScript(script: Script, options: Options): ScriptReport {
   const { file } = script
-  const { failures, broken, output } = runTranscript(readFileSync(file, 'utf8'))
-  // What is broken is never rewritten: half of its outputs would be lost.
-  if (options.rewrite && broken === null) {
+  const { failures, scriptError, output } = runTranscript(readFileSync(file, 'utf8'))
+  // Never rewrite a script that aborted, because its remaining outputs would be lost.
+  if (options.rewrite && scriptError === null) {
     const target = options.outDir === null ? file : join(options.outDir, script.relative)
     mkdirSync(dirname(target), { recursive: true })
     writeFileSync(target, output)
@@ -59,8 +59,8 @@ function runScript(script: Script, options: Options): Ran {
   }
   return {
     file,
-    passed: failures.length === 0 && broken === null,
-    ...(broken !== null && { error: broken }),
+    passed: failures.length === 0 && scriptError === null,
+    ...(scriptError !== null && { error: scriptError }),
     failures: failures.map(({ directive, diff }) => ({
       line: directive.line,
       directive: directive.name,
@@ -69,7 +69,7 @@ function runScript(script: Script, options: Options): Ran {
   }
 }
 
-function tell({ file, error, failures }: Ran, io: Io): void {
+function printReport({ file, error, failures }: ScriptReport, io: CommandIo): void {
   for (const { line, directive, diff } of failures) {
     const at = `${file}:${line}`
     io.out(`--- ${at} ${directive} (expected)\n+++ ${at} ${directive} (actual)\n${diff}`)
@@ -77,27 +77,27 @@ function tell({ file, error, failures }: Ran, io: Io): void {
   if (error !== undefined) io.err(`${file}:${error.line}: ${error.reason}\n`)
 }
 
-function optionsOf(args: Args): Result<Options> {
+function parseOptions(args: ParsedArgs): Result<Options> {
   const { positional, flags } = args
-  const [rewrite, outDir] = [flags.has('rewrite'), flagOf(args, 'out')]
-  if (outDir === '') return refuse('--out needs a folder')
-  if (positional.length === 0) return refuse('a file or folder is missing')
-  if (outDir !== null && !rewrite) return refuse('--out goes with --rewrite')
+  const [rewrite, outDir] = [flags.has('rewrite'), getFlag(args, 'out')]
+  if (outDir === '') return err('--out needs a folder')
+  if (positional.length === 0) return err('a file or folder is missing')
+  if (outDir !== null && !rewrite) return err('--out goes with --rewrite')
   return ok({ paths: positional, rewrite, outDir, json: flags.has('json') })
 }
 
-function scriptsUnder(paths: readonly string[]): Result<readonly Script[]> {
+function findScripts(paths: readonly string[]): Result<readonly Script[]> {
   const scripts: Script[] = []
   for (const path of paths) {
     const found = statSync(path, { throwIfNoEntry: false })
-    if (found === undefined) return refuse(`${path} does not exist`)
+    if (found === undefined) return err(`${path} does not exist`)
     if (!found.isDirectory()) {
       scripts.push({ file: path, relative: basename(path) })
       continue
     }
     for (const file of textFilesIn(path)) scripts.push({ file, relative: relative(path, file) })
   }
-  return scripts.length === 0 ? refuse(`no *.txt under ${paths.join(', ')}`) : ok(scripts)
+  return scripts.length === 0 ? err(`no *.txt under ${paths.join(', ')}`) : ok(scripts)
 }
 
 function textFilesIn(folder: string): string[] {

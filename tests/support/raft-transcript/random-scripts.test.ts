@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decimalOf, ID_NONE } from '../../../src/base/id64.ts'
+import { idToDecimal, ID_NONE } from '../../../src/base/id64.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/raw-node.ts'
 import { runInteractionDirective } from './interaction-directives.ts'
 import { InteractionEnv } from './interaction-env.ts'
 import { parseTranscript } from './transcript-file.ts'
 import { FUZZ_SCALE } from '../seeds.ts'
 
-/** Scripts that nobody wrote: whatever is lost, late or changed meanwhile, the library's panics never come. */
+/** Random scripts: no combination of lost messages, delays and conf changes may trigger the raft library's panics. */
 
 const NODES = 5
 const node = fc.integer({ min: 1, max: NODES })
-/** Node 1 stays a voter: a change that removes the last one is the application's mistake. */
+/** Node 1 always stays a voter, because removing the last voter is an application error. */
 const word = fc
   .tuple(fc.constantFrom('v', 'l', 'r'), fc.integer({ min: 2, max: NODES }))
   .map((t) => t.join(''))
@@ -56,15 +56,16 @@ const options = fc
       .join(' '),
   )
 
-/** Runs one directive; what `compact-applied` cuts off is applied, as an application would. */
+/** Runs one directive. `compact-applied` compacts only applied entries, as an application would. */
 function run(env: InteractionEnv, text: string): void {
   const [, number] = /^compact-applied (\d+)$/.exec(text) ?? []
   const applied = number === undefined ? 0 : statusOf(env, Number(number)).applied
   const script = number === undefined ? text : `compact ${number} ${applied}`
-  // An explicit change of nothing cannot be applied: only an automatic one ends a joint configuration.
+  // Skip empty explicit or implicit changes, which cannot be applied: only an empty automatic change leaves a joint
+  // configuration.
   if (/transition=(explicit|implicit)\n$/.test(script)) return
   const parsed = parseTranscript(`${script}\n----\n`)
-  if (parsed.broken !== null) throw new Error(`${parsed.broken.reason}: ${script}`)
+  if (parsed.scriptError !== null) throw new Error(`${parsed.scriptError.reason}: ${script}`)
   for (const directive of parsed.directives) {
     const outcome = runInteractionDirective(env, directive)
     if (!outcome.ok) throw new Error(`${outcome.error}: ${script}`)
@@ -75,30 +76,30 @@ function statusOf(env: InteractionEnv, number: number): RaftStatus {
   return env.nodes[number - 1]!.raw.status()
 }
 
-/** At most one leader a term, and one entry applied at an index. */
-class Watch {
+/** Checks that each term has at most one leader, and that all nodes apply the same entry at each index. */
+class SafetyChecker {
   private readonly leaders = new Map<number, string>()
   private readonly applied = new Map<number, number>()
-  private readonly looked = new Map<string, number>()
+  private readonly checkedUpTo = new Map<string, number>()
 
-  look({ nodes }: InteractionEnv): void {
+  check({ nodes }: InteractionEnv): void {
     for (const { raw, history } of nodes) {
       const { role, term, id } = raw.status()
       if (role === 'leader') {
         expect(this.leaders.get(term) ?? id).toBe(id)
         this.leaders.set(term, id)
       }
-      for (const { metadata } of history.slice(this.looked.get(id) ?? 1)) {
+      for (const { metadata } of history.slice(this.checkedUpTo.get(id) ?? 1)) {
         expect(this.applied.get(metadata.index) ?? metadata.term).toBe(metadata.term)
         this.applied.set(metadata.index, metadata.term)
       }
-      this.looked.set(id, history.length)
+      this.checkedUpTo.set(id, history.length)
     }
   }
 }
 
-/** Ticks and delivers everything until the members agree. */
-function settles(env: InteractionEnv): boolean {
+/** Ticks and delivers messages until the members converge. Returns false if they do not within 60 rounds. */
+function converges(env: InteractionEnv): boolean {
   for (let round = 0; round < 60; round++) {
     run(env, 'stabilize')
     const members = env.nodes.map(({ raw }) => raw.status())
@@ -108,30 +109,31 @@ function settles(env: InteractionEnv): boolean {
       const ids = [...leader.voters, ...leader.learners]
       const behind = members.filter(({ id, applied }) => ids.includes(id) && applied !== leader.lastIndex)
       if (behind.length === 0) return true
-    } else if (leader !== undefined) run(env, `propose-conf-change ${decimalOf(leader.id)} transition=auto\n`)
-    // One that was removed proposes nothing any more, and its heartbeats keep the others quiet.
-    if (leader?.voters.includes(leader.id) === false) run(env, `campaign ${decimalOf(voter)}`)
+    } else if (leader !== undefined)
+      run(env, `propose-conf-change ${idToDecimal(leader.id)} transition=auto\n`)
+    // A removed leader cannot propose, but its heartbeats keep the others from campaigning.
+    if (leader?.voters.includes(leader.id) === false) run(env, `campaign ${idToDecimal(voter)}`)
     for (let n = 1; n <= NODES; n++) run(env, `tick-heartbeat ${n}`)
   }
   return false
 }
 
 describe('a random script', () => {
-  it.each(['', 'async'])('breaks no promise, and the members agree in the end %s', (mode) => {
+  it.each(['', 'async'])('violates no invariant, and the members converge %s', (mode) => {
     fc.assert(
       fc.property(options, fc.array(line, { minLength: 20, maxLength: 150, size: 'max' }), (set, lines) => {
         const env = new InteractionEnv()
-        const watch = new Watch()
+        const checker = new SafetyChecker()
         run(env, 'log-level none')
         const flags = mode === '' ? set.replace('writes=true', 'writes=false') : set
         run(env, `add-nodes 3 voters=(1,2,3) index=3 ${flags}`)
         run(env, `add-nodes 2 ${flags}`)
         for (const text of lines) {
           run(env, text)
-          watch.look(env)
+          checker.check(env)
         }
-        expect(settles(env)).toBe(true)
-        watch.look(env)
+        expect(converges(env)).toBe(true)
+        checker.check(env)
       }),
       { numRuns: 150 * FUZZ_SCALE },
     )

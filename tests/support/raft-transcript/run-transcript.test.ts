@@ -2,20 +2,20 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { InteractionEnv } from './interaction-env.ts'
 import { runTranscript } from './run-transcript.ts'
-import { diffOf, textFiles } from './script-files.ts'
+import { runScriptAndDiff, listScriptFiles } from './script-files.ts'
 
-const OWN = fileURLToPath(new URL('testdata/', import.meta.url))
+const TESTDATA_DIR = fileURLToPath(new URL('testdata/', import.meta.url))
 
-describe('our own transcripts', () => {
-  it.each(textFiles(OWN))('%s comes out as it was reviewed', (file) => {
-    expect(diffOf(OWN + file)).toBe('')
+describe("this project's transcripts", () => {
+  it.each(listScriptFiles(TESTDATA_DIR))('%s matches its reviewed output', (file) => {
+    expect(runScriptAndDiff(TESTDATA_DIR + file)).toBe('')
   })
 })
 
 describe('the transcript runner', () => {
   const run = (text: string): ReturnType<typeof runTranscript> => runTranscript(text)
 
-  it('tells a difference in the block where it is, with the lines of the file', () => {
+  it("reports a mismatch as a diff with the file's line numbers", () => {
     const result = run('# head\nadd-nodes 1\n----\nwrong\nINFO 1 became follower at term 0\n')
     expect(result.failures).toMatchObject([
       {
@@ -28,7 +28,7 @@ describe('the transcript runner', () => {
     ])
   })
 
-  it('fills in what came, and keeps comments and blank lines as they are', () => {
+  it('fills in the actual output, and preserves comments and blank lines', () => {
     const result = run(
       '# a\n\ncommitted cfg=(1, 2) idx=(12,5)\n----\n\n\n# b\nvote cfg=(1) votes=(y)\n----\n',
     )
@@ -38,13 +38,13 @@ describe('the transcript runner', () => {
     )
   })
 
-  it('passes what it has filled in', () => {
+  it('passes a script that it has filled in', () => {
     const first = run('simple\nv1\n----\n\nenter-joint autoleave=true\nv2 v3\n----\n\nleave-joint\n----\n')
     const again = run(first.output)
     expect(again.failures).toEqual([])
   })
 
-  it('joins a directive that goes on in the next line, and reads output between double separators', () => {
+  it('joins continuation lines, and reads output between double separators', () => {
     const text = 'vote cfg=(1,2) \\\n  votes=(y,y)\n----\n----\nVoteWon\n----\n----\n'
     const result = run(text)
     expect(result.failures).toEqual([])
@@ -59,53 +59,53 @@ describe('the transcript runner', () => {
     ['committed cfg=(1) idx=(0)\n----\n', 1, 'cannot use 0 as idx'],
     ['add-nodes 1 inflight=0\n----\n', 1, 'panic: max inflight messages must be greater than 0'],
     ['add-nodes 1\n----\n\ncompact 1 7\n----\n', 4, 'compact 7 is beyond the last index'],
-  ])('says of the broken %j where and why', (text, line, reason) => {
-    expect(run(text)).toMatchObject({ broken: { line, reason } })
+  ])('reports the line and reason for the invalid script %j', (text, line, reason) => {
+    expect(run(text)).toMatchObject({ scriptError: { line, reason } })
   })
 
   it.each(['', '\n', '# only words\n\n# and more of them\n'])(
-    'does not pass %j, which asks for nothing',
+    'rejects %j, which has no directive',
     (text) => {
-      expect(run(text)).toMatchObject({ broken: { line: 1, reason: 'there is no directive' } })
+      expect(run(text)).toMatchObject({ scriptError: { line: 1, reason: 'there is no directive' } })
     },
   )
 
   it.each([
     ['an unknown directive', 'vote cfg=(1) votes=(y)\n----\nVoteLost\n\nfrobnicate\n----\n', 5],
-    ['a directive without an end', 'vote cfg=(1) votes=(y)\n----\nVoteLost\n\ncampaign 1\n', 5],
-  ])('tells the difference before %s as well', (_, text, line) => {
+    ['an unterminated directive', 'vote cfg=(1) votes=(y)\n----\nVoteLost\n\ncampaign 1\n', 5],
+  ])('also reports a mismatch that precedes %s', (_, text, line) => {
     const result = run(text)
     expect(result.failures.map(({ directive }) => directive.line)).toEqual([1])
-    expect(result.broken?.line).toBe(line)
+    expect(result.scriptError?.line).toBe(line)
   })
 
-  it('prints the ids of a picture of acknowledgements in hexadecimal digits, as the library does', () => {
+  it('prints IDs in hexadecimal in the acked index diagram, as the raft library does', () => {
     expect(run('committed cfg=(10) idx=(5)\n----\n').output).toContain('(id=a)')
   })
 
-  it('panics as the library does when a transfer request is forwarded a second time', () => {
+  it('panics like the raft library when a leadership transfer is forwarded twice', () => {
     const script = [
       'add-nodes 3 voters=(1,2,3) index=2',
       'campaign 1',
       'stabilize',
-      // n3 now takes n2 for the leader, n2 takes n1 for it.
+      // n3 now believes that n2 is the leader, and n2 believes that n1 is.
       'send-snapshot 2 3',
       'deliver-msgs 3',
       'transfer-leadership from=3 to=3',
       'stabilize',
     ]
-    expect(run(script.join('\n----\n\n') + '\n----\n').broken).toEqual({
+    expect(run(script.join('\n----\n\n') + '\n----\n').scriptError).toEqual({
       line: 19,
       reason: 'panic: term should not be set when sending MsgTransferLeader (was 1)',
     })
   })
 
-  it('gives up a directive that takes more steps than any needs, and says which', () => {
+  it('aborts a directive that exceeds the step limit, and reports its line', () => {
     const script = 'add-nodes 3 voters=(1,2,3) index=2\n----\n\ncampaign 1\n----\n\nstabilize\n----\n'
-    expect(runTranscript(script, new InteractionEnv(5)).broken).toEqual({
+    expect(runTranscript(script, new InteractionEnv(5)).scriptError).toEqual({
       line: 7,
       reason: 'it has not ended after 5 steps',
     })
-    expect(run(script).broken).toBeNull()
+    expect(run(script).scriptError).toBeNull()
   })
 })

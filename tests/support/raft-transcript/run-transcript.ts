@@ -1,45 +1,48 @@
 import { AssertionError } from '../../../src/base/assert.ts'
-import { decimalOf, hexOf } from '../../../src/base/id64.ts'
-import { refuse, type Result, ok } from '../../../src/base/result.ts'
+import { idToDecimal, idToHex } from '../../../src/base/id64.ts'
+import { err, type Result, ok } from '../../../src/base/result.ts'
 import type { ConfChangeSingle } from '../../../src/model/pb/raftpb.ts'
-import { Changer, type ChangedConfig } from '../../../src/etcd/raft/confchange/changer.ts'
+import { Changer, type ConfigChangeResult } from '../../../src/etcd/raft/confchange/changer.ts'
 import { ProgressTracker } from '../../../src/etcd/raft/tracker/progress-tracker.ts'
-import { trackerConfigText } from '../../../src/etcd/raft/tracker/tracker-config.ts'
-import { boolArgument, single } from './arguments.ts'
+import { formatTrackerConfig } from '../../../src/etcd/raft/tracker/tracker-config.ts'
+import { parseBoolArgument, singleArgument } from './arguments.ts'
 import { parseConfChangeWords } from './conf-change-words.ts'
 import { isInteractionDirective, runInteractionDirective } from './interaction-directives.ts'
-import { EndlessDirective, InteractionEnv } from './interaction-env.ts'
+import { StepLimitError, InteractionEnv } from './interaction-env.ts'
 import { runQuorumDirective } from './quorum-directives.ts'
-import { type Broken, type Directive, parseTranscript, withOutputs } from './transcript-file.ts'
+import { type ScriptError, type Directive, parseTranscript, replaceOutputs } from './transcript-file.ts'
 import { unifiedDiff } from './unified-diff.ts'
 
-/** One directive whose output is not the expected one. */
-export interface Failure {
+/** A directive whose output differs from the expected output. */
+export interface DirectiveMismatch {
   readonly directive: Directive
   readonly diff: string
 }
 
 export interface TranscriptRun {
-  readonly failures: readonly Failure[]
-  /** Where the script ends before its last directive: it cannot be read, names what does not exist, panics, or goes on for ever. */
-  readonly broken: Broken | null
-  /** The whole file with the outputs that came. */
+  readonly failures: readonly DirectiveMismatch[]
+  /**
+   * Why the script was aborted: a syntax error, an unknown name, a panic or an infinite loop. Null if it ran to its
+   * end.
+   */
+  readonly scriptError: ScriptError | null
+  /** The whole file, with the actual outputs in place of the expected ones. */
   readonly output: string
 }
 
 /**
- * Runs a data-driven script against this raft: interaction, quorum or confchange, told by its directives. A broken
- * one runs up to where it breaks, so that an earlier difference, often the reason, is told too.
+ * Runs a data-driven interaction, quorum or confchange script against this Raft implementation. An invalid script runs
+ * up to the error, so that any earlier mismatch, which is often the cause, is reported too.
  */
 export function runTranscript(text: string, env = new InteractionEnv()): TranscriptRun {
   const parsed = parseTranscript(text)
-  let { broken } = parsed
-  const bench = new ConfChangeBench()
+  let { scriptError } = parsed
+  const confChanges = new ConfChangeRunner()
   const outputs: { directive: Directive; actual: string }[] = []
   for (const directive of parsed.directives) {
-    const result = panicsRefused(() => runDirective(env, bench, directive))
+    const result = catchPanics(() => runDirective(env, confChanges, directive))
     if (!result.ok) {
-      broken = { line: directive.line, reason: result.error }
+      scriptError = { line: directive.line, reason: result.error }
       break
     }
     const actual = result.value.endsWith('\n') ? result.value : `${result.value}\n`
@@ -48,24 +51,31 @@ export function runTranscript(text: string, env = new InteractionEnv()): Transcr
   const failures = outputs
     .filter(({ directive, actual }) => actual !== directive.expected)
     .map(({ directive, actual }) => ({ directive, diff: diffOf(directive, actual) }))
-  return { failures, broken, output: withOutputs(text, outputs) }
+  return { failures, scriptError, output: replaceOutputs(text, outputs) }
 }
 
-function runDirective(env: InteractionEnv, bench: ConfChangeBench, directive: Directive): Result<string> {
+function runDirective(
+  env: InteractionEnv,
+  confChanges: ConfChangeRunner,
+  directive: Directive,
+): Result<string> {
   const { name } = directive
   if (name === 'committed' || name === 'vote') return runQuorumDirective(directive)
-  if (name === 'simple' || name === 'enter-joint' || name === 'leave-joint') return bench.run(directive)
+  if (name === 'simple' || name === 'enter-joint' || name === 'leave-joint') return confChanges.run(directive)
   if (isInteractionDirective(name)) return runInteractionDirective(env, directive)
-  return refuse(`unknown directive "${name}"`)
+  return err(`unknown directive "${name}"`)
 }
 
-/** A script can drive a node where the library panics, or in circles: the script is at fault, not the program. */
-function panicsRefused(run: () => Result<string>): Result<string> {
+/**
+ * Converts a library panic or an infinite loop into a script error, since a script can legitimately drive a node into
+ * either.
+ */
+function catchPanics(run: () => Result<string>): Result<string> {
   try {
     return run()
   } catch (error) {
-    if (error instanceof AssertionError) return refuse(`panic: ${error.message}`)
-    if (error instanceof EndlessDirective) return refuse(error.message)
+    if (error instanceof AssertionError) return err(`panic: ${error.message}`)
+    if (error instanceof StepLimitError) return err(error.message)
     throw error
   }
 }
@@ -75,10 +85,13 @@ function diffOf(directive: Directive, actual: string): string {
   return unifiedDiff(lines(directive.expected), lines(actual), directive.expectedLine)
 }
 
-/** `simple`, `enter-joint` and `leave-joint`, each on what the former ones made. */
-class ConfChangeBench {
+/**
+ * Runs the `simple`, `enter-joint` and `leave-joint` directives, each on the configuration that the previous ones
+ * produced.
+ */
+class ConfChangeRunner {
   private readonly tracker = new ProgressTracker(10, 0, true)
-  /** Counts the directives, so that a member's `next` tells when it came. */
+  /** Incremented for each directive, so that a member's `next` shows when it was added. */
   private lastIndex = 0
 
   run(directive: Directive): Result<string> {
@@ -92,8 +105,8 @@ class ConfChangeBench {
     const { config, progress } = result.value
     this.tracker.config = config
     this.tracker.progress = progress
-    let text = `${trackerConfigText(config, hexOf)}\n`
-    for (const [id, pr] of progress) text += `${decimalOf(id)}: ${pr.text()}\n`
+    let text = `${formatTrackerConfig(config, idToHex)}\n`
+    for (const [id, pr] of progress) text += `${idToDecimal(id)}: ${pr.describe()}\n`
     return ok(text)
   }
 
@@ -101,14 +114,14 @@ class ConfChangeBench {
     directive: Directive,
     changes: readonly ConfChangeSingle[],
     lastIndex: number,
-  ): Result<Result<ChangedConfig>> {
+  ): Result<Result<ConfigChangeResult>> {
     const changer = new Changer(this.tracker, lastIndex)
     if (directive.name === 'simple') return ok(changer.simple(changes))
     if (directive.name === 'leave-joint') {
-      return ok(changes.length > 0 ? refuse('this command takes no input') : changer.leaveJoint())
+      return ok(changes.length > 0 ? err('this command takes no input') : changer.leaveJoint())
     }
-    const text = directive.args.length === 0 ? ok('false') : single(directive, 'autoleave')
-    const autoLeave = text.ok ? boolArgument(text.value) : text
+    const text = directive.args.length === 0 ? ok('false') : singleArgument(directive, 'autoleave')
+    const autoLeave = text.ok ? parseBoolArgument(text.value) : text
     return autoLeave.ok ? ok(changer.enterJoint(autoLeave.value, changes)) : autoLeave
   }
 }

@@ -1,45 +1,48 @@
-import { ok, refuse, type Result } from '../../../src/base/result.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
 
-/** Data-driven test files: directives with the output that is expected of them (cockroachdb/datadriven's syntax). */
+/**
+ * Parser for data-driven test files, which pair directives with their expected output in the syntax of
+ * cockroachdb/datadriven.
+ */
 
-/** `key=(a,b)`, `key=a`, or a bare word, which has no values. */
-export interface Argument {
+/** A directive argument: `key=(a,b)`, `key=a`, or a bare word, which has no values. */
+export interface DirectiveArgument {
   readonly key: string
   readonly values: readonly string[]
 }
 
 export interface Directive {
   readonly name: string
-  readonly args: readonly Argument[]
-  /** What stands between the directive and its `----`, trimmed. */
+  readonly args: readonly DirectiveArgument[]
+  /** The trimmed text between the directive line and its `----`. */
   readonly input: string
-  /** Every line ended by a newline. */
+  /** The expected output, with every line terminated by a newline. */
   readonly expected: string
-  /** Where the directive stands, from 1. */
+  /** One-based line number of the directive. */
   readonly line: number
-  /** Lines [from, to) of the file, from 0: the separators and what is expected, without the blank line behind. */
+  /** Zero-based line range [from, to) of the separators and the expected output, excluding the trailing blank line. */
   readonly output: { readonly from: number; readonly to: number }
-  /** First line of what is expected, from 1. */
+  /** One-based line number of the first line of expected output. */
   readonly expectedLine: number
 }
 
-/** What is wrong with a transcript, and where. */
-export interface Broken {
+/** An error in a script, with its line number. */
+export interface ScriptError {
   readonly line: number
   readonly reason: string
 }
 
 const SEPARATOR = '----'
 
-/** The directives as far as the file can be read, and what ends it there. */
+/** The directives up to the first syntax error, and that error if there is one. */
 export interface ParsedTranscript {
   readonly directives: readonly Directive[]
-  readonly broken: Broken | null
+  readonly scriptError: ScriptError | null
 }
 
-/** A file without any directive is broken: it would pass whatever the library does. */
+/** Parses a script. A file without any directive is an error, because it would always pass. */
 export function parseTranscript(text: string): ParsedTranscript {
-  const lines = linesOf(text)
+  const lines = splitLines(text)
   const directives: Directive[] = []
   let at = 0
   while (at < lines.length) {
@@ -49,26 +52,26 @@ export function parseTranscript(text: string): ParsedTranscript {
       continue
     }
     const parsed = parseDirective(lines, at)
-    if (!parsed.ok) return { directives, broken: parsed.error }
+    if (!parsed.ok) return { directives, scriptError: parsed.error }
     directives.push(parsed.value)
     at = parsed.value.output.to
   }
-  const broken = directives.length === 0 ? { line: 1, reason: 'there is no directive' } : null
-  return { directives, broken }
+  const scriptError = directives.length === 0 ? { line: 1, reason: 'there is no directive' } : null
+  return { directives, scriptError }
 }
 
-/** The file's text with these outputs in place of what was expected. */
-export function withOutputs(
+/** Returns the script's text with the given outputs in place of the expected ones. */
+export function replaceOutputs(
   text: string,
   outputs: readonly { directive: Directive; actual: string }[],
 ): string {
-  const lines = linesOf(text)
+  const lines = splitLines(text)
   const out: string[] = []
   let at = 0
   for (const { directive, actual } of outputs) {
     const { from, to } = directive.output
     out.push(...lines.slice(at, from))
-    const produced = linesOf(actual)
+    const produced = splitLines(actual)
     const fence = produced.some((line) => line.trim() === '') ? [SEPARATOR, SEPARATOR] : [SEPARATOR]
     out.push(...fence, ...produced)
     if (fence.length === 2) out.push(...fence)
@@ -78,24 +81,24 @@ export function withOutputs(
   return out.map((line) => `${line}\n`).join('')
 }
 
-/** Without the empty piece behind a last newline. */
-function linesOf(text: string): string[] {
+/** Splits text into lines, without the empty string after a final newline. */
+function splitLines(text: string): string[] {
   const lines = text.split('\n').map((line) => (line.endsWith('\r') ? line.slice(0, -1) : line))
   if (lines[lines.length - 1] === '') lines.pop()
   return lines
 }
 
-function parseDirective(lines: readonly string[], start: number): Result<Directive, Broken> {
+function parseDirective(lines: readonly string[], start: number): Result<Directive, ScriptError> {
   let at = start
   let head = (lines[at++] as string).trim()
   while (head.endsWith('\\') && at < lines.length) {
     head = `${head.slice(0, -1).trimEnd()} ${(lines[at++] as string).trim()}`
   }
   const words = parseWords(head)
-  if (!words.ok) return refuse({ line: start + 1, reason: words.error })
+  if (!words.ok) return err({ line: start + 1, reason: words.error })
   const input: string[] = []
   while (at < lines.length && lines[at] !== SEPARATOR) input.push(lines[at++] as string)
-  if (at === lines.length) return refuse({ line: start + 1, reason: `no ${SEPARATOR} after ${head}` })
+  if (at === lines.length) return err({ line: start + 1, reason: `no ${SEPARATOR} after ${head}` })
   const from = at
   const fenced = lines[at + 1] === SEPARATOR
   at += fenced ? 2 : 1
@@ -105,8 +108,7 @@ function parseDirective(lines: readonly string[], start: number): Result<Directi
     fenced ? lines[i] === SEPARATOR && lines[i + 1] === SEPARATOR : (lines[i] as string).trim() === ''
   while (at < lines.length && !ends(at)) expected.push(lines[at++] as string)
   if (fenced) {
-    if (at === lines.length)
-      return refuse({ line: start + 1, reason: `no closing ${SEPARATOR} ${SEPARATOR}` })
+    if (at === lines.length) return err({ line: start + 1, reason: `no closing ${SEPARATOR} ${SEPARATOR}` })
     at += 2
   }
   return ok({
@@ -119,13 +121,13 @@ function parseDirective(lines: readonly string[], start: number): Result<Directi
   })
 }
 
-function parseWords(line: string): Result<{ name: string; args: Argument[] }> {
+function parseWords(line: string): Result<{ name: string; args: DirectiveArgument[] }> {
   const name = /^[^ ]+/.exec(line)?.[0] ?? ''
-  const args: Argument[] = []
+  const args: DirectiveArgument[] = []
   let rest = line.slice(name.length).trim()
   while (rest !== '') {
     const key = /^[^ =]*/.exec(rest)?.[0] ?? ''
-    if (key === '') return refuse(`an argument without a name: ${rest}`)
+    if (key === '') return err(`an argument without a name: ${rest}`)
     rest = rest.slice(key.length)
     if (!rest.startsWith('=')) {
       args.push({ key, values: [] })
@@ -159,5 +161,5 @@ function parseValue(text: string): Result<{ values: readonly string[]; rest: str
     if (depth === 0)
       return ok({ values: values.length === 1 && values[0] === '' ? [] : values, rest: text.slice(i + 1) })
   }
-  return refuse(`a parenthesis is not closed: ${text}`)
+  return err(`a parenthesis is not closed: ${text}`)
 }

@@ -1,11 +1,11 @@
 import type { RaftEvent } from '../../../src/etcd/raft/raft-event.ts'
 
-/** From the chattiest to the one that silences everything, the harness included. */
-export const LEVEL_NAMES = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE'] as const
+/** Log levels from most to least verbose. `NONE` also silences the harness's own output. */
+export const LOG_LEVEL_NAMES = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE'] as const
 
-const QUIET = LEVEL_NAMES.length - 1
+const QUIET = LOG_LEVEL_NAMES.length - 1
 
-/** What one directive prints: the harness's lines, and the nodes' log lines from a level on. */
+/** Collects the output of one directive: the harness's lines, and the nodes' log lines at or above a level. */
 export class TranscriptOutput {
   private text = ''
   level = 0
@@ -21,11 +21,11 @@ export class TranscriptOutput {
   writeLogLines(events: readonly RaftEvent[]): void {
     for (const event of events) {
       if (event.kind !== 'log-line') continue
-      if (LEVEL_NAMES.indexOf(event.level) >= this.level) this.text += `${event.level} ${event.text}\n`
+      if (LOG_LEVEL_NAMES.indexOf(event.level) >= this.level) this.text += `${event.level} ${event.text}\n`
     }
   }
 
-  /** Everything that `body` prints, two spaces further in. */
+  /** Runs `body`, and indents everything that it prints by two spaces. */
   indented<T>(body: () => T): T {
     const before = this.text
     this.text = ''

@@ -1,6 +1,6 @@
-/** Lines with `-` are expected and missing, with `+` came instead, with a space are the same; three around a change. */
+/** Number of unchanged lines shown around each change. */
 const CONTEXT = 3
-/** Above this many comparisons the middle is shown as wholly replaced. */
+/** Above this many line comparisons, the differing middle is shown as entirely replaced. */
 const MAX_CELLS = 4_000_000
 
 interface Line {
@@ -8,7 +8,10 @@ interface Line {
   readonly text: string
 }
 
-/** One hunk for each stretch of changes; `expectedLine` is the file's line of the first expected one. */
+/**
+ * Returns a unified diff, with `-` for expected lines and `+` for actual ones. `expectedLine` is the line number of the
+ * first expected line in its file.
+ */
 export function unifiedDiff(
   expected: readonly string[],
   actual: readonly string[],
@@ -31,12 +34,12 @@ export function unifiedDiff(
     let end = i
     while (end < lines.length && shown[end] === true) end++
     const hunk = lines.slice(i, end)
-    const olds = hunk.filter((line) => line.mark !== '+').length
-    const news = hunk.filter((line) => line.mark !== '-').length
-    text += `@@ -${expectedAt},${olds} +${actualAt},${news} @@\n`
+    const oldCount = hunk.filter((line) => line.mark !== '+').length
+    const newCount = hunk.filter((line) => line.mark !== '-').length
+    text += `@@ -${expectedAt},${oldCount} +${actualAt},${newCount} @@\n`
     for (const line of hunk) text += `${line.mark}${line.text}\n`
-    expectedAt += olds
-    actualAt += news
+    expectedAt += oldCount
+    actualAt += newCount
     i = end
   }
   return text
@@ -46,8 +49,8 @@ function diffLines(expected: readonly string[], actual: readonly string[]): Line
   let head = 0
   while (head < expected.length && head < actual.length && expected[head] === actual[head]) head++
   let tail = 0
-  const most = Math.min(expected.length, actual.length) - head
-  while (tail < most && expected[expected.length - 1 - tail] === actual[actual.length - 1 - tail]) tail++
+  const maxTail = Math.min(expected.length, actual.length) - head
+  while (tail < maxTail && expected[expected.length - 1 - tail] === actual[actual.length - 1 - tail]) tail++
   const same = (text: string): Line => ({ mark: ' ', text })
   return [
     ...expected.slice(0, head).map(same),
@@ -56,7 +59,7 @@ function diffLines(expected: readonly string[], actual: readonly string[]): Line
   ]
 }
 
-/** By the longest common subsequence. */
+/** Diffs two lists of lines by their longest common subsequence. */
 function diffMiddle(expected: readonly string[], actual: readonly string[]): Line[] {
   const width = actual.length + 1
   if ((expected.length + 1) * width > MAX_CELLS) return [...marked('-', expected), ...marked('+', actual)]

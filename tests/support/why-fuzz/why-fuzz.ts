@@ -1,21 +1,35 @@
 import { ok, type Result } from '../../../src/base/result.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
-import type { RuleName } from '../../../src/model/recording/config.ts'
-import { printMicros } from '../../../src/model/position-text.ts'
+import type { SafetyRule } from '../../../src/model/recording/config.ts'
+import { formatSimTime } from '../../../src/model/position-text.ts'
 import type { Release } from '../../../src/model/releases/releases.ts'
-import { flagOf, type Args, releaseFlag, rulesFlag, wholeFlag } from '../../../src/node/cli/args.ts'
-import { badUsage, type Io } from '../../../src/node/cli/io.ts'
-import { parseSeeds, type Reports, runInJobs, type Seeds } from '../../../src/node/cli/jobs.ts'
-import { randomRun } from '../../../src/sim/fuzz/random-run.ts'
-import { askWhy, type FalseClaim } from './why-run.ts'
+import {
+  getFlag,
+  type ParsedArgs,
+  parseReleaseFlag,
+  parseDisabledRulesFlag,
+  parseIntegerFlag,
+} from '../../../src/node/cli/args.ts'
+import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
+import {
+  parseSeedRange,
+  type ReportReducer,
+  runSeedsInParallel,
+  type SeedRange,
+} from '../../../src/node/cli/jobs.ts'
+import { randomRecording } from '../../../src/sim/fuzz/random-run.ts'
+import { verifyExplanations, type FalseClaim } from './verify-explanations.ts'
 
-/** Faults come until then; a run is watched while it heals, and asked about again from both moments. */
-const TROUBLE_MICROS = 6_000_000
+/**
+ * Faults are injected until this time. The run then recovers until `END_MICROS`, and is queried again at each of
+ * `REQUERY_TIMES`.
+ */
+const FAULT_MICROS = 6_000_000
 const END_MICROS = 8_000_000
-const LATER = [4_000_000, END_MICROS]
+const REQUERY_TIMES = [4_000_000, END_MICROS]
 
-/** What `why-fuzz --json` prints. */
-export interface WhyReport {
+/** The report that `why-fuzz --json` prints. */
+export interface WhyFuzzReport {
   readonly runs: number
   readonly asked: number
   readonly claims: number
@@ -31,17 +45,17 @@ export interface WhyReport {
   }[]
 }
 
-interface Plan {
-  readonly seeds: Seeds
-  readonly rulesOff: readonly RuleName[]
-  /** Every seed runs this one; null: each draws its own. */
+interface FuzzOptions {
+  readonly seeds: SeedRange
+  readonly rulesOff: readonly SafetyRule[]
+  /** The release that every seed runs, or null for a random one per seed. */
   readonly release: Release | null
   readonly jobs: number
   readonly json: boolean
 }
 
-const REPORTS: Reports<WhyReport> = {
-  nothing: { runs: 0, asked: 0, claims: 0, false: [], contradictions: [] },
+const REPORTS: ReportReducer<WhyFuzzReport> = {
+  empty: { runs: 0, asked: 0, claims: 0, false: [], contradictions: [] },
   merge: (a, b) => ({
     runs: a.runs + b.runs,
     asked: a.asked + b.asked,
@@ -49,60 +63,66 @@ const REPORTS: Reports<WhyReport> = {
     false: [...a.false, ...b.false].sort((x, y) => x.seed - y.seed),
     contradictions: [...a.contradictions, ...b.contradictions].sort((x, y) => x.seed - y.seed),
   }),
-  isOver: () => false,
+  isConclusive: () => false,
 }
 
-/** `devtool why-fuzz`: asks *why?* of random runs, and holds every claim of every answer against the run. */
-export async function whyFuzzCommand(args: Args, io: Io): Promise<number> {
-  const plan = planOf(args)
-  if (!plan.ok) return badUsage(io, plan.error)
-  const { seeds, rulesOff, release, jobs, json } = plan.value
+/**
+ * `devtool why-fuzz`: requests explanations throughout random runs, and verifies every claim in them against the run.
+ */
+export async function whyFuzzCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
+  const options = parseOptions(args)
+  if (!options.ok) return usageError(io, options.error)
+  const { seeds, rulesOff, release, jobs, json } = options.value
   const command = [
     'why-fuzz',
     ...rulesOff.flatMap((rule) => ['--off', rule]),
     ...(release === null ? [] : ['--release', release]),
   ]
-  const report = jobs > 1 ? await runInJobs(command, seeds, jobs, REPORTS) : askSeeds(plan.value)
+  const report = jobs > 1 ? await runSeedsInParallel(command, seeds, jobs, REPORTS) : fuzzSeeds(options.value)
   if (report === null) {
     io.err('etcdscope: a job of why-fuzz failed\n')
     return 1
   }
-  io.out(json ? `${JSON.stringify(report)}\n` : humanReport(report))
+  io.out(json ? `${JSON.stringify(report)}\n` : formatReport(report))
   return report.false.length + report.contradictions.length > 0 ? 1 : 0
 }
 
-function askSeeds(plan: Plan): WhyReport {
-  const { first, last } = plan.seeds
-  let report = REPORTS.nothing
+function fuzzSeeds(options: FuzzOptions): WhyFuzzReport {
+  const { first, last } = options.seeds
+  let report = REPORTS.empty
   for (let seed = first; seed <= last; seed++) {
     try {
-      report = REPORTS.merge(report, askSeed(seed, plan))
+      report = REPORTS.merge(report, fuzzSeed(seed, options))
     } catch (cause) {
-      throw new Error(`seed ${seed} cannot be played or told`, { cause })
+      throw new Error(`seed ${seed} cannot be simulated or explained`, { cause })
     }
   }
   return report
 }
 
-function askSeed(seed: number, { rulesOff, release }: Plan): WhyReport {
-  const outcome = askWhy(randomRun(seed, TROUBLE_MICROS, rulesOff, release), END_MICROS, LATER)
+function fuzzSeed(seed: number, { rulesOff, release }: FuzzOptions): WhyFuzzReport {
+  const outcome = verifyExplanations(
+    randomRecording(seed, FAULT_MICROS, rulesOff, release),
+    END_MICROS,
+    REQUERY_TIMES,
+  )
   return {
     runs: 1,
     asked: outcome.asked,
     claims: outcome.claims,
-    false: outcome.false.map(({ at, claim }) => ({ seed, at: printMicros(at), claim })),
-    contradictions: outcome.contradictions.map(({ at, claims }) => ({ seed, at: printMicros(at), claims })),
+    false: outcome.false.map(({ at, claim }) => ({ seed, at: formatSimTime(at), claim })),
+    contradictions: outcome.contradictions.map(({ at, claims }) => ({ seed, at: formatSimTime(at), claims })),
   }
 }
 
-function planOf(args: Args): Result<Plan> {
-  const seeds = parseSeeds(flagOf(args, 'seeds') ?? '1..100')
+function parseOptions(args: ParsedArgs): Result<FuzzOptions> {
+  const seeds = parseSeedRange(getFlag(args, 'seeds') ?? '1..100')
   if (!seeds.ok) return seeds
-  const rulesOff = rulesFlag(args)
+  const rulesOff = parseDisabledRulesFlag(args)
   if (!rulesOff.ok) return rulesOff
-  const release = releaseFlag(args)
+  const release = parseReleaseFlag(args)
   if (!release.ok) return release
-  const jobs = wholeFlag(args, 'jobs', 1, 64)
+  const jobs = parseIntegerFlag(args, 'jobs', 1, 64)
   if (!jobs.ok) return jobs
   const json = args.flags.has('json')
   return ok({
@@ -114,12 +134,14 @@ function planOf(args: Args): Result<Plan> {
   })
 }
 
-function humanReport({ runs, asked, claims, false: wrong, contradictions }: WhyReport): string {
-  const lies = wrong.map(({ seed, at, claim }) => `FALSE seed ${seed} at ${at}: ${JSON.stringify(claim)}\n`)
-  const quarrels = contradictions.map(
+function formatReport({ runs, asked, claims, false: wrong, contradictions }: WhyFuzzReport): string {
+  const falseLines = wrong.map(
+    ({ seed, at, claim }) => `FALSE seed ${seed} at ${at}: ${JSON.stringify(claim)}\n`,
+  )
+  const contradictionLines = contradictions.map(
     (one) =>
       `CONTRADICTION seed ${one.seed} at ${one.at}: ${one.claims.map((c) => JSON.stringify(c)).join(' / ')}\n`,
   )
-  const sum = `${runs} runs, ${asked} questions, ${claims} claims: ${wrong.length} false, ${contradictions.length} contradictions\n`
-  return `${lies.join('')}${quarrels.join('')}${sum}`
+  const summary = `${runs} runs, ${asked} questions, ${claims} claims: ${wrong.length} false, ${contradictions.length} contradictions\n`
+  return `${falseLines.join('')}${contradictionLines.join('')}${summary}`
 }

@@ -1,11 +1,11 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ID_NONE, id64, type Id64 } from '../../../base/id64.ts'
 import type { ConfChangeSingle } from '../../../model/pb/raftpb.ts'
 import { ProgressTracker } from '../tracker/progress-tracker.ts'
-import { confStateOf } from '../tracker/tracker-config.ts'
-import { Changer, type ChangedConfig } from './changer.ts'
+import { toConfState } from '../tracker/tracker-config.ts'
+import { Changer, type ConfigChangeResult } from './changer.ts'
 import { restoreConfig } from './restore.ts'
 import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
@@ -37,34 +37,34 @@ interface Step {
 
 const fresh = (): ProgressTracker => new ProgressTracker(10, 0, true)
 
-function changed(tracker: ProgressTracker, how: string, list: readonly ConfChangeSingle[], last: number) {
+function applyChange(tracker: ProgressTracker, how: string, list: readonly ConfChangeSingle[], last: number) {
   const changer = new Changer(tracker, last)
   if (how === 'simple') return changer.simple(list)
   return how === 'leave' ? changer.leaveJoint() : changer.enterJoint(how === 'enter-auto', list)
 }
 
-function take(tracker: ProgressTracker, { config, progress }: ChangedConfig): void {
+function commitChange(tracker: ProgressTracker, { config, progress }: ConfigChangeResult): void {
   tracker.config = config
   tracker.progress = progress
 }
 
-/** Every tracker that a random walk comes through. */
+/** Applies the steps in order, calling `visit` with the tracker after each one that succeeds. */
 function walk(list: readonly Step[], visit: (tracker: ProgressTracker) => void): void {
   const tracker = fresh()
   list.forEach((step, i) => {
     const before = JSON.stringify([tracker.config, [...tracker.progress]])
-    const next = changed(tracker, step.how, step.changes, i)
+    const next = applyChange(tracker, step.how, step.changes, i)
     expect(JSON.stringify([tracker.config, [...tracker.progress]])).toBe(before)
     if (!next.ok) return
-    take(tracker, next.value)
+    commitChange(tracker, next.value)
     visit(tracker)
   })
 }
 
 const sorted = (ids: Iterable<Id64>): Id64[] => [...new Set(ids)].sort()
 
-describe('a random walk through configurations', () => {
-  it('keeps what must be true of every one', () => {
+describe('a random sequence of configuration changes', () => {
+  it('preserves the configuration invariants', () => {
     fc.assert(
       fc.property(steps, (list) => {
         walk(list, ({ config, progress }) => {
@@ -85,21 +85,22 @@ describe('a random walk through configurations', () => {
     )
   })
 
-  it('keeps the progress of who stays, and never gives it to who comes', () => {
+  it('keeps the progress of existing members and gives new members fresh progress', () => {
     fc.assert(
       fc.property(steps, (list) => {
         const tracker = fresh()
         const matches = new Map<Id64, number>()
         list.forEach((step, i) => {
-          const next = changed(tracker, step.how, step.changes, i)
+          const next = applyChange(tracker, step.how, step.changes, i)
           if (!next.ok) return
-          take(tracker, next.value)
-          // Who is removed and added in one change comes as a new one.
+          commitChange(tracker, next.value)
+          // A member that is removed and re-added in one change starts with fresh progress.
           const removed = step.changes.filter(({ type }) => type === 'ConfChangeRemoveNode')
           for (const id of matches.keys()) {
             const gone = !tracker.progress.has(id)
-            const anew = removed.some(({ nodeId }) => nodeId === id) && tracker.progress.get(id)?.match === 0
-            if (gone || anew) matches.delete(id)
+            const readded =
+              removed.some(({ nodeId }) => nodeId === id) && tracker.progress.get(id)?.match === 0
+            if (gone || readded) matches.delete(id)
           }
           for (const [id, pr] of tracker.progress) {
             if (matches.has(id)) expect(pr.match).toBe(matches.get(id))
@@ -112,11 +113,11 @@ describe('a random walk through configurations', () => {
     )
   })
 
-  it('leaves a ConfState from which the same configuration is restored', () => {
+  it('produces a ConfState that restores to the same configuration', () => {
     fc.assert(
       fc.property(steps, (list) => {
         walk(list, (tracker) => {
-          const restored = restoreConfig(fresh(), 5, confStateOf(tracker.config))
+          const restored = restoreConfig(fresh(), 5, toConfState(tracker.config))
           expect(restored.ok && restored.value.config).toEqual(tracker.config)
           expect(restored.ok && [...restored.value.progress.keys()]).toEqual([...tracker.progress.keys()])
         })
@@ -124,37 +125,37 @@ describe('a random walk through configurations', () => {
     )
   })
 
-  it('gets by simple steps only to where every old majority meets every new one', () => {
+  it('allows a simple change only if every old majority overlaps every new one', () => {
     fc.assert(
       fc.property(steps, (list) => {
         const tracker = fresh()
         list.forEach((step, i) => {
           const [before] = tracker.config.voters
-          const next = changed(tracker, step.how, step.changes, i)
+          const next = applyChange(tracker, step.how, step.changes, i)
           if (!next.ok) return
-          take(tracker, next.value)
+          commitChange(tracker, next.value)
           if (step.how !== 'simple') return
           const [after] = tracker.config.voters
           const union = sorted([...before, ...after]).length
-          const quorums = quorumOf(before.length) + quorumOf(after.length)
+          const quorums = quorumSize(before.length) + quorumSize(after.length)
           if (before.length > 0) expect(quorums).toBeGreaterThan(union)
         })
       }),
     )
   })
 
-  it('that leaves a joint configuration at once is what the changes alone would give', () => {
+  it('gives the same result by entering and leaving a joint configuration as by a simple change', () => {
     fc.assert(
       fc.property(steps, changes, (list, last) => {
         const tracker = fresh()
         for (const step of list) {
-          const next = changed(tracker, step.how, step.changes, 1)
-          if (next.ok) take(tracker, next.value)
+          const next = applyChange(tracker, step.how, step.changes, 1)
+          if (next.ok) commitChange(tracker, next.value)
         }
         const direct = new Changer(tracker, 1).simple(last)
         const joint = new Changer(tracker, 1).enterJoint(false, last)
         if (!direct.ok || !joint.ok) return
-        take(tracker, joint.value)
+        commitChange(tracker, joint.value)
         const left = new Changer(tracker, 1).leaveJoint()
         expect(left.ok && left.value.config).toEqual(direct.value.config)
       }),

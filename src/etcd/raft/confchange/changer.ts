@@ -1,18 +1,18 @@
 import { assert } from '../../../base/assert.ts'
-import { hexOf, ID_NONE, type Id64 } from '../../../base/id64.ts'
-import { ok, refuse, type Result } from '../../../base/result.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../../base/id64.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
 import type { ConfChangeSingle } from '../../../model/pb/raftpb.ts'
 import { Progress } from '../tracker/progress.ts'
 import type { ProgressMap, ProgressTracker } from '../tracker/progress-tracker.ts'
 import type { TrackerConfig } from '../tracker/tracker-config.ts'
 
-/** A configuration and the progress that fits it. */
-export interface ChangedConfig {
+/** The result of a configuration change: the new configuration and the matching progress map. */
+export interface ConfigChangeResult {
   readonly config: TrackerConfig
   readonly progress: ProgressMap
 }
 
-/** A configuration under change. */
+/** A mutable working copy of a configuration while changes are applied. */
 interface Draft {
   incoming: Set<Id64>
   outgoing: Set<Id64>
@@ -23,8 +23,8 @@ interface Draft {
 }
 
 /**
- * Computes configurations (etcd's confchange package). The tracker is only read; the result replaces its config and
- * progress. A new member starts at `lastIndex`: with no entries to be sent it is soon found out to need a snapshot.
+ * Computes configuration changes (etcd's `confchange` package). It only reads the tracker; the caller installs the
+ * result. A new member's probing starts at `lastIndex`, so the leader soon finds out if it needs a snapshot.
  */
 export class Changer {
   constructor(
@@ -32,25 +32,25 @@ export class Changer {
     private readonly lastIndex: number,
   ) {}
 
-  /** The old voters become the outgoing half, the changes are made to the incoming one. */
-  enterJoint(autoLeave: boolean, changes: readonly ConfChangeSingle[]): Result<ChangedConfig> {
+  /** Enters joint consensus: the current voters become the outgoing set, and the changes apply to the incoming set. */
+  enterJoint(autoLeave: boolean, changes: readonly ConfChangeSingle[]): Result<ConfigChangeResult> {
     const draft = this.draft()
-    if (draft.outgoing.size > 0) return refuse('config is already joint')
-    if (draft.incoming.size === 0) return refuse("can't make a zero-voter config joint")
+    if (draft.outgoing.size > 0) return err('config is already joint')
+    if (draft.incoming.size === 0) return err("can't make a zero-voter config joint")
     draft.outgoing = new Set(draft.incoming)
     const error = this.apply(draft, changes)
-    if (error !== null) return refuse(error)
+    if (error !== null) return err(error)
     draft.autoLeave = autoLeave
-    return finished(draft)
+    return finishDraft(draft)
   }
 
-  /** The incoming half alone stands; who is in neither it nor the learners is forgotten. */
-  leaveJoint(): Result<ChangedConfig> {
+  /** Leaves joint consensus: keeps only the incoming voters and the learners, and drops everyone else's progress. */
+  leaveJoint(): Result<ConfigChangeResult> {
     const draft = this.draft()
-    if (draft.outgoing.size === 0) return refuse("can't leave a non-joint config")
+    if (draft.outgoing.size === 0) return err("can't leave a non-joint config")
     for (const id of draft.learnersNext) {
       draft.learners.add(id)
-      progressIn(draft, id).isLearner = true
+      requireProgress(draft, id).isLearner = true
     }
     draft.learnersNext = new Set()
     for (const id of draft.outgoing) {
@@ -58,19 +58,22 @@ export class Changer {
     }
     draft.outgoing = new Set()
     draft.autoLeave = false
-    return finished(draft)
+    return finishDraft(draft)
   }
 
-  /** At most one voter more or less, so that every majority of the old meets every one of the new. */
-  simple(changes: readonly ConfChangeSingle[]): Result<ChangedConfig> {
+  /**
+   * Applies changes without joint consensus. At most one voter may change, so that old and new majorities always
+   * overlap.
+   */
+  simple(changes: readonly ConfChangeSingle[]): Result<ConfigChangeResult> {
     const draft = this.draft()
-    if (draft.outgoing.size > 0) return refuse("can't apply simple config change in joint config")
+    if (draft.outgoing.size > 0) return err("can't apply simple config change in joint config")
     const error = this.apply(draft, changes)
-    if (error !== null) return refuse(error)
+    if (error !== null) return err(error)
     if (symmetricDifference(this.tracker.config.voters[0], draft.incoming) > 1) {
-      return refuse('more than one voter changed without entering joint config')
+      return err('more than one voter changed without entering joint config')
     }
-    return finished(draft)
+    return finishDraft(draft)
   }
 
   private draft(): Draft {
@@ -89,7 +92,7 @@ export class Changer {
 
   private apply(draft: Draft, changes: readonly ConfChangeSingle[]): string | null {
     for (const { type, nodeId } of changes) {
-      // The application replaces the id by None to make a committed change do nothing.
+      // The application sets the ID to None to turn a committed change into a no-op.
       if (nodeId === ID_NONE) continue
       if (type === 'ConfChangeAddNode') this.makeVoter(draft, nodeId)
       else if (type === 'ConfChangeAddLearnerNode') this.makeLearner(draft, nodeId)
@@ -107,7 +110,7 @@ export class Changer {
     draft.incoming.add(id)
   }
 
-  /** A voter of the outgoing half stays one until the joint config is left. */
+  /** Makes a node a learner. An outgoing voter remains a voter until the joint configuration ends. */
   private makeLearner(draft: Draft, id: Id64): void {
     const pr = draft.progress.get(id)
     if (pr === undefined) {
@@ -128,7 +131,7 @@ export class Changer {
 
   private initProgress(draft: Draft, id: Id64, isLearner: boolean): void {
     const pr = new Progress(Math.max(this.lastIndex, 1), this.tracker.newInflights(), isLearner)
-    // Not to be counted as dead before it had a chance to answer.
+    // Start as active, so that CheckQuorum does not count the new member as down before it can respond.
     pr.recentActive = true
     draft.progress.set(id, pr)
   }
@@ -150,13 +153,13 @@ function symmetricDifference(before: readonly Id64[], after: ReadonlySet<Id64>):
   return difference
 }
 
-function progressIn(draft: Draft, id: Id64): Progress {
+function requireProgress(draft: Draft, id: Id64): Progress {
   const pr = draft.progress.get(id)
-  assert(pr !== undefined, `no progress for ${hexOf(id)}`)
+  assert(pr !== undefined, `no progress for ${idToHex(id)}`)
   return pr
 }
 
-function finished(draft: Draft): Result<ChangedConfig> {
+function finishDraft(draft: Draft): Result<ConfigChangeResult> {
   assertInvariants(draft)
   const sorted = (ids: ReadonlySet<Id64>): readonly Id64[] => [...ids].sort()
   return ok({
@@ -171,18 +174,21 @@ function finished(draft: Draft): Result<ChangedConfig> {
 }
 
 function assertInvariants(draft: Draft): void {
-  for (const ids of [draft.incoming, draft.outgoing]) for (const id of ids) progressIn(draft, id)
+  for (const ids of [draft.incoming, draft.outgoing]) for (const id of ids) requireProgress(draft, id)
   for (const id of draft.learnersNext) {
-    assert(draft.outgoing.has(id), `${hexOf(id)} is in LearnersNext, but not Voters[1]`)
+    assert(draft.outgoing.has(id), `${idToHex(id)} is in LearnersNext, but not Voters[1]`)
     assert(
-      !progressIn(draft, id).isLearner,
-      `${hexOf(id)} is in LearnersNext, but is already marked as learner`,
+      !requireProgress(draft, id).isLearner,
+      `${idToHex(id)} is in LearnersNext, but is already marked as learner`,
     )
   }
   for (const id of draft.learners) {
-    assert(!draft.outgoing.has(id), `${hexOf(id)} is in Learners and Voters[1]`)
-    assert(!draft.incoming.has(id), `${hexOf(id)} is in Learners and Voters[0]`)
-    assert(progressIn(draft, id).isLearner, `${hexOf(id)} is in Learners, but is not marked as learner`)
+    assert(!draft.outgoing.has(id), `${idToHex(id)} is in Learners and Voters[1]`)
+    assert(!draft.incoming.has(id), `${idToHex(id)} is in Learners and Voters[0]`)
+    assert(
+      requireProgress(draft, id).isLearner,
+      `${idToHex(id)} is in Learners, but is not marked as learner`,
+    )
   }
   if (draft.outgoing.size > 0) return
   assert(draft.learnersNext.size === 0, 'LearnersNext must be nil when not joint')

@@ -19,19 +19,28 @@ export function asV2(change: AnyConfChange): ConfChangeV2 {
   return { transition: 'ConfChangeTransitionAuto', changes: [{ type, nodeId }], context }
 }
 
-/** It asks for the end of a joint configuration: nothing in it but, maybe, a context. */
+/**
+ * Checks whether a change requests leaving the joint configuration, which means it is empty except for an optional
+ * context.
+ */
 export function leavesJoint(change: ConfChangeV2): boolean {
   return change.transition === 'ConfChangeTransitionAuto' && change.changes.length === 0
 }
 
-/** Whether a joint configuration is needed or wanted; then, whether it ends by itself. */
+/**
+ * Returns null if a change does not use joint consensus, and otherwise whether the joint configuration is left
+ * automatically.
+ */
 export function entersJoint(change: ConfChangeV2): { readonly autoLeave: boolean } | null {
   if (change.transition === 'ConfChangeTransitionAuto' && change.changes.length <= 1) return null
   return { autoLeave: change.transition !== 'ConfChangeTransitionJointExplicit' }
 }
 
-/** The entry to propose, with term and index still 0; null is the bare end of a joint configuration. */
-export function confChangeEntry(change: AnyConfChange | null): Entry {
+/**
+ * Builds the entry to propose for a conf change, with term and index 0. Null produces the empty entry that leaves a
+ * joint configuration.
+ */
+export function confChangeToEntry(change: AnyConfChange | null): Entry {
   const at = { term: 0, index: 0 }
   if (change === null) return { type: 'EntryConfChangeV2', ...at, data: null }
   return isConfChangeV2(change)
@@ -39,8 +48,8 @@ export function confChangeEntry(change: AnyConfChange | null): Entry {
     : { type: 'EntryConfChange', ...at, data: encodeConfChange(change) }
 }
 
-/** The change that an entry carries; null for an ordinary entry. */
-export function confChangeIn(entry: Entry): AnyConfChange | null {
+/** Decodes the conf change in an entry, or returns null for a normal entry. */
+export function confChangeFromEntry(entry: Entry): AnyConfChange | null {
   if (entry.type === 'EntryNormal') return null
   const data = entry.data ?? new Uint8Array(0)
   const decoded = entry.type === 'EntryConfChange' ? decodeConfChange(data) : decodeConfChangeV2(data)

@@ -1,26 +1,29 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import {
   type AckedIndexer,
   type MajorityConfig,
   majorityCommittedIndex,
-  majorityConfigText,
+  formatMajorityConfig,
   majorityVoteResult,
   type VoteResult,
 } from './majority.ts'
 
-/** Incoming and outgoing voters: a decision needs a majority of both. The outgoing half is empty when not joint. */
+/**
+ * The incoming and outgoing voter sets. A decision needs a majority of each. The outgoing set is empty outside joint
+ * consensus.
+ */
 export type JointConfig = readonly [incoming: MajorityConfig, outgoing: MajorityConfig]
 
-/** Every voter of either half once, by ascending id. */
+/** Returns the union of both voter sets, sorted by ID. */
 export function jointVoters([incoming, outgoing]: JointConfig): readonly Id64[] {
   return outgoing.length === 0 ? incoming : [...new Set([...incoming, ...outgoing])].sort()
 }
 
 export function jointCommittedIndex(config: JointConfig, acked: AckedIndexer, majorityRule: boolean): number {
-  const of = (half: MajorityConfig): number =>
-    majorityCommittedIndex(half, acked, quorumOf(half.length, majorityRule))
-  return Math.min(of(config[0]), of(config[1]))
+  const committedIndexOf = (half: MajorityConfig): number =>
+    majorityCommittedIndex(half, acked, quorumSize(half.length, majorityRule))
+  return Math.min(committedIndexOf(config[0]), committedIndexOf(config[1]))
 }
 
 export function jointVoteResult(
@@ -28,17 +31,17 @@ export function jointVoteResult(
   votes: ReadonlyMap<Id64, boolean>,
   majorityRule: boolean,
 ): VoteResult {
-  const of = (half: MajorityConfig): VoteResult =>
-    majorityVoteResult(half, votes, quorumOf(half.length, majorityRule))
-  const incoming = of(config[0])
-  const outgoing = of(config[1])
-  // A half without voters has won: the other decides.
+  const resultOf = (half: MajorityConfig): VoteResult =>
+    majorityVoteResult(half, votes, quorumSize(half.length, majorityRule))
+  const incoming = resultOf(config[0])
+  const outgoing = resultOf(config[1])
+  // An empty voter set counts as won, so the other set decides.
   if (incoming === outgoing) return incoming
   return incoming === 'VoteLost' || outgoing === 'VoteLost' ? 'VoteLost' : 'VotePending'
 }
 
-/** `(1 2)`, or `(1 2)&&(1)` when joint. */
-export function jointConfigText([incoming, outgoing]: JointConfig, idText: (id: Id64) => string): string {
-  const text = majorityConfigText(incoming, idText)
-  return outgoing.length === 0 ? text : `${text}&&${majorityConfigText(outgoing, idText)}`
+/** Formats a voter configuration as `(1 2)`, or as `(1 2)&&(1)` if it is joint. */
+export function formatJointConfig([incoming, outgoing]: JointConfig, formatId: (id: Id64) => string): string {
+  const text = formatMajorityConfig(incoming, formatId)
+  return outgoing.length === 0 ? text : `${text}&&${formatMajorityConfig(outgoing, formatId)}`
 }

@@ -1,17 +1,20 @@
 import type { Id64 } from '../../../base/id64.ts'
 
-/** A set of voters by ascending id; a majority of them decides. Never changed in place. */
+/** An immutable set of voters, sorted by ID, that decides by majority. */
 export type MajorityConfig = readonly Id64[]
 
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon'
 
-/** The largest index that a voter has acknowledged; undefined while it has said nothing. */
+/** Returns the highest index that a voter has acknowledged, or undefined if it has not responded. */
 export type AckedIndexer = (id: Id64) => number | undefined
 
-/** The largest index that a quorum has acknowledged. An empty config commits everything: it never holds another back. */
+/**
+ * Returns the highest index acknowledged by a quorum. An empty config returns Infinity, so it never limits a joint
+ * config.
+ */
 export function majorityCommittedIndex(config: MajorityConfig, acked: AckedIndexer, quorum: number): number {
   if (config.length === 0) return Infinity
-  // Largest first, sorted as they come: a leader asks this at every acknowledgement, of a handful of voters.
+  // Insertion sort, descending: this runs on every acknowledgment, and there are only a few voters.
   const indexes: number[] = []
   for (const id of config) {
     const index = acked(id) ?? 0
@@ -22,7 +25,10 @@ export function majorityCommittedIndex(config: MajorityConfig, acked: AckedIndex
   return indexes[quorum - 1] as number
 }
 
-/** An empty config has won: in a joint one the other half decides alone. */
+/**
+ * Returns whether a vote is won, lost or pending. An empty config wins, so the other half of a joint config decides
+ * alone.
+ */
 export function majorityVoteResult(
   config: MajorityConfig,
   votes: ReadonlyMap<Id64, boolean>,
@@ -40,7 +46,7 @@ export function majorityVoteResult(
   return granted + missing >= quorum ? 'VotePending' : 'VoteLost'
 }
 
-/** `(1 2 3)` */
-export function majorityConfigText(config: MajorityConfig, idText: (id: Id64) => string): string {
-  return `(${config.map(idText).join(' ')})`
+/** Formats a voter set as `(1 2 3)`. */
+export function formatMajorityConfig(config: MajorityConfig, formatId: (id: Id64) => string): string {
+  return `(${config.map(formatId).join(' ')})`
 }

@@ -1,4 +1,4 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { id64, type Id64 } from '../../../base/id64.ts'
@@ -11,30 +11,30 @@ const ids = fc
 const acks = fc.dictionary(fc.integer({ min: 1, max: 7 }).map(id64), fc.nat(9))
 const ballots = fc.dictionary(fc.integer({ min: 1, max: 7 }).map(id64), fc.boolean())
 
-/** More than half of `group`, or `group` is empty. */
-const most = (group: readonly Id64[], holds: (id: Id64) => boolean): boolean =>
-  group.length === 0 || group.filter(holds).length * 2 > group.length
+/** Returns true if the predicate holds for more than half of `group`, or if `group` is empty. */
+const hasMajority = (group: readonly Id64[], predicate: (id: Id64) => boolean): boolean =>
+  group.length === 0 || group.filter(predicate).length * 2 > group.length
 
 describe('a joint quorum', () => {
-  it('commits exactly the highest index that most of either half have', () => {
+  it('commits the highest index that a majority of each voter set has', () => {
     fc.assert(
       fc.property(ids, ids, acks, (incoming, outgoing, acked) => {
         const has = (index: number) => (id: Id64) => (acked[id] ?? 0) >= index
-        const dumb = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0].find(
-          (index) => most(incoming, has(index)) && most(outgoing, has(index)),
+        const bruteForce = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0].find(
+          (index) => hasMajority(incoming, has(index)) && hasMajority(outgoing, has(index)),
         )
-        const expected = incoming.length + outgoing.length === 0 ? Infinity : dumb
+        const expected = incoming.length + outgoing.length === 0 ? Infinity : bruteForce
         expect(jointCommittedIndex([incoming, outgoing], (id) => acked[id], true)).toBe(expected)
         expect(jointCommittedIndex([outgoing, incoming], (id) => acked[id], true)).toBe(expected)
       }),
     )
   })
 
-  it('wins when most of both say yes, loses as soon as one half cannot any more', () => {
+  it('wins with a majority of both sets, and loses once either can no longer reach one', () => {
     fc.assert(
       fc.property(ids, ids, ballots, (incoming, outgoing, votes) => {
-        const wins = (group: readonly Id64[]): boolean => most(group, (id) => votes[id] === true)
-        const mayWin = (group: readonly Id64[]): boolean => most(group, (id) => votes[id] !== false)
+        const wins = (group: readonly Id64[]): boolean => hasMajority(group, (id) => votes[id] === true)
+        const mayWin = (group: readonly Id64[]): boolean => hasMajority(group, (id) => votes[id] !== false)
         const expected =
           wins(incoming) && wins(outgoing)
             ? 'VoteWon'
@@ -47,7 +47,7 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('that is decided stays decided, whatever the others say later', () => {
+  it('keeps its result once decided, regardless of later votes', () => {
     fc.assert(
       fc.property(ids, ids, ballots, ballots, (incoming, outgoing, first, later) => {
         const early = new Map(Object.entries(first) as [Id64, boolean][])
@@ -59,14 +59,14 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('of one half twice, or beside an empty one, is that of the half', () => {
+  it('equals a simple majority if both sets are the same or one is empty', () => {
     fc.assert(
       fc.property(ids, acks, ballots, (half, acked, votes) => {
         const of = (id: Id64): number | undefined => acked[id]
         const given = new Map(Object.entries(votes) as [Id64, boolean][])
         const alone = [
-          majorityCommittedIndex(half, of, quorumOf(half.length, true)),
-          majorityVoteResult(half, given, quorumOf(half.length, true)),
+          majorityCommittedIndex(half, of, quorumSize(half.length, true)),
+          majorityVoteResult(half, given, quorumSize(half.length, true)),
         ]
         for (const other of [half, []]) {
           const joint: JointConfig = [half, other]
@@ -76,7 +76,7 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('never commits less for an acknowledgement more', () => {
+  it('never lowers the commit index when more acknowledgments arrive', () => {
     fc.assert(
       fc.property(ids, ids, acks, acks, (incoming, outgoing, acked, more) => {
         const joint: JointConfig = [incoming, outgoing]
@@ -87,8 +87,8 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('is half of the voters, and one at least, without the rule of the majority', () => {
-    expect([1, 2, 3, 4, 5].map((voters) => quorumOf(voters, true))).toEqual([1, 2, 2, 3, 3])
-    expect([1, 2, 3, 4, 5].map((voters) => quorumOf(voters, false))).toEqual([1, 1, 1, 2, 2])
+  it('is half of the voters, but at least one, when the majority rule is disabled', () => {
+    expect([1, 2, 3, 4, 5].map((voters) => quorumSize(voters, true))).toEqual([1, 2, 2, 3, 3])
+    expect([1, 2, 3, 4, 5].map((voters) => quorumSize(voters, false))).toEqual([1, 1, 1, 2, 2])
   })
 })

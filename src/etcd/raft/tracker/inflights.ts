@@ -1,21 +1,21 @@
 import { assert } from '../../../base/assert.ts'
 
 interface Inflight {
-  /** Last index of the message. */
+  /** Index of the last entry in the message. */
   readonly index: number
   readonly bytes: number
 }
 
-/** Append messages to one follower that are sent and not yet acknowledged, oldest first, limited in number and bytes. */
+/** A sliding window of the unacknowledged MsgApp messages to one follower, limited by count and bytes. */
 export class Inflights {
   private buffer: Inflight[] = []
-  /** Where the oldest is in `buffer`; what is before it is freed. */
+  /** Position of the oldest message in `buffer`. Earlier slots are already freed. */
   private start = 0
   private bytes = 0
 
   constructor(
     readonly size: number,
-    /** 0 is no limit. */
+    /** Limit on the total bytes in flight. 0 means no limit. */
     readonly maxBytes: number,
   ) {}
 
@@ -55,7 +55,7 @@ export class Inflights {
     }
   }
 
-  /** Oldest first. */
+  /** Returns the inflight messages, oldest first. */
   list(): readonly { readonly index: number; readonly bytes: number }[] {
     return this.buffer.slice(this.start)
   }

@@ -1,4 +1,4 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import { jointCommittedIndex, jointVoteResult } from '../quorum/joint.ts'
 import type { VoteResult } from '../quorum/majority.ts'
@@ -6,26 +6,28 @@ import { Inflights } from './inflights.ts'
 import { Progress } from './progress.ts'
 import { EMPTY_TRACKER_CONFIG, type TrackerConfig } from './tracker-config.ts'
 
-/** Progress by member. Invariant: keys are inserted by ascending id, so that every walk is in that order. */
+/**
+ * Replication progress by member ID. Invariant: keys are inserted in ascending order, so iteration is deterministic.
+ */
 export type ProgressMap = ReadonlyMap<Id64, Progress>
 
-export interface Tally {
+export interface VoteTally {
   readonly granted: number
   readonly rejected: number
   readonly result: VoteResult
 }
 
-/** The configuration, each member's progress, and the votes of the running campaign. */
+/** Tracks the active configuration, each member's replication progress and the votes in the current campaign. */
 export class ProgressTracker {
   config: TrackerConfig = EMPTY_TRACKER_CONFIG
   progress: ProgressMap = new Map()
-  /** In order of arrival. */
+  /** Votes in the current campaign, in order of arrival. */
   votes = new Map<Id64, boolean>()
 
   constructor(
     readonly maxInflight: number,
     readonly maxInflightBytes: number,
-    /** False with the rule 'majority-quorum' switched off. */
+    /** False if the 'majority-quorum' safety rule is disabled. */
     readonly majorityRule: boolean,
   ) {}
 
@@ -41,7 +43,7 @@ export class ProgressTracker {
     return new Inflights(this.maxInflight, this.maxInflightBytes)
   }
 
-  /** Everyone starts again: nothing known of the others' logs. */
+  /** Resets every member's progress, forgetting all that was known about the other logs. */
   resetProgress(self: Id64, lastIndex: number): void {
     const fresh = new Map<Id64, Progress>()
     for (const [id, former] of this.progress) {
@@ -57,17 +59,17 @@ export class ProgressTracker {
     return incoming.length === 1 && outgoing.length === 0
   }
 
-  /** Votes that make a majority of the incoming voters. */
+  /** Returns the number of votes that make a majority of the incoming voters. */
   quorum(): number {
-    return quorumOf(this.config.voters[0].length, this.majorityRule)
+    return quorumSize(this.config.voters[0].length, this.majorityRule)
   }
 
-  /** The largest index that a quorum has acknowledged, of whatever term. */
+  /** Returns the highest index acknowledged by a quorum, regardless of its term. */
   committed(): number {
     return this.reachedByQuorum((id) => this.progress.get(id)?.match)
   }
 
-  /** The largest number that a quorum has come to. */
+  /** Returns the highest value that a quorum of voters has reached, given each voter's value. */
   reachedByQuorum(reached: (id: Id64) => number | undefined): number {
     return jointCommittedIndex(this.config.voters, reached, this.majorityRule)
   }
@@ -80,7 +82,7 @@ export class ProgressTracker {
     return this.voteResult(this.active()) === 'VoteWon'
   }
 
-  /** Voters that were heard of since the last check, this node among them. */
+  /** Counts the voters that were active since the last quorum check, including this node. */
   activeVoters(): number {
     let active = 0
     for (const isActive of this.active().values()) if (isActive) active++
@@ -91,12 +93,12 @@ export class ProgressTracker {
     this.votes = new Map()
   }
 
-  /** The first answer of a voter counts. */
+  /** Records a vote. Only a voter's first response counts. */
   recordVote(id: Id64, granted: boolean): void {
     if (!this.votes.has(id)) this.votes.set(id, granted)
   }
 
-  tallyVotes(): Tally {
+  tallyVotes(): VoteTally {
     let granted = 0
     let rejected = 0
     for (const [id, pr] of this.progress) {

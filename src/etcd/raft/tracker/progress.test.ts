@@ -5,20 +5,20 @@ import { Progress } from './progress.ts'
 
 const fresh = (next = 1): Progress => new Progress(next, new Inflights(3, 0), false)
 
-describe('the progress of a member', () => {
-  it('is told a commit index only when it may use it, and once', () => {
+describe("a follower's Progress", () => {
+  it('allows sending a commit index only once, and only if the follower can use it', () => {
     const pr = fresh(8)
     pr.becomeReplicate()
     pr.maybeUpdate(7)
     expect([pr.canBumpCommit(0), pr.canBumpCommit(5)]).toEqual([false, true])
     pr.setSentCommit(5)
     expect([pr.canBumpCommit(5), pr.canBumpCommit(7)]).toEqual([false, true])
-    // It has nothing behind 7, so a higher index says no more than 7 did.
+    // The follower has no entries after 7, so it cannot use a higher commit index.
     pr.setSentCommit(7)
     expect(pr.canBumpCommit(9)).toBe(false)
   })
 
-  it('probes behind a snapshot that it may have, and behind what it has for certain when that failed', () => {
+  it('resumes probing after the snapshot if that succeeded, and after the match index if it failed', () => {
     const pr = fresh(4)
     pr.maybeUpdate(3)
     pr.becomeSnapshot(9)
@@ -31,19 +31,19 @@ describe('the progress of a member', () => {
     expect(failed.next).toBe(4)
   })
 
-  it('keeps match < next and never goes back behind match, whatever is answered', () => {
-    const answer = fc.record({
+  it('keeps match < next and never decreases match, under any sequence of responses', () => {
+    const action = fc.record({
       what: fc.constantFrom('sent', 'update', 'reject', 'probe', 'replicate', 'snapshot'),
       index: fc.nat(30),
       hint: fc.nat(30),
     })
     fc.assert(
-      fc.property(fc.array(answer, { maxLength: 40, size: 'max' }), (answers) => {
+      fc.property(fc.array(action, { maxLength: 40, size: 'max' }), (actions) => {
         const pr = fresh(5)
-        for (const { what, index, hint } of answers) {
+        for (const { what, index, hint } of actions) {
           const { match } = pr
           if (what === 'sent' && pr.state !== 'StateSnapshot' && !pr.isPaused()) {
-            // As maybeSendAppend: nothing but a commit index goes to a member whose window is full.
+            // Like maybeSendAppend, send only the commit index when the inflight window is full.
             pr.sentEntries(pr.inflights.full() ? 0 : index % 4, 10)
           } else if (what === 'update') pr.maybeUpdate(index)
           else if (what === 'reject') pr.maybeDecrTo(index, hint)

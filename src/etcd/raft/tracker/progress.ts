@@ -3,8 +3,8 @@ import { assert } from '../../../base/assert.ts'
 import type { RaftEvent } from '../raft-event.ts'
 import type { Inflights } from './inflights.ts'
 
-/** A progress copied out. */
-export interface ProgressFacts {
+/** A plain, read-only copy of a follower's Progress. */
+export interface ProgressInfo {
   readonly state: ProgressState
   readonly match: number
   readonly next: number
@@ -16,8 +16,8 @@ export interface ProgressFacts {
   readonly isLearner: boolean
 }
 
-/** `StateReplicate match=11 next=15 paused inflight=3[full]` */
-export function progressText(pr: ProgressFacts): string {
+/** Formats a Progress as etcd does: `StateReplicate match=11 next=15 paused inflight=3[full]`. */
+export function formatProgress(pr: ProgressInfo): string {
   let text = `${pr.state} match=${pr.match} next=${pr.next}`
   if (pr.isLearner) text += ' learner'
   if (pr.paused) text += ' paused'
@@ -28,21 +28,24 @@ export function progressText(pr: ProgressFacts): string {
 }
 
 /**
- * What a leader knows of one member's log, and what it may send it.
- * Invariant: match < next. Everything up to `match` is acknowledged; `next` is the first index to send.
+ * The leader's view of one follower's log, and the flow control for replicating to it.
+ * Invariant: match < next. Everything up to `match` is acknowledged, and `next` is the first index to send.
  */
 export class Progress {
   state: ProgressState = 'StateProbe'
   match = 0
-  /** Index of the snapshot that is under way; 0 else. */
+  /** Index of the snapshot in flight, or 0 if there is none. */
   pendingSnapshot = 0
-  /** It has answered since the last check of the quorum. */
+  /** True if the follower has responded since the last quorum check. */
   recentActive = false
-  /** Nothing but what a heartbeat's answer releases: a probe is out, or the inflights are full. */
+  /**
+   * True if MsgApp is throttled because a probe is outstanding or the inflight window is full. A heartbeat response
+   * clears it.
+   */
   msgAppFlowPaused = false
-  /** The last event that told of it. */
+  /** The last progress event emitted for this follower. */
   reported: Extract<RaftEvent, { readonly kind: 'progress' }> | null = null
-  /** The highest commit index that was sent to it since `next` last went back. */
+  /** The highest commit index sent to the follower since `next` last decreased. */
   private sentCommitIndex = 0
 
   constructor(
@@ -68,11 +71,11 @@ export class Progress {
   }
 
   becomeProbe(): void {
-    // The snapshot that was under way has arrived: probe behind it.
-    const behindSnapshot = this.state === 'StateSnapshot' ? this.pendingSnapshot + 1 : 0
+    // After a snapshot, probe from the entry that follows it.
+    const afterSnapshot = this.state === 'StateSnapshot' ? this.pendingSnapshot + 1 : 0
     this.resetState('StateProbe')
-    this.next = Math.max(this.match + 1, behindSnapshot)
-    this.cutSentCommit()
+    this.next = Math.max(this.match + 1, afterSnapshot)
+    this.clampSentCommit()
   }
 
   becomeReplicate(): void {
@@ -87,7 +90,10 @@ export class Progress {
     this.sentCommitIndex = index
   }
 
-  /** A message with this many entries left. Replicating is optimistic: `next` moves before the answer. */
+  /**
+   * Records that a MsgApp with this many entries was sent. In StateReplicate, `next` advances optimistically before the
+   * response.
+   */
   sentEntries(entries: number, bytes: number): void {
     assert(this.state !== 'StateSnapshot', 'nothing is sent to a member that waits for a snapshot')
     if (this.state === 'StateProbe') {
@@ -101,7 +107,7 @@ export class Progress {
     this.msgAppFlowPaused = this.inflights.full()
   }
 
-  /** An empty message that carries `commit` would tell it something new. */
+  /** Checks whether sending `commit` in an empty MsgApp could advance the follower's commit index. */
   canBumpCommit(commit: number): boolean {
     return commit > this.sentCommitIndex && this.sentCommitIndex < this.next - 1
   }
@@ -110,7 +116,7 @@ export class Progress {
     this.sentCommitIndex = commit
   }
 
-  /** It has acknowledged everything up to `index`. False when that is nothing new. */
+  /** Records that the follower acknowledged entries up to `index`. Returns false if that was already known. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false
     this.match = index
@@ -119,22 +125,25 @@ export class Progress {
     return true
   }
 
-  /** It refused the message whose previous index was `rejected`. False when the refusal is a late one. */
+  /**
+   * Lowers `next` after the follower rejected the MsgApp whose previous index was `rejected`. Returns false if the
+   * rejection is stale.
+   */
   maybeDecrTo(rejected: number, matchHint: number): boolean {
     if (this.state === 'StateReplicate') {
       if (rejected <= this.match) return false
       this.next = this.match + 1
-      this.cutSentCommit()
+      this.clampSentCommit()
       return true
     }
     if (this.next - 1 !== rejected) return false
     this.next = Math.max(Math.min(rejected, matchHint + 1), this.match + 1)
-    this.cutSentCommit()
+    this.clampSentCommit()
     this.msgAppFlowPaused = false
     return true
   }
 
-  facts(): ProgressFacts {
+  toInfo(): ProgressInfo {
     return {
       state: this.state,
       match: this.match,
@@ -148,8 +157,8 @@ export class Progress {
     }
   }
 
-  text(): string {
-    return progressText(this.facts())
+  describe(): string {
+    return formatProgress(this.toInfo())
   }
 
   private resetState(state: ProgressState): void {
@@ -159,7 +168,7 @@ export class Progress {
     this.inflights.reset()
   }
 
-  private cutSentCommit(): void {
+  private clampSentCommit(): void {
     this.sentCommitIndex = Math.min(this.sentCommitIndex, this.next - 1)
   }
 }

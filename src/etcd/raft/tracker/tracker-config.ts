@@ -1,15 +1,15 @@
 import type { Id64 } from '../../../base/id64.ts'
 import type { ConfState } from '../../../model/pb/raftpb.ts'
-import { type JointConfig, jointConfigText } from '../quorum/joint.ts'
-import { majorityConfigText } from '../quorum/majority.ts'
+import { type JointConfig, formatJointConfig } from '../quorum/joint.ts'
+import { formatMajorityConfig } from '../quorum/majority.ts'
 
-/** Who is in the cluster and as what; lists by ascending id, never changed in place. */
+/** A Raft configuration: the voters and learners, as immutable lists sorted by ID. */
 export interface TrackerConfig {
   readonly voters: JointConfig
-  /** Leave the joint config by itself, as soon as it is applied. */
+  /** True if the joint configuration is left automatically once it is applied. */
   readonly autoLeave: boolean
   readonly learners: readonly Id64[]
-  /** Voters of the outgoing half that become learners when the joint config is left. */
+  /** Outgoing voters that become learners when the joint configuration ends. */
   readonly learnersNext: readonly Id64[]
 }
 
@@ -20,17 +20,17 @@ export const EMPTY_TRACKER_CONFIG: TrackerConfig = {
   learnersNext: [],
 }
 
-/** `voters=(2)&&(1) learners=(3) learners_next=(1) autoleave` */
-export function trackerConfigText(config: TrackerConfig, idText: (id: Id64) => string): string {
-  let text = `voters=${jointConfigText(config.voters, idText)}`
-  if (config.learners.length > 0) text += ` learners=${majorityConfigText(config.learners, idText)}`
+/** Formats a configuration as `voters=(2)&&(1) learners=(3) learners_next=(1) autoleave`. */
+export function formatTrackerConfig(config: TrackerConfig, formatId: (id: Id64) => string): string {
+  let text = `voters=${formatJointConfig(config.voters, formatId)}`
+  if (config.learners.length > 0) text += ` learners=${formatMajorityConfig(config.learners, formatId)}`
   if (config.learnersNext.length > 0) {
-    text += ` learners_next=${majorityConfigText(config.learnersNext, idText)}`
+    text += ` learners_next=${formatMajorityConfig(config.learnersNext, formatId)}`
   }
   return config.autoLeave ? `${text} autoleave` : text
 }
 
-export function confStateOf(config: TrackerConfig): ConfState {
+export function toConfState(config: TrackerConfig): ConfState {
   return {
     voters: config.voters[0],
     votersOutgoing: config.voters[1],

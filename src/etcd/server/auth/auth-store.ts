@@ -1,30 +1,37 @@
-import { compareBytes, utf8 } from '../../../base/bytes.ts'
-import type { AuthRole, User } from '../../../model/pb/authpb.ts'
+import { compareBytes, encodeUtf8 } from '../../../base/bytes.ts'
+import type { AuthRole, AuthUser } from '../../../model/pb/authpb.ts'
 
-/** Who there is, and what he may do: by the log, so every member has the same. Never changed in place. */
+/**
+ * The immutable set of users, roles and permissions. It is replicated through the log, so it is the same on every
+ * member.
+ */
 export interface AuthStore {
-  /** Everybody has to say who he is. */
+  /** True if requests must be authenticated. */
   readonly enabled: boolean
-  /** Rises with every change. */
+  /** The auth revision, which increases with every change to users or roles. */
   readonly revision: number
-  readonly users: ReadonlyMap<string, User>
+  readonly users: ReadonlyMap<string, AuthUser>
   readonly roles: ReadonlyMap<string, AuthRole>
 }
 
-export const NO_AUTH: AuthStore = { enabled: false, revision: 1, users: new Map(), roles: new Map() }
+export const EMPTY_AUTH_STORE: AuthStore = { enabled: false, revision: 1, users: new Map(), roles: new Map() }
 
-/** The user who must be there before anybody is asked, and the role that may do everything. */
-export const ROOT = 'root'
+/** The name of the user that must exist before auth can be enabled, and of the role that has all permissions. */
+export const ROOT_NAME = 'root'
 
-/** As the backend has them, and as Go sorts texts. */
-export function inOrder(names: Iterable<string>): readonly string[] {
-  return [...names].sort((a, b) => compareBytes(utf8(a), utf8(b)))
+/** Sorts names by their UTF-8 bytes, as the backend and Go do. */
+export function sortByBytes(names: Iterable<string>): readonly string[] {
+  return [...names].sort((a, b) => compareBytes(encodeUtf8(a), encodeUtf8(b)))
 }
 
-/** With one more, or another of that name; null: without it. */
-export function changed<T>(all: ReadonlyMap<string, T>, name: string, one: T | null): ReadonlyMap<string, T> {
+/** Returns a copy of a map with the entry for `name` set, or removed if the value is null. */
+export function withMapEntry<T>(
+  all: ReadonlyMap<string, T>,
+  name: string,
+  value: T | null,
+): ReadonlyMap<string, T> {
   const copy = new Map(all)
-  if (one === null) copy.delete(name)
-  else copy.set(name, one)
+  if (value === null) copy.delete(name)
+  else copy.set(name, value)
   return copy
 }

@@ -1,16 +1,16 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
 import { bcrypt } from '../../../base/bcrypt.ts'
-import { utf8 } from '../../../base/bytes.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
 
 /**
- * DIFF(etcd): as with `--bcrypt-cost 4`. With etcd's own 10 a hash takes 100 ms instead of 2, and up to 3.4 every member makes one for each
- * new password.
+ * DIFF(etcd): equivalent to `--bcrypt-cost 4`. At etcd's default of 10 a hash takes 100 ms instead of 2, and up to 3.4
+ * every member hashes each new password.
  */
-const COST = 4
+const BCRYPT_COST = 4
 const SALT_BYTES = 16
 
-/** `salt`: something that no other hash of the run is made with. */
-export function hashOf(password: string, salt: string): string {
-  return bcrypt(password, sha256(utf8(salt)).subarray(0, SALT_BYTES), COST)
+/** Hashes a password with bcrypt. `salt` must be unique within the simulation run. */
+export function hashPassword(password: string, salt: string): string {
+  return bcrypt(password, sha256(encodeUtf8(salt)).subarray(0, SALT_BYTES), BCRYPT_COST)
 }

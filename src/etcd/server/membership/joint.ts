@@ -1,36 +1,36 @@
 import { assert } from '../../../base/assert.ts'
-import { NO_BYTES, textOf, utf8 } from '../../../base/bytes.ts'
+import { EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import type { Id64 } from '../../../base/id64.ts'
-import { ok, refuse, type Result } from '../../../base/result.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
 import { addedMemberId, decodeMember, encodeMember, type Member } from '../../../model/pb/membership.ts'
 import { decodeConfChangeV2 } from '../../../model/pb/raftpb-codec.ts'
 import type { ConfChangeSingle, ConfChangeV2, Entry } from '../../../model/pb/raftpb.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { EntryKind } from '../../../model/events/trace.ts'
-import { tellRaftEvents } from '../leadership.ts'
-import { membersChanged } from './members-changed.ts'
+import { flushRaftEvents } from '../leadership.ts'
+import { onMembershipChanged } from './members-changed.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 
 /**
- * Joint consensus, which etcd's raft library has and etcd 3.4's API does not use. DIFF(etcd): a 3.4 server panics at an entry
- * of type EntryConfChangeV2; here it applies one, the members that it adds being lines of the change's context.
+ * Joint consensus, which etcd's raft library supports but etcd 3.4's API does not use. DIFF(etcd): a real 3.4 server
+ * panics on an EntryConfChangeV2. Here it is applied, with the added members encoded one per line in its context.
  */
 
-/** A voter to come: by its id when it is a member, by name and address when it is new. */
-export type FutureVoter = Id64 | { readonly name: Name; readonly peerURLs: readonly string[] }
+/** A voter in the target configuration: the ID of an existing member, or the name and peer URLs of a new one. */
+export type TargetVoter = Id64 | { readonly name: Name; readonly peerURLs: readonly string[] }
 
 /**
- * The change from the leader's present voters to these, through a joint configuration whether one step would do or not;
- * refused when nothing would change.
+ * Builds the change from the leader's current voters to `voters`. It always uses a joint configuration, even for a
+ * single change. Fails if nothing would change.
  */
-export function jointChange(
+export function buildJointChange(
   server: ServerState,
-  voters: readonly FutureVoter[],
+  voters: readonly TargetVoter[],
   explicit: boolean,
   host: ServerHost,
 ): Result<ConfChangeV2> {
-  const now = server.node.status().voters
+  const current = server.node.status().voters
   const seconds = Math.floor((server.options.config.epochMs + host.now / 1000) / 1000)
   const added: Member[] = []
   const wanted = voters.map((voter) => {
@@ -44,24 +44,25 @@ export function jointChange(
       isLearner: false,
     }
     added.push(member)
-    host.introduce(member.id, name)
+    host.registerMember(member.id, name)
     return member.id
   })
   const changes: ConfChangeSingle[] = [
     ...wanted
-      .filter((id) => !now.includes(id))
+      .filter((id) => !current.includes(id))
       .map((nodeId) => ({ type: 'ConfChangeAddNode', nodeId }) as const),
-    ...now
+    ...current
       .filter((id) => !wanted.includes(id))
       .map((nodeId) => ({ type: 'ConfChangeRemoveNode', nodeId }) as const),
   ]
-  if (changes.length === 0) return refuse('these are the voters already')
+  if (changes.length === 0) return err('these are the voters already')
   const transition = explicit ? 'ConfChangeTransitionJointExplicit' : 'ConfChangeTransitionJointImplicit'
-  const context = added.length === 0 ? null : utf8(added.map((one) => textOf(encodeMember(one))).join('\n'))
+  const context =
+    added.length === 0 ? null : encodeUtf8(added.map((one) => decodeUtf8(encodeMember(one))).join('\n'))
   return ok({ transition, changes, context })
 }
 
-/** What asks for the end of an explicit joint configuration. */
+/** The empty conf change that leaves an explicit joint configuration. */
 export const LEAVE_JOINT: ConfChangeV2 = {
   transition: 'ConfChangeTransitionAuto',
   changes: [],
@@ -69,36 +70,39 @@ export const LEAVE_JOINT: ConfChangeV2 = {
 }
 
 /**
- * Applies a committed change of several members. Who is added is a member at once; who is removed stays one, and keeps its
- * vote in the outgoing half, until the joint configuration is left.
+ * Applies a committed ConfChangeV2. Added members join immediately. Removed members stay, and keep voting in the
+ * outgoing set, until the joint configuration ends.
  */
-export function applyJoint(server: ServerState, entry: Entry, host: ServerHost): EntryKind {
-  const decoded = decodeConfChangeV2(entry.data ?? NO_BYTES)
+export function applyConfChangeV2(server: ServerState, entry: Entry, host: ServerHost): EntryKind {
+  const decoded = decodeConfChangeV2(entry.data ?? EMPTY_BYTES)
   assert(decoded.ok, 'a committed ConfChangeV2 decodes')
   const state = server.node.applyConfChange(decoded.value)
-  if (state === null) return unfitChange(server, host)
+  if (state === null) return handleInvalidConfChange(server, host)
   server.confState = state
-  const { membership, changes } = server.membership.settled(state, membersIn(decoded.value))
+  const { membership, changes } = server.membership.withConfState(state, decodeAddedMembers(decoded.value))
   server.membership = membership
-  const made = changes.map((change) => ({ index: entry.index, ...change }))
-  membersChanged(server, entry.index, made, host)
+  const applied = changes.map((change) => ({ index: entry.index, ...change }))
+  onMembershipChanged(server, entry.index, applied, host)
   return 'conf-change'
 }
 
-/** Raft could not apply a committed change, as only happens on a log that is not the cluster's any more: the members stay, and its panic is told. */
-export function unfitChange(server: ServerState, host: ServerHost): EntryKind {
-  tellRaftEvents(server, host)
+/**
+ * Handles a committed conf change that raft could not apply, which happens only if the log has diverged from the
+ * cluster's. Keeps the membership and reports raft's panic.
+ */
+export function handleInvalidConfChange(server: ServerState, host: ServerHost): EntryKind {
+  flushRaftEvents(server, host)
   return 'conf-change'
 }
 
-/** The members that a change brings with it. */
-export function membersIn({ context }: ConfChangeV2): readonly Member[] {
+/** Decodes the new members that a ConfChangeV2 carries in its context. */
+export function decodeAddedMembers({ context }: ConfChangeV2): readonly Member[] {
   if (context === null) return []
-  return textOf(context)
+  return decodeUtf8(context)
     .split('\n')
     .map((line) => {
-      const member = decodeMember(utf8(line))
-      assert(member.ok, 'a change of several members carries those that it adds')
+      const member = decodeMember(encodeUtf8(line))
+      assert(member.ok, 'a joint change carries the members it adds')
       return member.value
     })
 }

@@ -1,98 +1,123 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import { ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
 import { addedMemberId, encodeMember, encodePromotion, type Member } from '../../../model/pb/membership.ts'
 import type { ConfChange, ConfChangeType } from '../../../model/pb/raftpb.ts'
 import type { MemberRequest } from '../../../model/input/client-request.ts'
-import { REFUSAL_TEXTS, type MemberRefusal } from '../../../model/events/member-refusal.ts'
-import { connectedToAdd } from '../../../model/releases/releases.ts'
-import { submit } from '../propose.ts'
 import {
-  countMembers,
+  MEMBER_CHANGE_ERROR_MESSAGES,
+  type MemberChangeError,
+} from '../../../model/events/member-change-error.ts'
+import { connectionsNeededToAdd } from '../../../model/releases/releases.ts'
+import { submitProposal } from '../propose.ts'
+import {
+  countConnectedVoters,
   isCaughtUp,
-  refusesAdd,
-  refusesPromotion,
-  refusesRemoval,
-  startedAfter,
-  type Connections,
+  validateMemberAdd,
+  validateMemberPromotion,
+  validateMemberRemoval,
+  countStartedAfterChange,
+  type PeerConnections,
 } from './reconfig-check.ts'
-import { memberAnswer } from './member-answer.ts'
-import { queueRead } from '../rpc/read-index.ts'
-import { relayToLeader } from '../rpc/relay.ts'
-import { failure, type ServerAnswer, type ServerHost, type ServerRequest } from '../server-host.ts'
-import { type Rejection, rejectedAddLine, rejectedPromotionLine, rejectedRemovalLine } from '../server-log.ts'
+import { buildMemberResponse } from './member-response.ts'
+import { queueLinearizableRead } from '../rpc/read-index.ts'
+import { forwardToLeader } from '../rpc/forward-to-leader.ts'
+import { errorResponse, type ServerResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
+import {
+  type ReconfigRejection,
+  rejectedAddLine,
+  rejectedPromotionLine,
+  rejectedRemovalLine,
+} from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
 
-/** One of the Cluster service's calls, as it reaches a member (etcdserver's AddMember, RemoveMember and so on). */
-export function memberRequest(
+/** Handles an RPC of the Cluster service (etcdserver's AddMember, RemoveMember and so on). */
+export function handleMemberRequest(
   server: ServerState,
-  asked: ServerRequest,
-  what: MemberRequest,
+  incoming: ServerRequest,
+  memberReq: MemberRequest,
   host: ServerHost,
 ): void {
-  const { request, via } = asked
-  if (what.verb === 'member-list') {
-    const byQuorum = what.linearizable === true && server.options.etcd.listsByQuorum
-    if (byQuorum) return queueRead(server, asked, host)
-    return host.answer(request, memberAnswer(server, what.verb))
+  const { request, via } = incoming
+  if (memberReq.verb === 'member-list') {
+    const isLinearizable = memberReq.linearizable === true && server.options.etcd.hasLinearizableMemberList
+    if (isLinearizable) return queueLinearizableRead(server, incoming, host)
+    return host.respond(request, buildMemberResponse(server, memberReq.verb))
   }
-  if (what.verb === 'member-promote' && server.node.status().role !== 'leader') {
-    // Only a leader's raft knows whether a learner is ready, whatever its server still believes.
-    return relayToLeader(server, asked, host)
+  if (memberReq.verb === 'member-promote' && server.node.status().role !== 'leader') {
+    // Only the Raft leader knows whether a learner has caught up, so check raft's role and not the server's view of it.
+    return forwardToLeader(server, incoming, host)
   }
-  // The leader refuses it, and the follower asks again for longer than etcdctl waits. DIFF(etcd): a more patient client is told of the time-out.
+  // The leader rejects the forwarded request, and the follower retries for longer than etcdctl waits. DIFF(etcd): a
+  // client with a longer deadline would get a timeout error.
   if (via !== null && server.api.auth.enabled && server.options.etcd.has('promotes-unnamed')) return
-  const refusal = refuses(server, what, host)
-  if (refusal !== null) return refuseChange(server, request, what, refusal, 0, host)
-  const change = changeOf(server, what, host)
-  if (what.verb === 'member-add') host.introduce(change.nodeId, what.name)
-  submit(server, { id: change.id, data: change }, { kind: 'client', request, member: what, via }, host)
+  const rejection = validateMemberRequest(server, memberReq, host)
+  if (rejection !== null) return rejectMemberChange(server, request, memberReq, rejection, 0, host)
+  const change = buildConfChange(server, memberReq, host)
+  if (memberReq.verb === 'member-add') host.registerMember(change.nodeId, memberReq.name)
+  submitProposal(
+    server,
+    { id: change.id, data: change },
+    { kind: 'client', request, member: memberReq, via },
+    host,
+  )
 }
 
-/** Tells why a change is not made, with what the rule looked at, and answers. `index`: of its entry, 0 before it. */
-export function refuseChange(
+/**
+ * Rejects a membership change: emits an event with the numbers behind the decision, and responds with the error.
+ * `index` is the change's log index, or 0 if it was never proposed.
+ */
+export function rejectMemberChange(
   server: ServerState,
   request: number,
-  what: MemberRequest,
-  reason: MemberRefusal,
+  memberReq: MemberRequest,
+  reason: MemberChangeError,
   index: number,
   host: ServerHost,
 ): void {
   const { lastIndex } = server.node.status()
-  const match = what.verb === 'member-promote' ? (progressOf(server, idOf(what.id))?.match ?? 0) : 0
-  const counts = countMembers(server.membership, connectionsOf(server, host))
-  const removed = what.verb === 'member-remove' ? idOf(what.id) : null
-  const joins = what.verb === 'member-promote' || (what.verb === 'member-add' && !what.learner)
+  const match =
+    memberReq.verb === 'member-promote' ? (progressOf(server, parseMemberId(memberReq.id))?.match ?? 0) : 0
+  const counts = countConnectedVoters(server.membership, connectionsOf(server, host))
+  const removed = memberReq.verb === 'member-remove' ? parseMemberId(memberReq.id) : null
+  const joins = memberReq.verb === 'member-promote' || (memberReq.verb === 'member-add' && !memberReq.learner)
   const after = server.membership.voters.filter(({ id }) => id !== removed).length + (joins ? 1 : 0)
   host.event({
     kind: 'member-refused',
     request,
-    what,
+    what: memberReq,
     reason,
     index,
     ...counts,
-    needs: connectedToAdd(server.options.etcd, counts.voters),
+    needs: connectionsNeededToAdd(server.options.etcd, counts.voters),
     after,
-    quorum: quorumOf(after),
-    started: startedAfter(server.membership, {
-      promoted: what.verb === 'member-promote' ? idOf(what.id) : null,
+    quorum: quorumSize(after),
+    started: countStartedAfterChange(server.membership, {
+      promoted: memberReq.verb === 'member-promote' ? parseMemberId(memberReq.id) : null,
       removed,
     }),
     match,
     last: lastIndex,
     percent: Math.floor((match * 100) / Math.max(1, lastIndex)),
   })
-  if (reason === 'not-enough-started' || reason === 'unhealthy') logRejection(server, what, reason, host)
-  host.answer(request, failure(REFUSAL_TEXTS[reason]))
+  if (reason === 'not-enough-started' || reason === 'unhealthy') logRejection(server, memberReq, reason, host)
+  host.respond(request, errorResponse(MEMBER_CHANGE_ERROR_MESSAGES[reason]))
 }
 
-function logRejection(server: ServerState, what: MemberRequest, reason: Rejection, host: ServerHost): void {
-  const error = REFUSAL_TEXTS[reason]
-  if (what.verb === 'member-add') host.log(rejectedAddLine(reason, addedMember(server, what, host), error))
-  if (what.verb === 'member-remove') host.log(rejectedRemovalLine(reason, idOf(what.id), error))
-  if (what.verb === 'member-promote') host.log(rejectedPromotionLine(idOf(what.id), error))
+function logRejection(
+  server: ServerState,
+  memberReq: MemberRequest,
+  reason: ReconfigRejection,
+  host: ServerHost,
+): void {
+  const error = MEMBER_CHANGE_ERROR_MESSAGES[reason]
+  if (memberReq.verb === 'member-add')
+    host.log(rejectedAddLine(reason, buildNewMember(server, memberReq, host), error))
+  if (memberReq.verb === 'member-remove')
+    host.log(rejectedRemovalLine(reason, parseMemberId(memberReq.id), error))
+  if (memberReq.verb === 'member-promote') host.log(rejectedPromotionLine(parseMemberId(memberReq.id), error))
 }
 
-function addedMember(
+function buildNewMember(
   { options }: ServerState,
   { peerURLs, learner }: Extract<MemberRequest, { readonly verb: 'member-add' }>,
   host: ServerHost,
@@ -101,17 +126,17 @@ function addedMember(
   return { id: addedMemberId(peerURLs, seconds), name: '', peerURLs, clientURLs: [], isLearner: learner }
 }
 
-/** What a change is answered with once it is made. */
-export function changedAnswer(
+/** Builds the response to a membership change that has been applied. */
+export function buildMemberChangeResponse(
   server: ServerState,
-  what: MemberRequest,
+  memberReq: MemberRequest,
   id: Id64,
   via: Id64 | null,
-): ServerAnswer {
-  return memberAnswer(server, what.verb, what.verb === 'member-add' ? id : null, via)
+): ServerResponse {
+  return buildMemberResponse(server, memberReq.verb, memberReq.verb === 'member-add' ? id : null, via)
 }
 
-function connectionsOf({ options }: ServerState, host: ServerHost): Connections {
+function connectionsOf({ options }: ServerState, host: ServerHost): PeerConnections {
   return { self: options.id, now: host.now, since: (id) => host.connectedSince(id) }
 }
 
@@ -119,25 +144,29 @@ function progressOf(server: ServerState, id: Id64): { readonly match: number } |
   return server.node.status().progress.find((peer) => peer.id === id)
 }
 
-function refuses(server: ServerState, what: MemberRequest, host: ServerHost): MemberRefusal | null {
+function validateMemberRequest(
+  server: ServerState,
+  memberReq: MemberRequest,
+  host: ServerHost,
+): MemberChangeError | null {
   const { membership, options } = server
   const { strictReconfigCheck, rulesOff } = options.config
   const strict = strictReconfigCheck && !rulesOff.includes('strict-reconfig-check')
   const connections = connectionsOf(server, host)
-  switch (what.verb) {
+  switch (memberReq.verb) {
     case 'member-add':
-      return strict ? refusesAdd(membership, connections, what.learner, options.etcd) : null
+      return strict ? validateMemberAdd(membership, connections, memberReq.learner, options.etcd) : null
     case 'member-remove':
-      return strict ? refusesRemoval(membership, idOf(what.id), connections) : null
+      return strict ? validateMemberRemoval(membership, parseMemberId(memberReq.id), connections) : null
     case 'member-promote': {
-      const id = idOf(what.id)
+      const id = parseMemberId(memberReq.id)
       const learner = progressOf(server, id)
-      const isStranger = learner === undefined && membership.member(id) === undefined
-      if (isStranger && !options.etcd.has('promotes-strangers')) return 'not-found'
+      const isUnknown = learner === undefined && membership.member(id) === undefined
+      if (isUnknown && !options.etcd.has('promotes-strangers')) return 'not-found'
       if (learner !== undefined && !isCaughtUp(learner.match, server.node.status().lastIndex)) {
         return 'learner-not-ready'
       }
-      return strict ? refusesPromotion(membership, id) : null
+      return strict ? validateMemberPromotion(membership, id) : null
     }
     case 'member-update':
     case 'member-list':
@@ -145,9 +174,9 @@ function refuses(server: ServerState, what: MemberRequest, host: ServerHost): Me
   }
 }
 
-function changeOf(
+function buildConfChange(
   server: ServerState,
-  what: Exclude<MemberRequest, { verb: 'member-list' }>,
+  memberReq: Exclude<MemberRequest, { verb: 'member-list' }>,
   host: ServerHost,
 ): ConfChange {
   const change = (type: ConfChangeType, nodeId: Id64, context: Uint8Array | null): ConfChange => ({
@@ -156,26 +185,26 @@ function changeOf(
     nodeId,
     context,
   })
-  switch (what.verb) {
+  switch (memberReq.verb) {
     case 'member-add': {
-      const member = addedMember(server, what, host)
-      const type = what.learner ? 'ConfChangeAddLearnerNode' : 'ConfChangeAddNode'
+      const member = buildNewMember(server, memberReq, host)
+      const type = memberReq.learner ? 'ConfChangeAddLearnerNode' : 'ConfChangeAddNode'
       return change(type, member.id, encodeMember(member))
     }
     case 'member-remove':
-      return change('ConfChangeRemoveNode', idOf(what.id), null)
+      return change('ConfChangeRemoveNode', parseMemberId(memberReq.id), null)
     case 'member-update': {
-      const id = idOf(what.id)
-      const member: Member = { id, name: '', peerURLs: what.peerURLs, clientURLs: [], isLearner: false }
+      const id = parseMemberId(memberReq.id)
+      const member: Member = { id, name: '', peerURLs: memberReq.peerURLs, clientURLs: [], isLearner: false }
       return change('ConfChangeUpdateNode', id, encodeMember(member))
     }
     case 'member-promote': {
-      const id = idOf(what.id)
+      const id = parseMemberId(memberReq.id)
       return change('ConfChangeAddNode', id, encodePromotion(id))
     }
   }
 }
 
-function idOf(hex: string): Id64 {
+function parseMemberId(hex: string): Id64 {
   return parseId64(hex) ?? ID_NONE
 }

@@ -3,12 +3,12 @@ import type { Id64 } from '../../../base/id64.ts'
 import { decodeMember, isPromotion, type Member } from '../../../model/pb/membership.ts'
 import type { ConfChange, ConfState } from '../../../model/pb/raftpb.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
-import type { MemberRefusal } from '../../../model/events/member-refusal.ts'
+import type { MemberChangeError } from '../../../model/events/member-change-error.ts'
 import type { MemberChangeKind } from '../../../model/events/trace.ts'
 
-export const LEARNERS_MOST = 1
+export const MAX_LEARNERS = 1
 
-/** A change that took effect. */
+/** A membership change that has been applied, with its log index. */
 export interface MemberChange {
   readonly index: number
   readonly kind: MemberChangeKind
@@ -16,8 +16,8 @@ export interface MemberChange {
 }
 
 /**
- * The members as the log has them, as etcd's membership.RaftCluster with the v2 store behind it: replayed from the log at
- * each start. Never changed in place.
+ * The immutable cluster membership, like etcd's `membership.RaftCluster` backed by the v2 store. It is rebuilt from the
+ * log at each start.
  */
 export class Membership {
   static readonly EMPTY = new Membership(new Map(), new Set())
@@ -31,7 +31,7 @@ export class Membership {
     return new Membership(new Map(members.map((member) => [member.id, member])), new Set(removed))
   }
 
-  /** Ascending by id. */
+  /** All members, sorted by ID. */
   get members(): readonly Member[] {
     return [...this.byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1))
   }
@@ -40,12 +40,12 @@ export class Membership {
     return this.members.filter(({ isLearner }) => !isLearner)
   }
 
-  /** Ids that were members once: they never come back. */
+  /** IDs of removed members, which can never rejoin. */
   get removed(): readonly Id64[] {
     return [...this.tombstones].sort()
   }
 
-  /** Raft's configuration as the members alone tell it: none that is joint. */
+  /** The Raft configuration that these members imply. It is never joint. */
   get confState(): ConfState {
     const ids = (learner: boolean): readonly Id64[] =>
       this.members.filter(({ isLearner }) => isLearner === learner).map(({ id }) => id)
@@ -60,64 +60,71 @@ export class Membership {
     return this.tombstones.has(id)
   }
 
-  /** Why a committed change is not made; null when it is. Every member comes to the same answer. */
-  refuses(change: ConfChange): MemberRefusal | null {
+  /**
+   * Returns the reason a committed conf change is rejected, or null if it is valid. The result is the same on every
+   * member.
+   */
+  validateChange(change: ConfChange): MemberChangeError | null {
     const { nodeId, type } = change
     const known = this.byId.get(nodeId)
     if (this.tombstones.has(nodeId)) return 'not-found'
     if (type === 'ConfChangeRemoveNode') {
       if (known === undefined) return 'not-found'
-      // DIFF(etcd): nothing refuses it there, and then raft panics in every member that applies it.
+      // DIFF(etcd): real etcd allows removing the last voter, and raft then panics on every member that applies it.
       return this.voters.length === 1 && !known.isLearner ? 'removed-all' : null
     }
     if (type === 'ConfChangeUpdateNode') {
       if (known === undefined) return 'not-found'
-      return this.takes(memberOf(change), nodeId)
+      return this.validatePeerUrls(decodeChangedMember(change), nodeId)
     }
-    if (promotes(change)) {
+    if (isPromotionChange(change)) {
       if (known === undefined) return 'not-found'
       return known.isLearner ? null : 'not-a-learner'
     }
     if (known !== undefined) return 'id-exists'
-    const added = memberOf(change)
+    const added = decodeChangedMember(change)
     const learners = this.members.filter(({ isLearner }) => isLearner).length
     return (
-      this.takes(added, nodeId) ?? (added.isLearner && learners >= LEARNERS_MOST ? 'too-many-learners' : null)
+      this.validatePeerUrls(added, nodeId) ??
+      (added.isLearner && learners >= MAX_LEARNERS ? 'too-many-learners' : null)
     )
   }
 
-  /** After a change that is not refused. `forgets`: a learner with a new address is none any more. */
-  with(change: ConfChange, forgets = false): Membership {
+  /**
+   * Returns the membership after a valid conf change. With `updateClearsLearner`, updating a learner's URLs also clears
+   * its learner flag.
+   */
+  withChange(change: ConfChange, updateClearsLearner = false): Membership {
     const byId = new Map(this.byId)
     const { nodeId } = change
-    switch (kindOfChange(change)) {
+    switch (classifyMemberChange(change)) {
       case 'removed':
         byId.delete(nodeId)
         return new Membership(byId, new Set(this.tombstones).add(nodeId))
       case 'updated': {
-        const known = this.present(nodeId)
+        const known = this.requireMember(nodeId)
         byId.set(nodeId, {
           ...known,
-          peerURLs: memberOf(change).peerURLs,
-          isLearner: known.isLearner && !forgets,
+          peerURLs: decodeChangedMember(change).peerURLs,
+          isLearner: known.isLearner && !updateClearsLearner,
         })
         break
       }
       case 'promoted':
-        byId.set(nodeId, { ...this.present(nodeId), isLearner: false })
+        byId.set(nodeId, { ...this.requireMember(nodeId), isLearner: false })
         break
       case 'added':
       case 'learner-added':
-        byId.set(nodeId, memberOf(change))
+        byId.set(nodeId, decodeChangedMember(change))
     }
     return new Membership(byId, this.tombstones)
   }
 
   /**
-   * After a change of several members at once, as the configuration `state` has them: `added` are members at once; who is
-   * neither voter of a half nor learner is none any more.
+   * Returns the membership that matches `state` after a joint change, and what changed. `added` members join
+   * immediately, and anyone who is no longer a voter or learner is removed.
    */
-  settled(
+  withConfState(
     state: ConfState,
     added: readonly Member[],
   ): { readonly membership: Membership; readonly changes: readonly Omit<MemberChange, 'index'>[] } {
@@ -142,26 +149,26 @@ export class Membership {
     return { membership: new Membership(byId, tombstones), changes }
   }
 
-  /** Who is a voter in `other` is one here, too. */
-  promotedAs(other: Membership): Membership {
+  /** Returns the membership with every learner promoted that is a voter in `other`. */
+  withPromotionsFrom(other: Membership): Membership {
     const members = this.members.map((one) =>
       other.member(one.id)?.isLearner === false ? { ...one, isLearner: false } : one,
     )
     return Membership.of(members, this.removed)
   }
 
-  /** A member has published its attributes: from now on it counts as started. */
-  published(id: Id64, name: string, clientURLs: readonly string[]): Membership {
+  /** Returns the membership with a member's published name and client URLs, after which it counts as started. */
+  withAttributes(id: Id64, name: string, clientURLs: readonly string[]): Membership {
     const known = this.byId.get(id)
     if (known === undefined) return this
     return new Membership(new Map(this.byId).set(id, { ...known, name, clientURLs }), this.tombstones)
   }
 
-  private present(id: Id64): Member {
-    return defined(this.byId.get(id), 'a changed member is one')
+  private requireMember(id: Id64): Member {
+    return defined(this.byId.get(id), 'the changed member exists')
   }
 
-  private takes({ peerURLs }: Member, id: Id64): MemberRefusal | null {
+  private validatePeerUrls({ peerURLs }: Member, id: Id64): MemberChangeError | null {
     const taken = this.members.some(
       (other) => other.id !== id && other.peerURLs.some((url) => peerURLs.includes(url)),
     )
@@ -169,7 +176,7 @@ export class Membership {
   }
 }
 
-export function kindOfChange(change: ConfChange): MemberChangeKind {
+export function classifyMemberChange(change: ConfChange): MemberChangeKind {
   switch (change.type) {
     case 'ConfChangeRemoveNode':
       return 'removed'
@@ -178,16 +185,16 @@ export function kindOfChange(change: ConfChange): MemberChangeKind {
     case 'ConfChangeAddLearnerNode':
       return 'learner-added'
     case 'ConfChangeAddNode':
-      return promotes(change) ? 'promoted' : 'added'
+      return isPromotionChange(change) ? 'promoted' : 'added'
   }
 }
 
-function promotes({ context }: ConfChange): boolean {
+function isPromotionChange({ context }: ConfChange): boolean {
   return context !== null && isPromotion(context)
 }
 
-function memberOf({ context }: ConfChange): Member {
+function decodeChangedMember({ context }: ConfChange): Member {
   const member = context === null ? null : decodeMember(context)
-  assert(member?.ok === true, 'a change of a member carries it')
+  assert(member?.ok === true, 'a conf change carries its member in the context')
   return member.value
 }

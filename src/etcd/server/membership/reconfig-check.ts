@@ -1,40 +1,46 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import type { Member } from '../../../model/pb/membership.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { connectedToAdd, type ReleaseFacts } from '../../../model/releases/releases.ts'
-import type { MemberRefusal } from '../../../model/events/member-refusal.ts'
+import { connectionsNeededToAdd, type ReleaseBehavior } from '../../../model/releases/releases.ts'
+import type { MemberChangeError } from '../../../model/events/member-change-error.ts'
 import type { Membership } from './membership.ts'
 
-/** etcd's HealthInterval: a connection counts once it is so old. */
-export const HEALTH_MICROS = 5_000_000
-/** A learner may vote once it has this share of the leader's log. */
+/** etcd's `HealthInterval`: a peer counts as connected only after its connection has been up this long. */
+export const HEALTH_INTERVAL_MICROS = 5_000_000
+/** Percentage of the leader's log that a learner needs before it can be promoted. */
 const READY_PERCENT = 90
 
-/** What a member knows of its connections: since when each peer is reached, null while it is not. */
-export interface Connections {
+/** A member's view of its peer connections. `since` returns when a peer connected, or null if it is disconnected. */
+export interface PeerConnections {
   readonly self: Id64
   readonly now: SimMicros
   readonly since: (id: Id64) => SimMicros | null
 }
 
-/** What the strict check looks at. */
-export interface MemberCounts {
+/** The voter counts that the strict reconfiguration check uses. */
+export interface VoterConnectivity {
   readonly voters: number
-  /** Voters that have been connected long enough, the asked member included. */
+  /** Voters that have been connected for the health interval, including this member. */
   readonly connected: readonly Id64[]
-  /** The voters that have not. */
+  /** Voters that have not been connected for the health interval. */
   readonly missing: readonly Id64[]
 }
 
-export function countMembers({ voters }: Membership, connections: Connections): MemberCounts {
+export function countConnectedVoters(
+  { voters }: Membership,
+  connections: PeerConnections,
+): VoterConnectivity {
   const ids = voters.map(({ id }) => id)
   const connected = ids.filter((id) => isConnected(id, connections))
   return { voters: ids.length, connected, missing: ids.filter((id) => !connected.includes(id)) }
 }
 
-/** Voters with a published name, as the change would leave them: who is promoted counts, who is removed does not. */
-export function startedAfter(
+/**
+ * Counts the started voters (those with a published name) after a change, including a promoted member and excluding a
+ * removed one.
+ */
+export function countStartedAfterChange(
   membership: Membership,
   change: { readonly promoted: Id64 | null; readonly removed: Id64 | null },
 ): number {
@@ -43,63 +49,68 @@ export function startedAfter(
   return started(membership.voters.filter(({ id }) => id !== removed)) + joins
 }
 
-/** Strict reconfiguration check, before a member is added: a learner has no vote, so only the connections are looked at. */
-export function refusesAdd(
+/**
+ * Runs the strict reconfiguration check for adding a member. Returns the rejection reason, or null. For a learner, only
+ * connectivity is checked.
+ */
+export function validateMemberAdd(
   membership: Membership,
-  connections: Connections,
+  connections: PeerConnections,
   learner: boolean,
-  etcd: ReleaseFacts,
-): MemberRefusal | null {
+  etcd: ReleaseBehavior,
+): MemberChangeError | null {
   const { voters } = membership
-  const refusal = learner ? null : refusesVoter(voters, 0)
-  return (
-    refusal ?? (connected(voters, connections) < connectedToAdd(etcd, voters.length) ? 'unhealthy' : null)
-  )
+  const refusal = learner ? null : validateNewVoter(voters, 0)
+  const needed = connectionsNeededToAdd(etcd, voters.length)
+  return refusal ?? (connected(voters, connections) < needed ? 'unhealthy' : null)
 }
 
-/** Before a learner becomes a voter: it counts as started; connections are not looked at. */
-export function refusesPromotion(membership: Membership, id: Id64): MemberRefusal | null {
-  return refusesVoter(membership.voters, membership.member(id) === undefined ? 0 : 1)
+/**
+ * Runs the strict reconfiguration check for promoting a learner, which counts as started. Connectivity is not checked.
+ * Returns the rejection reason, or null.
+ */
+export function validateMemberPromotion(membership: Membership, id: Id64): MemberChangeError | null {
+  return validateNewVoter(membership.voters, membership.member(id) === undefined ? 0 : 1)
 }
 
-/** Before a member is removed. */
-export function refusesRemoval(
+/** Runs the strict reconfiguration check for removing a member. Returns the rejection reason, or null. */
+export function validateMemberRemoval(
   membership: Membership,
   id: Id64,
-  connections: Connections,
-): MemberRefusal | null {
+  connections: PeerConnections,
+): MemberChangeError | null {
   if (membership.member(id)?.isLearner === true) return null
   const { voters } = membership
   const rest = voters.filter((voter) => voter.id !== id)
-  if (started(rest) < quorumOf(rest.length)) return 'not-enough-started'
-  // One that is not connected is no part of the quorum that works now.
+  if (started(rest) < quorumSize(rest.length)) return 'not-enough-started'
+  // A disconnected member is not part of the active quorum, so removing it is safe.
   if (id !== connections.self && connections.since(id) === null) return null
   const active = connected(voters, connections)
   return active - 1 < 1 + Math.floor((voters.length - 1) / 2) ? 'unhealthy' : null
 }
 
-/** Whether a learner has caught up, by what the leader knows of both logs. */
+/** Checks whether a learner has replicated enough of the leader's log to be promoted. */
 export function isCaughtUp(learnerMatch: number, leaderMatch: number): boolean {
   return learnerMatch * 100 >= leaderMatch * READY_PERCENT
 }
 
-function refusesVoter(voters: readonly Member[], startedNew: number): MemberRefusal | null {
+function validateNewVoter(voters: readonly Member[], startedNew: number): MemberChangeError | null {
   const members = voters.length + 1
   const up = started(voters) + startedNew
   if (up === 1 && members === 2) return null
-  return up < quorumOf(members) ? 'not-enough-started' : null
+  return up < quorumSize(members) ? 'not-enough-started' : null
 }
 
 function started(members: readonly Member[]): number {
   return members.filter(({ name }) => name !== '').length
 }
 
-function connected(members: readonly Member[], connections: Connections): number {
+function connected(members: readonly Member[], connections: PeerConnections): number {
   return members.filter(({ id }) => isConnected(id, connections)).length
 }
 
-function isConnected(id: Id64, { self, now, since }: Connections): boolean {
+function isConnected(id: Id64, { self, now, since }: PeerConnections): boolean {
   if (id === self) return true
   const from = since(id)
-  return from !== null && now - from > HEALTH_MICROS
+  return from !== null && now - from > HEALTH_INTERVAL_MICROS
 }

@@ -1,22 +1,34 @@
-import { ok, refuse, type Result } from '../../../base/result.ts'
-import { clusterVersionOf, factsOf, minorOf, MINORS, type Release } from '../../../model/releases/releases.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
+import {
+  clusterVersionOf,
+  getReleaseBehavior,
+  minorNumberOf,
+  MINOR_VERSIONS,
+  type Release,
+} from '../../../model/releases/releases.ts'
 import { readBackend } from '../storage/backend-image.ts'
-import { splitHash } from './db-file.ts'
+import { splitBackupHash } from './db-file.ts'
 
 /**
- * What a db is to be marked with to become one of the release `target`, `3.6.0`; null: with nothing. Refuses in etcdutl's words.
- * DIFF(etcd): what the log holds is not looked at, since no release here writes entries that the one before it cannot read.
+ * Returns the storage version to write when migrating a db to `target`, such as `3.6.0`, or null if that release stores
+ * none. Fails with etcdutl's error messages.
+ * DIFF(etcd): the WAL is not checked, since no simulated release writes entries that its predecessor cannot read.
  */
-export function migrates(bytes: Uint8Array, target: string, own: Release): Result<string | null> {
-  const read = readBackend(splitHash(bytes).db)
+export function planStorageMigration(
+  bytes: Uint8Array,
+  target: string,
+  toolRelease: Release,
+): Result<string | null> {
+  const read = readBackend(splitBackupHash(bytes).db)
   if (!read.ok) return read
-  const marked = MINORS.find((release) => factsOf(release).marksStorage) ?? own
-  const first = minorOf(clusterVersionOf(marked))
-  if (target.split('.')[0] !== clusterVersionOf(own).split('.')[0])
-    return refuse('cannot create migration plan: changing major storage version is not supported')
-  if (minorOf(target) > minorOf(clusterVersionOf(own))) {
-    const next = `${target.split('.')[0]}.${minorOf(clusterVersionOf(own)) + 1}.0`
-    return refuse(`cannot create migration plan: version "${next}" is not supported`)
+  const marked =
+    MINOR_VERSIONS.find((release) => getReleaseBehavior(release).recordsStorageVersion) ?? toolRelease
+  const first = minorNumberOf(clusterVersionOf(marked))
+  if (target.split('.')[0] !== clusterVersionOf(toolRelease).split('.')[0])
+    return err('cannot create migration plan: changing major storage version is not supported')
+  if (minorNumberOf(target) > minorNumberOf(clusterVersionOf(toolRelease))) {
+    const next = `${target.split('.')[0]}.${minorNumberOf(clusterVersionOf(toolRelease)) + 1}.0`
+    return err(`cannot create migration plan: version "${next}" is not supported`)
   }
-  return ok(minorOf(target) >= first ? target : null)
+  return ok(minorNumberOf(target) >= first ? target : null)
 }

@@ -1,60 +1,60 @@
-import { byteText, bytesOfText } from '../../../base/byte-text.ts'
-import { NO_BYTES } from '../../../base/bytes.ts'
+import { toBinaryString, fromBinaryString } from '../../../base/binary-string.ts'
+import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { defined } from '../../../base/assert.ts'
-import { hexOf } from '../../../base/id64.ts'
+import { idToHex } from '../../../base/id64.ts'
 import { ok, type Result } from '../../../base/result.ts'
 import { clusterId, encodeMember, type Member } from '../../../model/pb/membership.ts'
 import type { Snapshot } from '../../../model/pb/raftpb.ts'
-import { encodeMetadata } from '../../../model/pb/walpb.ts'
+import { encodeWalMetadata } from '../../../model/pb/walpb.ts'
 import type { DataDirFile } from '../../../model/data-dirs/data-dirs.ts'
 import type { InitialMember } from '../../../model/recording/initial-cluster.ts'
-import type { ReleaseFacts } from '../../../model/releases/releases.ts'
+import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
 import { readRevision } from '../../backend/key-rows.ts'
 import { Disk } from '../../disk/disk.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
-import { revisionBytes } from '../../mvcc/revision.ts'
+import { revisionToBytes } from '../../mvcc/revision.ts'
 import { Wal } from '../../wal/wal.ts'
-import { memberEntries, foundersByFlags } from '../initial-members.ts'
+import { bootstrapEntries, membersFromInitialCluster } from '../initial-members.ts'
 import { Membership } from '../membership/membership.ts'
-import { reopenedDb } from '../storage/backend-changes.ts'
+import { applyStartupCommits } from '../storage/backend-changes.ts'
 import { DB_PATH } from '../storage/backend.ts'
-import { be64 } from '../../../base/be64.ts'
+import { encodeUint64BE } from '../../../base/uint64-be.ts'
 import { snapPath, writeSnapFile } from '../storage/snap-dir.ts'
 import { encodeV2Store } from '../storage/v2-store.ts'
-import { splitHash } from './db-file.ts'
+import { splitBackupHash } from './db-file.ts'
 
 export interface RestoreOptions {
-  /** Whose data dir it becomes. */
+  /** Name of the member whose data directory is created. */
   readonly name: string
-  /** All that begin the new cluster with it. */
+  /** All initial members of the new cluster. */
   readonly members: readonly InitialMember[]
   readonly token: string
-  /** The newest revision rises by so many, and all before is compacted; 0: neither. */
+  /** Amount to add to the latest revision, marking all earlier ones as compacted. 0 does neither. */
   readonly bump: number
-  readonly etcd: ReleaseFacts
+  readonly etcd: ReleaseBehavior
   readonly segmentBytes: number
 }
 
-/** A member's data dir of a new cluster, made of a backup, as `snapshot restore` does it. */
-export function restoredDir(backup: Uint8Array, options: RestoreOptions): Result<readonly DataDirFile[]> {
-  const { db: bytes } = splitHash(backup)
+/** Builds the data directory for a member of a new cluster from a backup, like `snapshot restore`. */
+export function restoreDataDir(backup: Uint8Array, options: RestoreOptions): Result<readonly DataDirFile[]> {
+  const { db: bytes } = splitBackupHash(backup)
   const file = openBolt(bytes)
   if (!file.ok) return file
-  const members = foundersByFlags(options.members, options.token)
+  const members = membersFromInitialCluster(options.members, options.token)
   const disk = new Disk()
   const commit = members.length
-  writeLog(disk, members, options)
-  const db = restoredDb(reopenedDb(BoltDb.opened(bytes, file.value)), members, commit, options)
+  writeWalAndSnapshot(disk, members, options)
+  const db = rewriteDb(applyStartupCommits(BoltDb.open(bytes, file.value)), members, commit, options)
   disk.create(DB_PATH)
   disk.append(DB_PATH, db.bytes())
   const paths = disk.paths().filter((path) => !path.endsWith('.tmp'))
   return ok(paths.map((path) => ({ path, bytes: disk.read(path) })))
 }
 
-/** The members are in the log, and a snapshot stands behind them: the restored keys are its data. */
-function writeLog(
+/** Writes a WAL that adds the initial members, followed by a snapshot that covers those entries. */
+function writeWalAndSnapshot(
   disk: Disk,
   members: readonly Member[],
   { name, etcd, segmentBytes }: RestoreOptions,
@@ -62,10 +62,10 @@ function writeLog(
   const ids = members.map(({ id }) => id)
   const own = defined(
     members.find((member) => member.name === name),
-    'the member is one of its cluster',
+    'the member is in the initial cluster',
   )
-  const wal = Wal.create(disk, encodeMetadata({ nodeId: own.id, clusterId: clusterId(ids) }), segmentBytes)
-  const entries = memberEntries(members)
+  const wal = Wal.create(disk, encodeWalMetadata({ nodeId: own.id, clusterId: clusterId(ids) }), segmentBytes)
+  const entries = bootstrapEntries(members)
   const commit = entries.length
   wal.save({ term: 1, vote: defined(ids[0], 'a cluster has members'), commit }, entries)
   const confState = { ...EMPTY_CONF_STATE, voters: ids }
@@ -80,8 +80,11 @@ function writeLog(
   wal.sync()
 }
 
-/** Without the old cluster's members, and with its log's end where the new one begins. */
-function restoredDb(
+/**
+ * Rewrites a backup's db for the new cluster: replaces the members, resets the consistent index and bumps the revision
+ * if requested.
+ */
+function rewriteDb(
   db: BoltDb,
   members: readonly Member[],
   commit: number,
@@ -91,14 +94,14 @@ function restoredDb(
   for (const bucket of ['members', 'members_removed']) {
     for (const key of db.keys(bucket)) txn.delete(bucket, key)
   }
-  for (const member of members) txn.put('members', hexOf(member.id), encodeMember(member))
-  txn.put('meta', 'consistent_index', be64(commit))
-  if (etcd.backendKeepsRaft) txn.put('meta', 'term', be64(1))
+  for (const member of members) txn.put('members', idToHex(member.id), encodeMember(member))
+  txn.put('meta', 'consistent_index', encodeUint64BE(commit))
+  if (etcd.backendKeepsRaft) txn.put('meta', 'term', encodeUint64BE(1))
   if (bump > 0) {
     const newest = db.keys('key').at(-1)
-    const last = newest === undefined ? 1 : (readRevision(bytesOfText(newest))?.main ?? 1)
-    const revision = revisionBytes({ main: last + bump, sub: 0 }, false)
-    txn.put('key', byteText(revision), NO_BYTES)
+    const last = newest === undefined ? 1 : (readRevision(fromBinaryString(newest))?.main ?? 1)
+    const revision = revisionToBytes({ main: last + bump, sub: 0 }, false)
+    txn.put('key', toBinaryString(revision), EMPTY_BYTES)
     txn.put('meta', 'scheduledCompactRev', revision)
   }
   return txn.commit()

@@ -1,26 +1,26 @@
 import type { AlarmMember } from '../../../model/pb/rpcpb.ts'
 import type { AlarmRequest } from '../../../model/pb/etcdserverpb.ts'
 
-/** Alarms that are raised: by the log, so every member has the same. */
-export type Alarms = readonly AlarmMember[]
+/** The active alarms. They are replicated through the log, so every member has the same. */
+export type ActiveAlarms = readonly AlarmMember[]
 
-/** What an alarm request leaves, and what it is answered with. */
+/** Applies an alarm request. Returns the new set of active alarms and the alarms to put in the response. */
 export function applyAlarm(
-  alarms: Alarms,
+  alarms: ActiveAlarms,
   { action, memberId, alarm }: AlarmRequest,
-): { readonly alarms: Alarms; readonly answer: Alarms } {
-  const isIt = (one: AlarmMember): boolean => one.memberId === memberId && one.alarm === alarm
-  const raised = alarms.find(isIt)
+): { readonly alarms: ActiveAlarms; readonly response: ActiveAlarms } {
+  const isTarget = (one: AlarmMember): boolean => one.memberId === memberId && one.alarm === alarm
+  const raised = alarms.find(isTarget)
   switch (action) {
     case 'GET':
-      return { alarms, answer: alarm === 'NONE' ? alarms : alarms.filter((one) => one.alarm === alarm) }
+      return { alarms, response: alarm === 'NONE' ? alarms : alarms.filter((one) => one.alarm === alarm) }
     case 'ACTIVATE': {
       const one = { memberId, alarm }
-      return { alarms: raised === undefined ? [...alarms, one] : alarms, answer: [one] }
+      return { alarms: raised === undefined ? [...alarms, one] : alarms, response: [one] }
     }
     case 'DEACTIVATE':
       return raised === undefined
-        ? { alarms, answer: [] }
-        : { alarms: alarms.filter((one) => !isIt(one)), answer: [raised] }
+        ? { alarms, response: [] }
+        : { alarms: alarms.filter((one) => !isTarget(one)), response: [raised] }
   }
 }

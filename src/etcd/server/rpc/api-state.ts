@@ -1,57 +1,65 @@
 import { ID_NONE, type Id64 } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { Lessor } from '../../lease/lessor.ts'
-import { type AuthStore, NO_AUTH } from '../auth/auth-store.ts'
+import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
 import type { ApiRows } from '../storage/api-rows.ts'
-import type { Alarms } from './alarms.ts'
+import type { ActiveAlarms } from './alarms.ts'
 import { WatchHub } from './watch.ts'
 import type { ServerRequest } from '../server-host.ts'
 
-/** A request that is answered when that member leads. */
-export interface PendingMove {
+/** A MoveLeader request that is answered once the member `to` becomes leader. */
+export interface PendingLeaderMove {
   readonly request: number
   readonly to: Id64
 }
 
-/** A defragmentation under way: the backend is locked, so what needs it waits. Raft goes on. */
-export interface Defrag {
+/** A defragmentation in progress. It locks the backend, so requests that need it wait, while Raft keeps running. */
+export interface DefragInProgress {
   readonly request: number
   readonly waiting: readonly ServerRequest[]
 }
 
-/** A request that only the leader can answer, while none is known or reached here. */
-export interface PendingRelay {
-  readonly asked: ServerRequest
-  /** When etcd's own time-out ends the tries. */
-  readonly until: SimMicros
+/** A request that must be forwarded to the leader, queued while no leader is known or reachable. */
+export interface PendingForward {
+  readonly incoming: ServerRequest
+  /** The deadline at which etcd's request timeout stops the retries. */
+  readonly deadline: SimMicros
 }
 
-/** What a member's API holds beside the key space: leases, alarms, watches. */
+/**
+ * The state behind a member's client API other than the key space: leases, alarms, auth, watches and queued requests.
+ */
 export class ApiState {
   lessor: Lessor
-  alarms: Alarms = []
-  auth: AuthStore = NO_AUTH
-  /** Whose each is that was handed out: a process forgets them when it ends. DIFF(etcd): none runs out after five minutes without use. */
+  alarms: ActiveAlarms = []
+  auth: AuthStore = EMPTY_AUTH_STORE
+  /**
+   * The user name for each issued auth token. Tokens are lost when the process exits. DIFF(etcd): they do not expire
+   * after five idle minutes.
+   */
   tokens: ReadonlyMap<string, string> = new Map()
   watches = new WatchHub()
-  moves: readonly PendingMove[] = []
-  defrag: Defrag | null = null
-  /** What clients asked before this process had told the cluster its name (`early-requests.ts`). null: it serves them. */
-  early: readonly ServerRequest[] | null = []
-  /** What waited for a defragmentation that has ended: to be served next. */
-  unlocked: readonly ServerRequest[] = []
-  /** Requests that wait until a compaction's rows are gone. */
-  physical: readonly { readonly request: number; readonly revision: number }[] = []
-  relays: readonly PendingRelay[] = []
+  leaderMoves: readonly PendingLeaderMove[] = []
+  defrag: DefragInProgress | null = null
+  /**
+   * Client requests that arrived before this member published its attributes (see `early-requests.ts`). Null once it
+   * serves clients.
+   */
+  earlyRequests: readonly ServerRequest[] | null = []
+  /** Requests that waited for a defragmentation that has now finished, to be served next. */
+  unblockedRequests: readonly ServerRequest[] = []
+  /** `compaction --physical` requests that are waiting for the rows to be deleted. */
+  physicalCompactions: readonly { readonly request: number; readonly revision: number }[] = []
+  pendingForwards: readonly PendingForward[] = []
 
-  /** `electionMs`: no lease is shorter than one and a half of it. */
+  /** The minimum lease TTL is 1.5 times `electionMs`. */
   constructor(private readonly electionMs: number) {
     this.lessor = new Lessor(Math.ceil((electionMs * 1.5) / 1000))
   }
 
-  /** From a backend: leases with the keys that live on them, alarms, and users. Watches look again at all that they are owed. */
+  /** Restores leases with their keys, alarms and auth data from a backend, and makes all watchers resync. */
   restore({ kv, leases, alarms, auth }: ApiRows & { readonly kv: KvStore }): void {
     const { kvs } = kv.range(Uint8Array.of(0), Uint8Array.of(0))
     const leased = kvs.filter(({ lease }) => lease !== ID_NONE)
@@ -61,18 +69,18 @@ export class ApiState {
     )
     this.alarms = alarms
     this.auth = auth
-    this.watches.lookAgain()
+    this.watches.markAllUnsynced()
   }
 
-  /** Nobody waits any more for what this request asked. */
+  /** Removes a canceled request from every queue and closes its watches. */
   cancel(request: number): void {
     const isOther = (one: { readonly request: number }): boolean => one.request !== request
     this.watches.cancel(request)
-    this.moves = this.moves.filter(isOther)
-    this.physical = this.physical.filter(isOther)
-    this.relays = this.relays.filter(({ asked }) => isOther(asked))
-    const { defrag, early } = this
-    if (early !== null) this.early = early.filter(isOther)
+    this.leaderMoves = this.leaderMoves.filter(isOther)
+    this.physicalCompactions = this.physicalCompactions.filter(isOther)
+    this.pendingForwards = this.pendingForwards.filter(({ incoming }) => isOther(incoming))
+    const { defrag, earlyRequests } = this
+    if (earlyRequests !== null) this.earlyRequests = earlyRequests.filter(isOther)
     if (defrag !== null) this.defrag = { ...defrag, waiting: defrag.waiting.filter(isOther) }
   }
 

@@ -1,19 +1,19 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
-import { base64 } from '../../../base/base64.ts'
+import { toBase64 } from '../../../base/base64.ts'
 import { bcryptMatches } from '../../../base/bcrypt.ts'
-import { NO_BYTES, utf8 } from '../../../base/bytes.ts'
+import { EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import { authRequest, type AuthCall, type AuthRequest } from '../../../model/pb/auth-request.ts'
 import type { Permission } from '../../../model/pb/authpb.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
-import type { ClientAuth as AuthText } from '../../../model/input/client-request.ts'
-import { endOfSpan } from '../../../model/input/key-span.ts'
-import { ROOT } from '../auth/auth-store.ts'
-import { hashOf } from '../auth/password.ts'
-import { failure, type ServerHost, type ServerRequest } from '../server-host.ts'
+import type { ClientAuthRequest as AuthText } from '../../../model/input/client-request.ts'
+import { spanRangeEnd } from '../../../model/input/key-span.ts'
+import { ROOT_NAME } from '../auth/auth-store.ts'
+import { hashPassword } from '../auth/password.ts'
+import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { ERRORS } from './errors.ts'
+import { RPC_ERRORS } from './errors.ts'
 import { proposeRequest } from './propose-request.ts'
 
 const CALLS: Readonly<Record<AuthText['verb'], AuthCall>> = {
@@ -36,41 +36,48 @@ const CALLS: Readonly<Record<AuthText['verb'], AuthCall>> = {
   'role-revoke-permission': 'auth_role_revoke_permission',
 }
 
-/** Bytes that bcrypt looks at; older servers pass over the rest. */
-const PASSWORD_MOST = 72
+/** bcrypt's input limit in bytes. Older servers silently ignore the rest of a password. */
+const MAX_PASSWORD_BYTES = 72
 
-/** Questions about users go through the log, too. */
+/** Serves a user, role or auth RPC. All of them go through the Raft log, even read-only ones. */
 export function serveAuth(
   server: ServerState,
-  asked: ServerRequest,
-  what: Exclude<AuthText, { readonly verb: 'authenticate' }>,
+  incoming: ServerRequest,
+  authReq: Exclude<AuthText, { readonly verb: 'authenticate' }>,
   host: ServerHost,
 ): void {
-  const { hashesWhereAsked } = server.options.etcd.auth
-  const isTooLong = hashesWhereAsked && 'password' in what && utf8(what.password).length > PASSWORD_MOST
-  const request = hashed(server, requestOf(what))
-  proposeRequest(server, asked, isTooLong ? ERRORS.passwordTooLong : null, { auth: request }, host)
+  const { hashesBeforeProposal } = server.options.etcd.auth
+  const isTooLong =
+    hashesBeforeProposal && 'password' in authReq && encodeUtf8(authReq.password).length > MAX_PASSWORD_BYTES
+  const request = withHashedPassword(server, toAuthRequest(authReq))
+  proposeRequest(server, incoming, isTooLong ? RPC_ERRORS.passwordTooLong : null, { auth: request }, host)
 }
 
-/** This member knows what a quorum knows: the password is compared, and every member hears of the token. */
-export function authenticate(
+/**
+ * Finishes an Authenticate RPC after its linearizable read: verifies the password and proposes a token, so that every
+ * member learns it.
+ */
+export function serveAuthenticate(
   server: ServerState,
-  asked: ServerRequest,
+  incoming: ServerRequest,
   { name, password }: Extract<AuthText, { readonly verb: 'authenticate' }>,
   host: ServerHost,
 ): void {
   const { auth } = server.api
   const user = auth.users.get(name)
-  const refuse = (why: string): void => host.answer(asked.request, failure(why))
-  if (!auth.enabled) return refuse(ERRORS.authNotEnabled)
-  if (user?.noPassword === true) return refuse(ERRORS.noPasswordUser)
-  if (user === undefined || !bcryptMatches(password, user.password)) return refuse(ERRORS.authFailed)
-  const simpleToken = tokenOf(server.ids.state)
-  proposeRequest(server, asked, null, { auth: authRequest('authenticate', { name, simpleToken }) }, host)
+  const reject = (why: string): void => host.respond(incoming.request, errorResponse(why))
+  if (!auth.enabled) return reject(RPC_ERRORS.authNotEnabled)
+  if (user?.noPassword === true) return reject(RPC_ERRORS.noPasswordUser)
+  if (user === undefined || !bcryptMatches(password, user.password)) return reject(RPC_ERRORS.authFailed)
+  const simpleToken = deriveToken(server.ids.state)
+  proposeRequest(server, incoming, null, { auth: authRequest('authenticate', { name, simpleToken }) }, host)
 }
 
-/** What follows in a server that runs: tokens are handed out and taken back, and whether auth is on is durable at once. */
-export function authApplied(
+/**
+ * Handles the side effects of an applied auth request on a running server: issues or invalidates tokens, and commits
+ * the backend when auth is switched on or off.
+ */
+export function afterAuthApplied(
   server: ServerState,
   { call, name }: AuthRequest,
   response: ApiResponse,
@@ -82,40 +89,44 @@ export function authApplied(
     api.tokens = new Map(api.tokens).set(token, name)
     return { ...response, token }
   }
-  if (response.kind === 'role-get' && name === ROOT && options.etcd.auth.tellsRootsKeys) {
-    return { ...response, permissions: [EVERYTHING] }
+  if (response.kind === 'role-get' && name === ROOT_NAME && options.etcd.auth.reportsRootPermissions) {
+    return { ...response, permissions: [ALL_KEYS_PERMISSION] }
   }
   if (call === 'auth_user_delete' || call === 'auth_user_change_password')
     api.tokens = new Map([...api.tokens].filter(([, user]) => user !== name))
   if (call === 'auth_disable') api.tokens = new Map()
-  if (call === 'auth_disable' || call === 'auth_enable') server.backend.forceCommit(server.stored, host)
+  if (call === 'auth_disable' || call === 'auth_enable') server.backend.forceCommit(server.backendState, host)
   return response
 }
 
-const EVERYTHING: Permission = { permType: 'READWRITE', key: NO_BYTES, rangeEnd: Uint8Array.of(0) }
+const ALL_KEYS_PERMISSION: Permission = {
+  permType: 'READWRITE',
+  key: EMPTY_BYTES,
+  rangeEnd: Uint8Array.of(0),
+}
 
-function requestOf(what: AuthText): AuthRequest {
-  const { verb, ...fields } = what
+function toAuthRequest(authReq: AuthText): AuthRequest {
+  const { verb, ...fields } = authReq
   if (!('key' in fields)) return authRequest(CALLS[verb], fields)
   const { name, key, span } = fields
   const permType = 'permission' in fields ? fields.permission : 'READ'
   return authRequest(CALLS[verb], {
     name,
-    perm: { permType, key: utf8(key), rangeEnd: endOfSpan(key, span) },
+    perm: { permType, key: encodeUtf8(key), rangeEnd: spanRangeEnd(key, span) },
   })
 }
 
-function hashed({ options, ids }: ServerState, request: AuthRequest): AuthRequest {
+function withHashedPassword({ options, ids }: ServerState, request: AuthRequest): AuthRequest {
   const { password, noPassword } = request
-  if (!options.etcd.auth.hashesWhereAsked || noPassword || password === '') return request
-  const hash = hashOf(password, `${options.id} ${ids.state}`)
-  return { ...request, password: '', hashedPassword: base64(utf8(hash)) }
+  if (!options.etcd.auth.hashesBeforeProposal || noPassword || password === '') return request
+  const hash = hashPassword(password, `${options.id} ${ids.state}`)
+  return { ...request, password: '', hashedPassword: toBase64(encodeUtf8(hash)) }
 }
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
 
-/** 16 letters that are no other token's; etcd draws them. */
-function tokenOf(id: Id64): string {
-  const bytes = sha256(utf8(id)).subarray(0, 16)
+/** Derives a unique 16-letter token from a request ID. etcd generates it randomly. */
+function deriveToken(id: Id64): string {
+  const bytes = sha256(encodeUtf8(id)).subarray(0, 16)
   return Array.from(bytes, (byte) => LETTERS.charAt(byte % LETTERS.length)).join('')
 }

@@ -7,83 +7,94 @@ import type {
   TxnRequest,
 } from '../../../model/pb/etcdserverpb.ts'
 import { keyText } from '../../mvcc/key-range.ts'
-import { ERRORS } from './errors.ts'
+import { RPC_ERRORS } from './errors.ts'
 
-/** What the API refuses before anything is proposed (etcd v3rpc `check*`); null when it takes it. */
+/**
+ * Validates a range request, like the `check*` functions that etcd's v3rpc runs before proposing. Returns the error
+ * message, or null.
+ */
 
-export function checkRange({ key }: RangeRequest): string | null {
-  return key.length === 0 ? ERRORS.emptyKey : null
+export function checkRangeRequest({ key }: RangeRequest): string | null {
+  return key.length === 0 ? RPC_ERRORS.emptyKey : null
 }
 
-/** What a range that is answered in pieces does not do. */
-export function checkStreamed(request: RangeRequest): string | null {
+/**
+ * Validates a RangeStream request, which supports neither custom sorting nor revision filters. Returns the error
+ * message, or null.
+ */
+export function checkRangeStreamRequest(request: RangeRequest): string | null {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request
   const filters = Math.max(minModRevision, maxModRevision, minCreateRevision, maxCreateRevision)
-  const refusal = checkRange(request)
-  if (refusal !== null) return refusal
-  if (request.sortOrder !== 'NONE') return ERRORS.streamsUnsorted
-  return filters > 0 ? ERRORS.streamsUnfiltered : null
+  const error = checkRangeRequest(request)
+  if (error !== null) return error
+  if (request.sortOrder !== 'NONE') return RPC_ERRORS.streamsUnsorted
+  return filters > 0 ? RPC_ERRORS.streamsUnfiltered : null
 }
 
-export function checkPut({ key, value, lease, ignoreValue, ignoreLease }: PutRequest): string | null {
-  if (key.length === 0) return ERRORS.emptyKey
-  if (ignoreValue && value.length > 0) return ERRORS.valueProvided
-  return ignoreLease && lease !== ID_NONE ? ERRORS.leaseProvided : null
+export function checkPutRequest({ key, value, lease, ignoreValue, ignoreLease }: PutRequest): string | null {
+  if (key.length === 0) return RPC_ERRORS.emptyKey
+  if (ignoreValue && value.length > 0) return RPC_ERRORS.valueProvided
+  return ignoreLease && lease !== ID_NONE ? RPC_ERRORS.leaseProvided : null
 }
 
-export function checkDelete({ key }: DeleteRangeRequest): string | null {
-  return key.length === 0 ? ERRORS.emptyKey : null
+export function checkDeleteRequest({ key }: DeleteRangeRequest): string | null {
+  return key.length === 0 ? RPC_ERRORS.emptyKey : null
 }
 
-/** `most`: operations, compares and branches, each. */
-export function checkTxn(txn: TxnRequest, most: number): string | null {
+/**
+ * Validates a transaction, returning the error message or null. `maxOps` limits the compares and each branch
+ * separately.
+ */
+export function checkTxnRequest(txn: TxnRequest, maxOps: number): string | null {
   return (
-    checkOps(txn, most) ??
-    (duplicates(txn.success) === null || duplicates(txn.failure) === null ? ERRORS.duplicateKey : null)
+    checkOps(txn, maxOps) ??
+    (collectWrites(txn.success) === null || collectWrites(txn.failure) === null
+      ? RPC_ERRORS.duplicateKey
+      : null)
   )
 }
 
-function checkOps({ compare, success, failure }: TxnRequest, most: number): string | null {
-  if (Math.max(compare.length, success.length, failure.length) > most) return ERRORS.tooManyOps
-  for (const { key } of compare) if (key.length === 0) return ERRORS.emptyKey
+function checkOps({ compare, success, failure }: TxnRequest, maxOps: number): string | null {
+  if (Math.max(compare.length, success.length, failure.length) > maxOps) return RPC_ERRORS.tooManyOps
+  for (const { key } of compare) if (key.length === 0) return RPC_ERRORS.emptyKey
   for (const op of [...success, ...failure]) {
-    const refusal = checkOp(op, most)
-    if (refusal !== null) return refusal
+    const error = checkOp(op, maxOps)
+    if (error !== null) return error
   }
   return null
 }
 
-function checkOp(op: RequestOp, most: number): string | null {
+function checkOp(op: RequestOp, maxOps: number): string | null {
   switch (op.kind) {
     case 'range':
-      return checkRange(op.request)
+      return checkRangeRequest(op.request)
     case 'put':
-      return checkPut(op.request)
+      return checkPutRequest(op.request)
     case 'deleteRange':
-      return checkDelete(op.request)
+      return checkDeleteRequest(op.request)
     case 'txn':
-      return checkOps(op.request, most)
+      return checkOps(op.request, maxOps)
   }
 }
 
-/** What a branch writes: keys that it puts, and ranges that it deletes. */
+/** The keys that a transaction branch puts and the ranges that it deletes. */
 interface Writes {
   readonly puts: Set<string>
   readonly deletes: DeleteRangeRequest[]
 }
 
 /**
- * A key may be written once on any path through a transaction: put twice, or put and deleted, is refused (null). Both
- * branches of an inner transaction may put the same key.
+ * Collects a branch's writes. Returns null if any execution path puts a key twice, or both puts and deletes it. The two
+ * branches of a nested transaction may put the same key.
  */
-function duplicates(ops: readonly RequestOp[]): Writes | null {
+function collectWrites(ops: readonly RequestOp[]): Writes | null {
   const deletes = ops.flatMap((op) => (op.kind === 'deleteRange' ? [op.request] : []))
   const puts = new Set<string>()
   const clashes = (key: string): boolean => puts.has(key) || deletes.some((range) => covers(range, key))
   for (const op of ops) {
     if (op.kind !== 'txn') continue
-    const then = duplicates(op.request.success)
-    const otherwise = duplicates(op.request.failure)
+    const then = collectWrites(op.request.success)
+    const otherwise = collectWrites(op.request.failure)
     if (then === null || otherwise === null) return null
     for (const key of then.puts) if (clashes(key)) return null
     for (const key of otherwise.puts) if (!then.puts.has(key) && clashes(key)) return null
@@ -99,7 +110,10 @@ function duplicates(ops: readonly RequestOp[]): Writes | null {
   return { puts, deletes }
 }
 
-/** As in 3.4, a range without an end (`\0`) is taken for one that ends before it begins: it meets nothing. */
+/**
+ * Checks whether a delete covers a key. As in etcd 3.4, an open-ended range (`\0`) is treated as empty and covers
+ * nothing.
+ */
 function covers({ key, rangeEnd }: DeleteRangeRequest, text: string): boolean {
   const start = keyText(key)
   if (rangeEnd.length === 0) return text === start

@@ -2,18 +2,18 @@ import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.
 import { internalRaftRequest, type DowngradeInfoSetRequest } from '../../../model/pb/etcdserverpb.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { MIN_CLUSTER_VERSION } from '../membership/known-cluster.ts'
-import { submit } from '../propose.ts'
-import { failure, success, type ServerHost } from '../server-host.ts'
+import { MIN_CLUSTER_VERSION } from '../membership/cluster-info.ts'
+import { submitProposal } from '../propose.ts'
+import { errorResponse, okResponse, type ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { ERRORS } from './errors.ts'
-import { headerOf } from './header.ts'
+import { RPC_ERRORS } from './errors.ts'
+import { headerFactory } from './header.ts'
 
 type DowngradeRequest = Extract<ClientRequest, { readonly verb: 'downgrade' }>
 
 /**
- * A question about going back to the release before, once this member knows what a quorum knows. What begins or ends a downgrade
- * goes through the log; it is answered when that is applied. That there was nothing to cancel is only logged.
+ * Serves a Downgrade RPC after its linearizable read. Enabling or canceling goes through the log and is answered once
+ * applied. Canceling when no downgrade is in progress is not an error.
  */
 export function serveDowngrade(
   server: ServerState,
@@ -21,24 +21,24 @@ export function serveDowngrade(
   { action, version }: DowngradeRequest,
   host: ServerHost,
 ): void {
-  const target = minorVersionOf(version)
+  const target = normalizeMinorVersion(version)
   if (action !== 'cancel') {
-    const refusal = refuses(server, target)
-    if (refusal !== null) return host.answer(request, failure(refusal))
+    const error = validateDowngradeTarget(server, target)
+    if (error !== null) return host.respond(request, errorResponse(error))
   }
-  const isAsked = action === 'validate' || (action === 'cancel' && server.downgrade?.enabled !== true)
-  if (isAsked) return host.answer(request, success(server, downgradeAnswer(server)))
+  const needsNoProposal = action === 'validate' || (action === 'cancel' && server.downgrade?.enabled !== true)
+  if (needsNoProposal) return host.respond(request, okResponse(server, buildDowngradeResponse(server)))
   const set = { enabled: action === 'enable', ver: action === 'enable' ? (target ?? '') : '' }
-  const [id, data] = downgradeEntry(server, set)
-  submit(server, { id, data }, { kind: 'client', request, member: null, via: null }, host)
+  const [id, data] = buildDowngradeProposal(server, set)
+  submitProposal(server, { id, data }, { kind: 'client', request, member: null, via: null }, host)
 }
 
-export function downgradeAnswer(server: ServerState): ApiResponse {
+export function buildDowngradeResponse(server: ServerState): ApiResponse {
   const version = (server.clusterVersion ?? MIN_CLUSTER_VERSION).split('.').slice(0, 2).join('.')
-  return { kind: 'downgrade', header: headerOf(server)(server.kv.rev), version }
+  return { kind: 'downgrade', header: headerFactory(server)(server.kv.rev), version }
 }
 
-export function downgradeEntry(
+export function buildDowngradeProposal(
   server: ServerState,
   downgradeInfoSet: DowngradeInfoSetRequest,
 ): readonly [id: ReturnType<ServerState['nextId']>, data: Uint8Array] {
@@ -46,16 +46,21 @@ export function downgradeEntry(
   return [id, encodeInternalRaftRequest(internalRaftRequest(id, { downgradeInfoSet }))]
 }
 
-/** Only to the release before the cluster's, and one at a time. */
-function refuses({ clusterVersion, downgrade }: ServerState, target: string | null): string | null {
-  if (target === null) return ERRORS.badDowngradeFormat
+/**
+ * Returns an error unless the target is one minor version below the cluster version and no downgrade is in progress.
+ */
+function validateDowngradeTarget(
+  { clusterVersion, downgrade }: ServerState,
+  target: string | null,
+): string | null {
+  if (target === null) return RPC_ERRORS.badDowngradeFormat
   const [major = '0', minor = '0'] = (clusterVersion ?? MIN_CLUSTER_VERSION).split('.')
-  if (target !== `${major}.${Number(minor) - 1}.0`) return ERRORS.badDowngradeTarget
-  return downgrade?.enabled === true ? ERRORS.downgradeUnderWay : null
+  if (target !== `${major}.${Number(minor) - 1}.0`) return RPC_ERRORS.badDowngradeTarget
+  return downgrade?.enabled === true ? RPC_ERRORS.downgradeUnderWay : null
 }
 
-/** `3.6`, `3.6.2` and `3.6.0` are one: `3.6.0`. null: no version at all. */
-function minorVersionOf(text: string): string | null {
+/** Normalizes a version such as `3.6` or `3.6.2` to `3.6.0`. Returns null if it is malformed. */
+function normalizeMinorVersion(text: string): string | null {
   const [, major, minor] = /^(\d+)\.(\d+)(?:\.\d+)?$/.exec(text) ?? []
   return major === undefined || minor === undefined ? null : `${major}.${minor}.0`
 }

@@ -1,25 +1,28 @@
 import type { ServerHost, ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { serve } from './serve.ts'
+import { serveRequest } from './serve.ts'
 
-/** A server listens to clients once the cluster has applied its name; what they ask before waits in the sockets. Peers are heard at once. */
-export function waitsForStart(server: ServerState, asked: ServerRequest): boolean {
+/**
+ * Queues a client request if the member has not published its attributes yet, and returns whether it did. Requests
+ * forwarded by peers are never queued.
+ */
+export function queueIfStarting(server: ServerState, incoming: ServerRequest): boolean {
   const { api } = server
-  if (api.early === null || asked.via !== null) return false
-  api.early = [...api.early, asked]
+  if (api.earlyRequests === null || incoming.via !== null) return false
+  api.earlyRequests = [...api.earlyRequests, incoming]
   return true
 }
 
-/** The name is applied: from now on clients are served, those who waited first. */
-export function serveClients({ api }: ServerState, host: ServerHost): void {
-  if (api.early === null || api.early.length === 0) api.early = null
-  else host.wake(host.now, 'early-request')
+/** Starts serving clients once the member's attributes are applied, beginning with the queued requests. */
+export function startServingClients({ api }: ServerState, host: ServerHost): void {
+  if (api.earlyRequests === null || api.earlyRequests.length === 0) api.earlyRequests = null
+  else host.setTimer(host.now, 'early-request')
 }
 
-/** Serves the next of those who waited. Each has a step of its own, like every other request. */
-export function serveEarly(server: ServerState, host: ServerHost): void {
-  const [next, ...others] = server.api.early ?? []
-  server.api.early = others
-  if (next !== undefined) serve(server, next, host)
-  serveClients(server, host)
+/** Serves the next request that was queued during startup. Like any request, each gets its own simulation step. */
+export function serveNextEarlyRequest(server: ServerState, host: ServerHost): void {
+  const [next, ...others] = server.api.earlyRequests ?? []
+  server.api.earlyRequests = others
+  if (next !== undefined) serveRequest(server, next, host)
+  startServingClients(server, host)
 }

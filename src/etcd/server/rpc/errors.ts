@@ -1,8 +1,8 @@
 import type { LeaseError } from '../../lease/lessor.ts'
 import { MVCC_ERRORS, type MvccError } from '../../mvcc/key-space.ts'
 
-/** What etcd's API answers when it does not do what it was asked (rpctypes). */
-export const ERRORS = {
+/** The error messages of etcd's client API (`rpctypes`). */
+export const RPC_ERRORS = {
   streamsUnsorted: 'rpc error: code = Unimplemented desc = RangeStream does not support custom sort orders',
   streamsUnfiltered: 'rpc error: code = Unimplemented desc = RangeStream does not support revision filters',
   emptyKey: 'etcdserver: key is not provided',
@@ -48,17 +48,17 @@ export const ERRORS = {
   oldAuthRevision: 'etcdserver: revision of auth store is old',
 } as const
 
-export function mvccError(error: MvccError): string {
+export function mvccErrorMessage(error: MvccError): string {
   return `etcdserver: ${MVCC_ERRORS[error]}`
 }
 
-export function leaseError(error: LeaseError): string {
+export function leaseErrorMessage(error: LeaseError): string {
   switch (error) {
     case 'ErrLeaseNotFound':
-      return ERRORS.leaseNotFound
+      return RPC_ERRORS.leaseNotFound
     case 'ErrLeaseExists':
-      return ERRORS.leaseExists
+      return RPC_ERRORS.leaseExists
     case 'ErrLeaseTTLTooLarge':
-      return ERRORS.leaseTtlTooLarge
+      return RPC_ERRORS.leaseTtlTooLarge
   }
 }

@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compareBytes, textOf, utf8 } from '../../../base/bytes.ts'
+import { compareBytes, decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { id64, ID_NONE } from '../../../base/id64.ts'
 import { rangeRequest, type RangeRequest } from '../../../model/pb/etcdserverpb.ts'
 import type { KeyValue } from '../../../model/pb/mvccpb.ts'
 import { revisionHeader, type TxnResponse } from '../../../model/pb/rpcpb.ts'
 import type { TxnCompare, TxnOp, TxnRequest } from '../../../model/input/client-request.ts'
-import { factsOf, type ReleaseName } from '../../../model/releases/releases.ts'
+import { getReleaseBehavior, type ReleaseName } from '../../../model/releases/releases.ts'
 import { Lessor } from '../../lease/lessor.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import { checkTxn } from './check.ts'
+import { checkTxnRequest } from './check.ts'
 import { applyPut, applyTxn } from './kv-apply.ts'
-import { rangeResponse } from './range.ts'
-import { putOfText, txnOfText } from './to-pb.ts'
+import { executeRange } from './range.ts'
+import { toPutRequest, toTxnRequest } from './to-pb.ts'
 import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
-const ETCD = factsOf('3.4')
+const ETCD = getReleaseBehavior('3.4')
 
 const keys = fc.constantFrom('a', 'b', 'c', 'd')
 const spans = fc.option(
@@ -65,13 +65,13 @@ interface Row {
   readonly modified: number
   readonly version: number
 }
-type Whole = ReadonlyMap<string, Row>
+type KeyMap = ReadonlyMap<string, Row>
 
 const NONE: Row = { value: '', created: 0, modified: 0, version: 0 }
 
-/** The dumb twin: one whole map, copied at each transaction. */
-class Twin {
-  state: Whole = new Map()
+/** Reference model: a plain Map that is copied for each transaction. */
+class ReferenceModel {
+  state: KeyMap = new Map()
   revision = 1
 
   run(txn: TxnRequest): unknown {
@@ -79,12 +79,12 @@ class Twin {
     const next = new Map(this.state)
     const main = this.revision + 1
     let changed = false
-    const carryOut = (path: Chosen): unknown => [
+    const execute = (path: Chosen): unknown => [
       path.held,
       path.ops.map((op) => {
-        if ('held' in op) return carryOut(op)
+        if ('held' in op) return execute(op)
         const hit = [...next.keys()].filter((key) => covers(op, key)).sort()
-        if (op.verb === 'get') return hit.map((key) => shown(key, next.get(key) ?? NONE))
+        if (op.verb === 'get') return hit.map((key) => formatRow(key, next.get(key) ?? NONE))
         if (op.verb === 'del') {
           changed ||= hit.length > 0
           for (const key of hit) next.delete(key)
@@ -97,7 +97,7 @@ class Twin {
         return 'OK'
       }),
     ]
-    const answer = carryOut(chosen)
+    const answer = execute(chosen)
     this.state = next
     if (changed) this.revision = main
     return answer
@@ -116,7 +116,7 @@ class Twin {
       const { target, value } = compare
       const order =
         target === 'VALUE'
-          ? compareBytes(utf8(row.value), utf8(value))
+          ? compareBytes(encodeUtf8(row.value), encodeUtf8(value))
           : { VERSION: row.version, CREATE: row.created, MOD: row.modified, LEASE: 0 }[target] - Number(value)
       return { EQUAL: order === 0, NOT_EQUAL: order !== 0, GREATER: order > 0, LESS: order < 0 }[
         compare.result
@@ -136,24 +136,24 @@ function covers({ key, span }: Pick<TxnCompare, 'key' | 'span'>, other: string):
   return span.kind === 'prefix' ? other.startsWith(key) : other >= key
 }
 
-const shown = (key: string, { value, created, modified, version }: Row): string =>
+const formatRow = (key: string, { value, created, modified, version }: Row): string =>
   `${key}=${value} c${created} m${modified} v${version}`
 
-function told({ succeeded, responses }: TxnResponse): unknown {
+function summarize({ succeeded, responses }: TxnResponse): unknown {
   return [
     succeeded,
     responses.map((one) => {
       switch (one.kind) {
         case 'txn':
-          return told(one)
+          return summarize(one)
         case 'put':
           return 'OK'
         case 'delete-range':
           return one.deleted
         case 'range':
           return one.kvs.map((kv) =>
-            shown(textOf(kv.key), {
-              value: textOf(kv.value),
+            formatRow(decodeUtf8(kv.key), {
+              value: decodeUtf8(kv.value),
               created: kv.createRevision,
               modified: kv.modRevision,
               version: kv.version,
@@ -164,19 +164,19 @@ function told({ succeeded, responses }: TxnResponse): unknown {
   ]
 }
 
-/** Whether some path through a branch puts a key twice, or puts and deletes it, by trying every path. */
+/** Checks by brute force whether any execution path of a branch puts a key twice, or both puts and deletes it. */
 function writesTwice(branchOps: readonly TxnOp[], putsOnly: boolean): boolean {
   const paths = (list: readonly TxnOp[]): TxnOp[][] =>
     list.reduce<TxnOp[][]>(
       (before, op) => {
-        const ways = op.verb === 'txn' ? [...paths(op.success), ...paths(op.failure)] : [[op]]
-        return before.flatMap((path) => ways.map((way) => [...path, ...way]))
+        const branches = op.verb === 'txn' ? [...paths(op.success), ...paths(op.failure)] : [[op]]
+        return before.flatMap((path) => branches.map((branchPath) => [...path, ...branchPath]))
       },
       [[]],
     )
   return paths(branchOps).some((path) => {
     const puts = path.flatMap((op) => (op.verb === 'put' ? [op.key] : []))
-    // etcd does not see that a range to the end of all keys meets anything.
+    // etcd does not detect overlaps with an open-ended delete range.
     const dels = path.flatMap((op) =>
       !putsOnly && op.verb === 'del' && op.span?.kind !== 'from-key' ? [op] : [],
     )
@@ -185,48 +185,50 @@ function writesTwice(branchOps: readonly TxnOp[], putsOnly: boolean): boolean {
 }
 
 describe('a transaction', () => {
-  test('does what a twin does that copies the whole map, and takes one revision', () => {
+  test('matches the reference model and uses at most one revision', () => {
     fc.assert(
       fc.property(fc.array(txns(2), { maxLength: 12 }), (plan) => {
         const applied = { kv: new KvStore(), lessor: new Lessor(2), etcd: ETCD }
-        const twin = new Twin()
+        const model = new ReferenceModel()
         for (const txn of plan) {
-          if (checkTxn(txnOfText(txn), 128) !== null) continue
-          const response = applyTxn(applied, txnOfText(txn), revisionHeader)
+          if (checkTxnRequest(toTxnRequest(txn), 128) !== null) continue
+          const response = applyTxn(applied, toTxnRequest(txn), revisionHeader)
           if (typeof response === 'string') throw new Error(response)
-          expect(told(response)).toEqual(twin.run(txn))
-          expect([applied.kv.rev, response.header.revision]).toEqual([twin.revision, twin.revision])
+          expect(summarize(response)).toEqual(model.run(txn))
+          expect([applied.kv.rev, response.header.revision]).toEqual([model.revision, model.revision])
         }
       }),
       { numRuns: 200 * FUZZ_SCALE },
     )
   })
 
-  test('that may write a key twice is refused, and no other', () => {
+  test('is rejected exactly when it may write a key twice', () => {
     fc.assert(
       fc.property(txns(1), (txn) => {
-        const refused = checkTxn(txnOfText(txn), 128) !== null
+        const rejected = checkTxnRequest(toTxnRequest(txn), 128) !== null
         const nested = [...txn.success, ...txn.failure].some(({ verb }) => verb === 'txn')
         const twice = writesTwice(txn.success, nested) || writesTwice(txn.failure, nested)
-        // What one inner transaction puts and a later one deletes, etcd lets through.
-        if (twice || !nested) expect(refused).toBe(twice)
+        // etcd allows one nested transaction to put a key that a later one deletes.
+        if (twice || !nested) expect(rejected).toBe(twice)
       }),
       { numRuns: 500 * FUZZ_SCALE },
     )
   })
 
-  test('takes 128 operations in a branch, not 129', () => {
+  test('may have 128 operations in a branch, but not 129', () => {
     const puts = (count: number): TxnRequest => ({
       verb: 'txn',
       compare: [],
       success: Array.from({ length: count }, (_, i) => ({ verb: 'put', key: `k${i}`, value: '' }) as const),
       failure: [],
     })
-    expect(checkTxn(txnOfText(puts(128)), 128)).toBeNull()
-    expect(checkTxn(txnOfText(puts(129)), 128)).toBe('etcdserver: too many operations in txn request')
+    expect(checkTxnRequest(toTxnRequest(puts(128)), 128)).toBeNull()
+    expect(checkTxnRequest(toTxnRequest(puts(129)), 128)).toBe(
+      'etcdserver: too many operations in txn request',
+    )
   })
 
-  test('that cannot be done whole changes nothing', () => {
+  test('changes nothing if any operation fails', () => {
     const applied = { kv: new KvStore(), lessor: new Lessor(2), etcd: ETCD }
     const txn: TxnRequest = {
       verb: 'txn',
@@ -237,23 +239,23 @@ describe('a transaction', () => {
       ],
       failure: [],
     }
-    expect(applyTxn(applied, txnOfText(txn), revisionHeader)).toBe('etcdserver: requested lease not found')
+    expect(applyTxn(applied, toTxnRequest(txn), revisionHeader)).toBe('etcdserver: requested lease not found')
     expect(applied.kv.rev).toBe(1)
   })
 
-  test('is refused for a put before a read, wherever they stand', () => {
+  test('reports a put error before a read error, regardless of their order', () => {
     const applied = { kv: new KvStore(), lessor: new Lessor(2), etcd: ETCD }
     const read: TxnOp = { verb: 'get', key: 'a', serializable: false, revision: 99 }
     const put: TxnOp = { verb: 'put', key: 'b', value: '1', lease: '7' }
     const inner: TxnOp = { verb: 'txn', compare: [], success: [put], failure: [] }
-    const refusal = (success: readonly TxnOp[]) =>
-      applyTxn(applied, txnOfText({ verb: 'txn', compare: [], success, failure: [] }), revisionHeader)
-    expect(refusal([read])).toBe('etcdserver: mvcc: required revision is a future revision')
-    expect(refusal([read, inner])).toBe('etcdserver: requested lease not found')
+    const errorFor = (success: readonly TxnOp[]) =>
+      applyTxn(applied, toTxnRequest({ verb: 'txn', compare: [], success, failure: [] }), revisionHeader)
+    expect(errorFor([read])).toBe('etcdserver: mvcc: required revision is a future revision')
+    expect(errorFor([read, inner])).toBe('etcdserver: requested lease not found')
   })
 })
 
-test('a put with a lease hangs its key on it, a later one without takes it off', () => {
+test('a put with a lease attaches the key, and a later put without one detaches it', () => {
   const lessor = new Lessor(2)
   const lease = id64(0xbeef)
   lessor.grant(lease, 5, 0)
@@ -264,22 +266,22 @@ test('a put with a lease hangs its key on it, a later one without takes it off',
     { verb: 'put', key: 'k', value: '', ignoreValue: true },
   ] as const
   const owners = puts.map((put) => {
-    expect(typeof applyPut(applied, putOfText(put), revisionHeader)).not.toBe('string')
-    return lessor.ownerOf('k')
+    expect(typeof applyPut(applied, toPutRequest(put), revisionHeader)).not.toBe('string')
+    return lessor.leaseOfKey('k')
   })
   expect(owners).toEqual([lease, lease, ID_NONE])
-  expect(textOf(applied.kv.range(utf8('k')).kvs[0]?.value ?? utf8(''))).toBe('2')
+  expect(decodeUtf8(applied.kv.range(encodeUtf8('k')).kvs[0]?.value ?? encodeUtf8(''))).toBe('2')
 })
 
-describe('a range', () => {
+describe('a range request', () => {
   const store = new KvStore()
   for (const text of ['b2', 'a9', 'c1', 'b0', 'd5']) {
-    store.put(utf8(text.slice(0, 1)), utf8(text.slice(1)))
+    store.put(encodeUtf8(text.slice(0, 1)), encodeUtf8(text.slice(1)))
   }
   const everything = Uint8Array.of(0)
-  const ask = (fields: Partial<RangeRequest>, etcd = ETCD, of = store) =>
-    rangeResponse(of, rangeRequest(everything, { rangeEnd: everything, ...fields }), revisionHeader, etcd)
-  const names = (kvs: readonly KeyValue[]): string => kvs.map(({ key }) => textOf(key)).join('')
+  const runRange = (fields: Partial<RangeRequest>, etcd = ETCD, of = store) =>
+    executeRange(of, rangeRequest(everything, { rangeEnd: everything, ...fields }), revisionHeader, etcd)
+  const names = (kvs: readonly KeyValue[]): string => kvs.map(({ key }) => decodeUtf8(key)).join('')
 
   test.each<[Partial<RangeRequest>, string, boolean]>([
     [{}, 'abcd', false],
@@ -295,23 +297,25 @@ describe('a range', () => {
     [{ minCreateRevision: 3, maxCreateRevision: 4 }, 'ac', false],
     [{ revision: 3 }, 'ab', false],
     [{ countOnly: true }, '', false],
-  ])('%j gives %s', (fields, wanted, more) => {
-    const { kvs, more: hasMore, count } = ask(fields)
-    expect([names(kvs), hasMore]).toEqual([wanted, more])
+  ])('with %j returns %s', (fields, expected, more) => {
+    const { kvs, more: hasMore, count } = runRange(fields)
+    expect([names(kvs), hasMore]).toEqual([expected, more])
     expect(count).toBe(fields.revision === 3 ? 2 : 4)
   })
 
-  test('of keys only has their leases too, but in 3.7 only where it has read their values to sort them', () => {
+  test('with keysOnly includes leases, except in 3.7 unless it sorts by value', () => {
     const leased = new KvStore()
-    leased.put(utf8('a'), utf8('1'), id64(7))
+    leased.put(encodeUtf8('a'), encodeUtf8('1'), id64(7))
     const leases = (fields: Partial<RangeRequest>, release: ReleaseName): unknown =>
-      ask({ keysOnly: true, ...fields }, factsOf(release), leased).kvs.map(({ lease }) => lease)
+      runRange({ keysOnly: true, ...fields }, getReleaseBehavior(release), leased).kvs.map(
+        ({ lease }) => lease,
+      )
     expect(leases({}, '3.6')).toEqual([id64(7)])
     expect(leases({}, '3.7')).toEqual([ID_NONE])
     expect(leases({ sortTarget: 'VALUE' }, '3.7')).toEqual([id64(7)])
   })
 
-  test('of keys only has no values', () => {
-    expect(ask({ keysOnly: true }).kvs.map(({ value }) => value.length)).toEqual([0, 0, 0, 0])
+  test('with keysOnly returns no values', () => {
+    expect(runRange({ keysOnly: true }).kvs.map(({ value }) => value.length)).toEqual([0, 0, 0, 0])
   })
 })

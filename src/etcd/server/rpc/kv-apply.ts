@@ -1,5 +1,5 @@
 import { compareBytes } from '../../../base/bytes.ts'
-import { bigintOf, ID_NONE } from '../../../base/id64.ts'
+import { idToBigint, ID_NONE } from '../../../base/id64.ts'
 import type {
   Compare,
   DeleteRangeRequest,
@@ -20,87 +20,100 @@ import {
 import type { Lessor } from '../../lease/lessor.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import type { KeySpace, MvccError, WriteTxn } from '../../mvcc/key-space.ts'
-import { ERRORS, mvccError } from './errors.ts'
-import { type ReadFacts, rangeResponse, type RangeView } from './range.ts'
+import { RPC_ERRORS, mvccErrorMessage } from './errors.ts'
+import { type RangeBehavior, executeRange, type RangeView } from './range.ts'
 
-/** The key space and the leases that keys hang on. */
-export interface Applied {
+/** The state that KV requests are applied to: the key space, the leases and the release's read behavior. */
+export interface KvApplyState {
   readonly kv: KeySpace
   readonly lessor: Lessor
-  readonly etcd: ReadFacts
+  readonly etcd: RangeBehavior
 }
 
-type Header = (revision: number) => ResponseHeader
+type HeaderFactory = (revision: number) => ResponseHeader
 
-/** A response, or etcd's error: nothing was changed then. */
+/** Applies a put. Returns the response, or etcd's error message, in which case nothing changed. */
 export function applyPut(
-  { kv, lessor }: Omit<Applied, 'etcd'>,
+  { kv, lessor }: Omit<KvApplyState, 'etcd'>,
   request: PutRequest,
-  header: Header,
+  header: HeaderFactory,
 ): PutResponse | string {
-  const refusal = refusesPut(kv, request, lessor, 'lease')
-  return refusal ?? kv.write((txn) => putIn(txn, request, lessor, header))
+  const error = validatePut(kv, request, lessor, 'lease')
+  return error ?? kv.write((txn) => putInTxn(txn, request, lessor, header))
 }
 
 export function applyDelete(
-  { kv, lessor }: Omit<Applied, 'etcd'>,
+  { kv, lessor }: Omit<KvApplyState, 'etcd'>,
   request: DeleteRangeRequest,
-  header: Header,
+  header: HeaderFactory,
 ): DeleteRangeResponse {
-  return kv.write((txn) => deleteIn(txn, request, lessor, header))
+  return kv.write((txn) => deleteInTxn(txn, request, lessor, header))
 }
 
-/** Compares and branches are settled on the state before; then the chosen operations run as one revision. */
-export function applyTxn(applied: Applied, request: TxnRequest, header: Header): TxnResponse | string {
-  const { kv, lessor } = applied
-  const path = choose(kv, request)
-  const refusal = refusesOps(kv, path, lessor)
-  if (refusal !== null) return refusal
+/**
+ * Applies a transaction. All compares are evaluated against the initial state, and then the chosen operations run in a
+ * single revision.
+ */
+export function applyTxn(
+  state: KvApplyState,
+  request: TxnRequest,
+  header: HeaderFactory,
+): TxnResponse | string {
+  const { kv, lessor } = state
+  const path = choosePath(kv, request)
+  const error = validateOps(kv, path, lessor)
+  if (error !== null) return error
   const run = (txn: WriteTxn): { responses: readonly OpResponse[]; revision: number } => {
-    const responses = runOps(txn, path, applied)
+    const responses = runOps(txn, path, state)
     return { responses, revision: txn.range(NO_KEY, null).revision }
   }
   const { responses, revision } = kv.write(run)
   return { kind: 'txn', header: header(revision), succeeded: path.succeeded, responses }
 }
 
-/** One that only reads needs no entry of the log. Into an inner one etcd does not look. */
-export function isReadOnly({ success, failure }: TxnRequest): boolean {
+/**
+ * Checks whether a transaction has only range operations, and so needs no log entry. Like etcd, it treats any nested
+ * transaction as a write.
+ */
+export function isTxnReadOnly({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every((op) => op.kind === 'range')
 }
 
-/** One whose every read is serializable asks nobody. */
-export function isSerializable({ success, failure }: TxnRequest): boolean {
+/** Checks whether a transaction has only serializable reads, so that it can be served locally. */
+export function isTxnSerializable({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every((op) => op.kind === 'range' && op.request.serializable)
 }
 
-export function refusesRange(view: RangeView, { key, revision }: RangeRequest): string | null {
+export function checkRangeRevision(view: RangeView, { key, revision }: RangeRequest): string | null {
   const error: MvccError | null = view.range(key, null, revision, 1).error
-  return error === null ? null : mvccError(error)
+  return error === null ? null : mvccErrorMessage(error)
 }
 
 const NO_KEY = Uint8Array.of(0)
 
-/** A transaction with its branch chosen, and those of the inner ones. */
-interface Path {
+/** The branch that a transaction takes, including the branches of its nested transactions. */
+interface TxnPath {
   readonly succeeded: boolean
-  readonly ops: readonly Step[]
+  readonly ops: readonly TxnStep[]
 }
 
-type Step =
+type TxnStep =
   | { readonly kind: 'op'; readonly op: Exclude<RequestOp, { readonly kind: 'txn' }> }
-  | { readonly kind: 'txn'; readonly path: Path }
+  | { readonly kind: 'txn'; readonly path: TxnPath }
 
-function choose(kv: RangeView, { compare, success, failure }: TxnRequest): Path {
-  const succeeded = compare.every((one) => holds(kv, one))
-  const ops = (succeeded ? success : failure).map((op): Step =>
-    op.kind === 'txn' ? { kind: 'txn', path: choose(kv, op.request) } : { kind: 'op', op },
+function choosePath(kv: RangeView, { compare, success, failure }: TxnRequest): TxnPath {
+  const succeeded = compare.every((one) => evaluateCompare(kv, one))
+  const ops = (succeeded ? success : failure).map((op): TxnStep =>
+    op.kind === 'txn' ? { kind: 'txn', path: choosePath(kv, op.request) } : { kind: 'op', op },
   )
   return { succeeded, ops }
 }
 
-/** For every key of the range; a key that is not there has zeros, and no value at all. */
-function holds(kv: RangeView, compare: Compare): boolean {
+/**
+ * Evaluates a compare, which must hold for every key in its range. A missing key has zero revisions, and fails any
+ * value compare.
+ */
+function evaluateCompare(kv: RangeView, compare: Compare): boolean {
   const { kvs } = kv.range(compare.key, compare.rangeEnd, 0, 0)
   if (kvs.length > 0) return kvs.every((one) => matches(compare, one))
   return compare.target.kind !== 'VALUE' && matches(compare, null)
@@ -138,54 +151,59 @@ function orderOf(target: Compare['target'], kv: KeyValue | null): number {
 }
 
 function signed(id: KeyValue['lease']): bigint {
-  return BigInt.asIntN(64, bigintOf(id))
+  return BigInt.asIntN(64, idToBigint(id))
 }
 
-/** All puts are asked first, those of inner transactions among them, then all reads. */
-function refusesOps(kv: KeySpace, path: Path, lessor: Lessor): string | null {
-  const ops = flat(path)
-  const puts = ops.map((op) => (op.kind === 'put' ? refusesPut(kv, op.request, lessor, 'key') : null))
-  const reads = ops.map((op) => (op.kind === 'range' ? refusesRange(kv, op.request) : null))
-  return [...puts, ...reads].find((refusal) => refusal !== null) ?? null
+/**
+ * Returns the first error among a transaction's operations, checking all puts (including nested ones) before all reads.
+ */
+function validateOps(kv: KeySpace, path: TxnPath, lessor: Lessor): string | null {
+  const ops = flattenOps(path)
+  const puts = ops.map((op) => (op.kind === 'put' ? validatePut(kv, op.request, lessor, 'key') : null))
+  const reads = ops.map((op) => (op.kind === 'range' ? checkRangeRevision(kv, op.request) : null))
+  return [...puts, ...reads].find((error) => error !== null) ?? null
 }
 
-function flat({ ops }: Path): readonly Exclude<RequestOp, { readonly kind: 'txn' }>[] {
-  return ops.flatMap((step) => (step.kind === 'txn' ? flat(step.path) : [step.op]))
+function flattenOps({ ops }: TxnPath): readonly Exclude<RequestOp, { readonly kind: 'txn' }>[] {
+  return ops.flatMap((step) => (step.kind === 'txn' ? flattenOps(step.path) : [step.op]))
 }
 
-/** A put of its own asks for the lease first, one in a transaction for the key. */
-function refusesPut(
+/**
+ * Checks that a put's lease and, if needed, its key exist. A standalone put reports a missing lease first; one in a
+ * transaction reports a missing key first.
+ */
+function validatePut(
   view: RangeView,
   request: PutRequest,
   lessor: Lessor,
   first: 'lease' | 'key',
 ): string | null {
   const { key, lease, ignoreValue, ignoreLease } = request
-  const noLease = lease !== ID_NONE && lessor.lookup(lease) === undefined ? ERRORS.leaseNotFound : null
+  const noLease = lease !== ID_NONE && lessor.lookup(lease) === undefined ? RPC_ERRORS.leaseNotFound : null
   const needsKey = ignoreValue || ignoreLease
-  const noKey = needsKey && view.range(key, null).kvs.length === 0 ? ERRORS.keyNotFound : null
+  const noKey = needsKey && view.range(key, null).kvs.length === 0 ? RPC_ERRORS.keyNotFound : null
   return first === 'lease' ? (noLease ?? noKey) : (noKey ?? noLease)
 }
 
-function runOps(txn: WriteTxn, { ops }: Path, applied: Applied): readonly OpResponse[] {
-  const { lessor, etcd } = applied
+function runOps(txn: WriteTxn, { ops }: TxnPath, state: KvApplyState): readonly OpResponse[] {
+  const { lessor, etcd } = state
   return ops.map((step): OpResponse => {
     if (step.kind === 'txn') {
-      const responses = runOps(txn, step.path, applied)
+      const responses = runOps(txn, step.path, state)
       return { kind: 'txn', header: revisionHeader(0), succeeded: step.path.succeeded, responses }
     }
     switch (step.op.kind) {
       case 'range':
-        return rangeResponse(txn, step.op.request, revisionHeader, etcd)
+        return executeRange(txn, step.op.request, revisionHeader, etcd)
       case 'put':
-        return putIn(txn, step.op.request, lessor, revisionHeader)
+        return putInTxn(txn, step.op.request, lessor, revisionHeader)
       case 'deleteRange':
-        return deleteIn(txn, step.op.request, lessor, revisionHeader)
+        return deleteInTxn(txn, step.op.request, lessor, revisionHeader)
     }
   })
 }
 
-function putIn(txn: WriteTxn, request: PutRequest, lessor: Lessor, header: Header): PutResponse {
+function putInTxn(txn: WriteTxn, request: PutRequest, lessor: Lessor, header: HeaderFactory): PutResponse {
   const { key, prevKv, ignoreValue, ignoreLease } = request
   const [before] = ignoreValue || ignoreLease ? txn.range(key, null).kvs : []
   const value = ignoreValue ? (before?.value ?? request.value) : request.value
@@ -195,13 +213,13 @@ function putIn(txn: WriteTxn, request: PutRequest, lessor: Lessor, header: Heade
   return { kind: 'put', header: header(revision), prevKv: prevKv ? prev : null }
 }
 
-function deleteIn(
+function deleteInTxn(
   txn: WriteTxn,
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
   lessor: Lessor,
-  header: Header,
+  header: HeaderFactory,
 ): DeleteRangeResponse {
-  const { revision, deleted, prevs } = txn.deleteRange(key, rangeEnd)
-  for (const prev of prevs) if (prev.lease !== ID_NONE) lessor.attach(keyText(prev.key), ID_NONE)
-  return { kind: 'delete-range', header: header(revision), deleted, prevKvs: prevKv ? prevs : [] }
+  const { revision, deleted, prevKvs } = txn.deleteRange(key, rangeEnd)
+  for (const prev of prevKvs) if (prev.lease !== ID_NONE) lessor.attach(keyText(prev.key), ID_NONE)
+  return { kind: 'delete-range', header: header(revision), deleted, prevKvs: prevKv ? prevKvs : [] }
 }

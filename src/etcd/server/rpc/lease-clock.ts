@@ -1,25 +1,25 @@
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 
-const EXPIRY_MICROS = 500_000
+const EXPIRY_CHECK_INTERVAL_MICROS = 500_000
 
-/** Becomes the one for whom leases run out, or no longer is. */
-export function leaseLeader(server: ServerState, leads: boolean, host: ServerHost): void {
+/** Promotes or demotes this member's lessor. Leases expire only on the primary, which is the leader. */
+export function setLessorPrimary(server: ServerState, isPrimary: boolean, host: ServerHost): void {
   const { lessor } = server.api
-  if (leads) {
+  if (isPrimary) {
     if (!lessor.isPrimary && lessor.size > 0) host.event({ kind: 'leases-restarted', leases: lessor.size })
     lessor.promote(host.now, server.options.config.electionMs * 1000)
-    scheduleExpiry(server, host)
+    scheduleLeaseExpiryCheck(server, host)
   } else {
     lessor.demote()
-    host.unwake('lease-expiry')
+    host.clearTimer('lease-expiry')
   }
 }
 
-/** The leader looks for leases that have run out twice a second, while there are leases. */
-export function scheduleExpiry(server: ServerState, host: ServerHost): void {
+/** Schedules the leader's next check for expired leases, which runs twice a second while any lease exists. */
+export function scheduleLeaseExpiryCheck(server: ServerState, host: ServerHost): void {
   const { lessor } = server.api
   if (!lessor.isPrimary || lessor.size === 0) return
-  host.unwake('lease-expiry')
-  host.wake(host.now + EXPIRY_MICROS, 'lease-expiry')
+  host.clearTimer('lease-expiry')
+  host.setTimer(host.now + EXPIRY_CHECK_INTERVAL_MICROS, 'lease-expiry')
 }

@@ -1,39 +1,39 @@
-import { hexOf } from '../../../base/id64.ts'
+import { idToHex } from '../../../base/id64.ts'
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest, NOBODY } from '../../../model/pb/etcdserverpb.ts'
-import { requestTimeoutOf } from '../../../model/recording/request-timeout.ts'
-import { ROOT } from '../auth/auth-store.ts'
-import { scheduleExpiry } from './lease-clock.ts'
-import { submit } from '../propose.ts'
-import { runLoop } from '../ready-loop.ts'
+import { internalRaftRequest, ANONYMOUS_AUTH_INFO } from '../../../model/pb/etcdserverpb.ts'
+import { serverRequestTimeout } from '../../../model/recording/request-timeout.ts'
+import { ROOT_NAME } from '../auth/auth-store.ts'
+import { scheduleLeaseExpiryCheck } from './lease-clock.ts'
+import { submitProposal } from '../propose.ts'
+import { runReadyLoop } from '../ready-loop.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { stillLeads } from './still-leads.ts'
+import { isActiveLeasePrimary } from './active-primary.ts'
 
-/** Revocations that are under way at once. */
-const REVOKES_AT_ONCE = 16
+/** Maximum number of lease revocations in flight at once. */
+const MAX_PENDING_REVOKES = 16
 
-/** The leader proposes to revoke what has run out; the loop takes up each before the next. */
-export function revokeExpired(server: ServerState, host: ServerHost): void {
-  if (!stillLeads(server, host.now)) return scheduleExpiry(server, host)
+/** On the leader, proposes revoking the expired leases. It runs the Ready loop after each proposal. */
+export function revokeExpiredLeases(server: ServerState, host: ServerHost): void {
+  if (!isActiveLeasePrimary(server, host.now)) return scheduleLeaseExpiryCheck(server, host)
   const { auth } = server.api
-  // Nobody has asked for it, and it must not be refused.
-  const asker = auth.enabled ? { username: ROOT, authRevision: auth.revision } : NOBODY
-  const underWay = [...server.pending.values()].filter(({ kind }) => kind === 'expiry').length
+  // No client made this request, so run it as root to pass the permission checks.
+  const caller = auth.enabled ? { username: ROOT_NAME, authRevision: auth.revision } : ANONYMOUS_AUTH_INFO
+  const inFlight = [...server.pending.values()].filter(({ kind }) => kind === 'expiry').length
   const expired = server.api.lessor.takeExpired(
     host.now,
-    REVOKES_AT_ONCE - underWay,
-    requestTimeoutOf(server.options.config),
+    MAX_PENDING_REVOKES - inFlight,
+    serverRequestTimeout(server.options.config),
   )
-  for (const { lease, again } of expired) {
+  for (const { lease, isRetry } of expired) {
     const id = server.nextId()
-    const data = encodeInternalRaftRequest(internalRaftRequest(id, { leaseRevoke: { id: lease.id } }, asker))
-    // It ran out once, however often a leader without a quorum asks for its revocation.
-    if (!again) {
-      host.event({ kind: 'lease-expired', lease: hexOf(lease.id), ttl: lease.ttl, keys: lease.keys.size })
+    const data = encodeInternalRaftRequest(internalRaftRequest(id, { leaseRevoke: { id: lease.id } }, caller))
+    // Report the expiry only once, even if a leader without a quorum keeps retrying the revocation.
+    if (!isRetry) {
+      host.event({ kind: 'lease-expired', lease: idToHex(lease.id), ttl: lease.ttl, keys: lease.keys.size })
     }
-    submit(server, { id, data }, { kind: 'expiry' }, host)
-    runLoop(server, host)
+    submitProposal(server, { id, data }, { kind: 'expiry' }, host)
+    runReadyLoop(server, host)
   }
-  scheduleExpiry(server, host)
+  scheduleLeaseExpiryCheck(server, host)
 }

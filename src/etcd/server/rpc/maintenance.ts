@@ -3,21 +3,21 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { concatBytes } from '../../../base/bytes.ts'
 import { ID_NONE } from '../../../base/id64.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
-import { USUAL_QUOTA_BYTES } from '../../../model/recording/config.ts'
-import { alarmText } from '../../../model/releases/alarm-text.ts'
+import { DEFAULT_QUOTA_BYTES } from '../../../model/recording/config.ts'
+import { formatAlarm } from '../../../model/releases/alarm-text.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { toldLayout } from '../storage/layout.ts'
-import { ERRORS, mvccError } from './errors.ts'
-import { headerOf } from './header.ts'
+import { reportedStorageVersion } from '../storage/storage-version.ts'
+import { RPC_ERRORS, mvccErrorMessage } from './errors.ts'
+import { headerFactory } from './header.ts'
 
-export function status(server: ServerState): ApiResponse {
-  const { lead, term, committed, downgrade: under } = server
+export function buildStatusResponse(server: ServerState): ApiResponse {
+  const { lead, term, committed, downgrade: downgradeInfo } = server
   const { alarms } = server.api
   const { etcd, quotaBytes } = server.options
   return {
     kind: 'status',
-    header: headerOf(server)(server.kv.rev),
+    header: headerFactory(server)(server.kv.rev),
     version: etcd.version,
     dbSize: server.backend.size.total,
     dbSizeInUse: server.backend.size.inUse,
@@ -26,40 +26,43 @@ export function status(server: ServerState): ApiResponse {
     raftTerm: term,
     raftAppliedIndex: server.applied,
     errors: [
-      ...(lead === ID_NONE ? [ERRORS.noLeader] : []),
-      ...alarms.map((alarm) => alarmText(alarm, etcd.release)),
+      ...(lead === ID_NONE ? [RPC_ERRORS.noLeader] : []),
+      ...alarms.map((alarm) => formatAlarm(alarm, etcd.release)),
     ],
     isLearner: server.membership.member(server.options.id)?.isLearner === true,
-    storageVersion: toldLayout(server),
-    dbSizeQuota: etcd.tellsMore ? quotaBytes || USUAL_QUOTA_BYTES : 0,
-    downgrade: etcd.tellsMore
-      ? { enabled: under?.enabled ?? false, targetVersion: under?.target ?? '' }
+    storageVersion: reportedStorageVersion(server),
+    dbSizeQuota: etcd.hasExtendedStatus ? quotaBytes || DEFAULT_QUOTA_BYTES : 0,
+    downgrade: etcd.hasExtendedStatus
+      ? { enabled: downgradeInfo?.enabled ?? false, targetVersion: downgradeInfo?.target ?? '' }
       : null,
   }
 }
 
-/** `revision` 0: the present one, which always works. */
-export function hashKv(server: ServerState, revision: number): ApiResponse | string {
+/**
+ * Returns the HashKV response for a revision, or etcd's error message. Revision 0 means the current one and never
+ * fails.
+ */
+export function buildHashKvResponse(server: ServerState, revision: number): ApiResponse | string {
   const { kv } = server
-  const { hashesCompactions, tellsMore } = server.options.etcd
-  const isRemembered = kv.hashes.some((one) => one.revision === revision)
-  if (!isRemembered && revision > 0) {
-    if (revision < kv.compactRev + (hashesCompactions ? 0 : 1)) return mvccError('ErrCompacted')
-    if (revision > kv.rev) return mvccError('ErrFutureRev')
+  const { hashesCompactions, hasExtendedStatus } = server.options.etcd
+  const isStored = kv.hashes.some((one) => one.revision === revision)
+  if (!isStored && revision > 0) {
+    if (revision < kv.compactRev + (hashesCompactions ? 0 : 1)) return mvccErrorMessage('ErrCompacted')
+    if (revision > kv.rev) return mvccErrorMessage('ErrFutureRev')
   }
-  const told = kv.hashTold(revision)
+  const result = kv.hashByRev(revision)
   return {
     kind: 'hash-kv',
-    header: headerOf(server)(kv.rev),
-    hash: told.hash,
-    compactRevision: told.compactRevision,
-    hashRevision: tellsMore ? told.revision : 0,
+    header: headerFactory(server)(kv.rev),
+    hash: result.hash,
+    compactRevision: result.compactRevision,
+    hashRevision: hasExtendedStatus ? result.revision : 0,
   }
 }
 
-/** The db's pages as they are, free ones too, and their SHA-256 behind them. */
-export function snapshot(server: ServerState, host: ServerHost): ApiResponse {
-  const db = server.backend.copy(server.stored, host).bytes()
-  const version = toldLayout(server)
+/** Builds the Snapshot response: all pages of the db, including free ones, followed by their SHA-256. */
+export function buildSnapshotResponse(server: ServerState, host: ServerHost): ApiResponse {
+  const db = server.backend.copy(server.backendState, host).bytes()
+  const version = reportedStorageVersion(server)
   return { kind: 'snapshot', blob: concatBytes([db, sha256(db)]), version }
 }

@@ -1,35 +1,37 @@
 import type { Id64 } from '../../../base/id64.ts'
-import { failure, success, type ServerHost } from '../server-host.ts'
-import { transferLine } from '../server-log.ts'
+import { errorResponse, okResponse, type ServerHost } from '../server-host.ts'
+import { leaderTransferLine } from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
-import { ERRORS } from './errors.ts'
-import { headerOf } from './header.ts'
+import { RPC_ERRORS } from './errors.ts'
+import { headerFactory } from './header.ts'
 
-/** Answered when the new leader is known here. */
-export function moveLeader(server: ServerState, request: number, to: Id64, host: ServerHost): void {
-  if (!server.isLeader) return host.answer(request, failure(ERRORS.notLeader))
+/** Serves a MoveLeader RPC. The response is sent once this member sees the transferee as leader. */
+export function serveMoveLeader(server: ServerState, request: number, to: Id64, host: ServerHost): void {
+  if (!server.isLeader) return host.respond(request, errorResponse(RPC_ERRORS.notLeader))
   const member = server.membership.member(to)
-  if (member === undefined || member.isLearner) return host.answer(request, failure(ERRORS.badTransferee))
-  if (to === server.options.id) return host.answer(request, movedAnswer(server))
-  server.api.moves = [...server.api.moves, { request, to }]
-  transferLeader(server, to, host)
+  if (member === undefined || member.isLearner)
+    return host.respond(request, errorResponse(RPC_ERRORS.badTransferee))
+  if (to === server.options.id) return host.respond(request, buildMoveLeaderResponse(server))
+  server.api.leaderMoves = [...server.api.leaderMoves, { request, to }]
+  startLeaderTransfer(server, to, host)
 }
 
-/** Somebody leads now: the requests that wait for that are answered. */
-export function leaderMoved(server: ServerState, host: ServerHost): void {
+/** Responds to the pending MoveLeader requests whose transferee is now the leader. */
+export function completeLeaderMoves(server: ServerState, host: ServerHost): void {
   const { lead } = server
-  const { moves } = server.api
-  if (moves.length === 0) return
-  server.api.moves = moves.filter(({ to }) => to !== lead)
-  for (const { request, to } of moves) if (to === lead) host.answer(request, movedAnswer(server))
+  const { leaderMoves } = server.api
+  if (leaderMoves.length === 0) return
+  server.api.leaderMoves = leaderMoves.filter(({ to }) => to !== lead)
+  for (const { request, to } of leaderMoves)
+    if (to === lead) host.respond(request, buildMoveLeaderResponse(server))
 }
 
-function movedAnswer(server: ServerState): ReturnType<typeof success> {
-  return success(server, { kind: 'move-leader', header: headerOf(server)(server.kv.rev) })
+function buildMoveLeaderResponse(server: ServerState): ReturnType<typeof okResponse> {
+  return okResponse(server, { kind: 'move-leader', header: headerFactory(server)(server.kv.rev) })
 }
 
-/** The leader hands its office over. */
-export function transferLeader(server: ServerState, to: Id64, host: ServerHost): void {
-  host.log(transferLine(server.options.id, to))
+/** Logs and starts a leadership transfer to member `to`. */
+export function startLeaderTransfer(server: ServerState, to: Id64, host: ServerHost): void {
+  host.log(leaderTransferLine(server.options.id, to))
   server.node.transferLeader(to)
 }

@@ -1,34 +1,36 @@
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
 import { internalRaftRequest, type InternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
-import { submit } from '../propose.ts'
-import { failure, type ServerHost, type ServerRequest } from '../server-host.ts'
+import { submitProposal } from '../propose.ts'
+import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { askerOf } from './asker.ts'
-import { ERRORS } from './errors.ts'
+import { identifyCaller } from './identify-caller.ts'
+import { RPC_ERRORS } from './errors.ts'
 import { fitsQuota } from './quota.ts'
-import { raiseNoSpace } from './raise-no-space.ts'
+import { raiseNoSpaceAlarm } from './raise-no-space.ts'
 
-/** Committed and not yet applied: more than so many, and no proposal is taken. */
-const MAX_GAP = 5000
+/** Maximum gap between the committed and applied index. Beyond it, proposals fail with "too many requests". */
+const MAX_APPLY_GAP = 5000
 
-/** A client's request becomes an entry, which says who asked for it. `refusal`: why it does not. */
+/**
+ * Proposes a client request as a log entry that records the caller. A non-null `validationError` rejects it instead.
+ */
 export function proposeRequest(
   server: ServerState,
-  asked: ServerRequest,
-  refusal: string | null,
+  incoming: ServerRequest,
+  validationError: string | null,
   body: Partial<Omit<InternalRaftRequest, 'header'>>,
   host: ServerHost,
 ): void {
-  const { request } = asked
-  const refuse = (why: string): void => host.answer(request, failure(why))
-  // etcd's quotaKVServer asks before anything else.
-  if (!fitsQuota(server, body)) return raiseNoSpace(server, request, host)
-  if (refusal !== null) return refuse(refusal)
-  if (server.committed > server.applied + MAX_GAP) return refuse(ERRORS.tooManyRequests)
-  const asker = askerOf(server.api, asked)
-  if (typeof asker === 'string') return refuse(asker)
+  const { request } = incoming
+  const reject = (why: string): void => host.respond(request, errorResponse(why))
+  // etcd's quotaKVServer checks the quota before anything else.
+  if (!fitsQuota(server, body)) return raiseNoSpaceAlarm(server, request, host)
+  if (validationError !== null) return reject(validationError)
+  if (server.committed > server.applied + MAX_APPLY_GAP) return reject(RPC_ERRORS.tooManyRequests)
+  const caller = identifyCaller(server.api, incoming)
+  if (typeof caller === 'string') return reject(caller)
   const id = server.nextId()
-  const data = encodeInternalRaftRequest(internalRaftRequest(id, body, asker))
-  if (data.length > server.options.config.maxRequestBytes) return refuse(ERRORS.requestTooLarge)
-  submit(server, { id, data }, { kind: 'client', request, member: null, via: null }, host)
+  const data = encodeInternalRaftRequest(internalRaftRequest(id, body, caller))
+  if (data.length > server.options.config.maxRequestBytes) return reject(RPC_ERRORS.requestTooLarge)
+  submitProposal(server, { id, data }, { kind: 'client', request, member: null, via: null }, host)
 }

@@ -1,22 +1,25 @@
 import type { PutRequest, RequestOp, TxnRequest } from '../../../model/pb/etcdserverpb.ts'
 import type { InternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
-import type { ReleaseFacts } from '../../../model/releases/releases.ts'
+import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { ServerState } from '../server-state.ts'
 
 const KV_OVERHEAD_BYTES = 256
 const LEASE_BYTES = 64
 
-/** Bytes that a request may add to the backend, as etcd's quota counts them; 0: it may pass while the alarm stands. */
+/**
+ * Estimates the bytes that a request may add to the backend, as etcd's quota does. A request that costs 0 is allowed
+ * during a NOSPACE alarm.
+ */
 export function quotaCost(
   { put, txn, leaseGrant }: Partial<InternalRaftRequest>,
-  etcd: ReleaseFacts,
+  etcd: ReleaseBehavior,
 ): number {
   if (put !== undefined) return putCost(put)
   if (txn !== undefined) return txnCost(txn, !etcd.has('quota-skips-inner-txn'))
   return leaseGrant === undefined ? 0 : LEASE_BYTES
 }
 
-/** Whether the backend has room for a request (etcd's `Available`). */
+/** Checks whether the backend's quota has room for a request (etcd's `Available`). */
 export function fitsQuota({ options, backend }: ServerState, request: Partial<InternalRaftRequest>): boolean {
   const { quotaBytes, etcd } = options
   if (quotaBytes <= 0) return true
@@ -29,11 +32,11 @@ function putCost({ key, value }: PutRequest): number {
   return KV_OVERHEAD_BYTES + key.length + value.length
 }
 
-/** The dearer branch. */
-function txnCost({ success, failure }: TxnRequest, withInner: boolean): number {
+/** Returns the quota cost of a transaction's more expensive branch. */
+function txnCost({ success, failure }: TxnRequest, includeNested: boolean): number {
   const costOf = (op: RequestOp): number => {
     if (op.kind === 'put') return putCost(op.request)
-    return op.kind === 'txn' && withInner ? txnCost(op.request, true) : 0
+    return op.kind === 'txn' && includeNested ? txnCost(op.request, true) : 0
   }
   const cost = (ops: readonly RequestOp[]): number => ops.reduce((sum, op) => sum + costOf(op), 0)
   return Math.max(cost(success), cost(failure))

@@ -1,48 +1,51 @@
-import { NO_BYTES, compareBytes } from '../../../base/bytes.ts'
+import { EMPTY_BYTES, compareBytes } from '../../../base/bytes.ts'
 import { ID_NONE } from '../../../base/id64.ts'
 import type { RangeRequest } from '../../../model/pb/etcdserverpb.ts'
 import type { KeyValue } from '../../../model/pb/mvccpb.ts'
 import type { RangeResponse, ResponseHeader } from '../../../model/pb/rpcpb.ts'
-import type { ReleaseFacts } from '../../../model/releases/releases.ts'
+import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { RangeResult } from '../../mvcc/key-space.ts'
 
-/** Where a range is read: a store, or a transaction that is under way. */
+/** Anything that a key range can be read from: a store or an open write transaction. */
 export interface RangeView {
   range(key: Uint8Array, rangeEnd: Uint8Array | null, atRevision?: number, limit?: number): RangeResult
 }
 
-/** What reads do otherwise from release to release. */
-export type ReadFacts = Pick<ReleaseFacts, 'keysOnlyHasLeases'>
+/** Range request behavior that differs between etcd releases. */
+export type RangeBehavior = Pick<ReleaseBehavior, 'keysOnlyHasLeases'>
 
-/** As etcd's applier: fetch, drop what the revision bounds exclude, sort, cut to the limit. Errors are checked before. */
-export function rangeResponse(
+/**
+ * Executes a range request like etcd's applier: fetch, filter by revision bounds, sort and apply the limit. The caller
+ * must check for errors first.
+ */
+export function executeRange(
   view: RangeView,
   request: RangeRequest,
   header: (revision: number) => ResponseHeader,
-  etcd: ReadFacts,
+  etcd: RangeBehavior,
 ): RangeResponse {
   const { key, rangeEnd, revision, limit, countOnly, keysOnly } = request
-  // Without an order only what the limit lets through is sorted, also by another target than the key.
-  const whole = request.sortOrder !== 'NONE' || bounds(request)
-  const fetched = view.range(key, rangeEnd, revision, whole || limit <= 0 ? 0 : limit + 1)
-  let kvs = countOnly ? [] : fetched.kvs.filter((kv) => within(kv, request))
-  kvs = sorted(kvs, request)
+  // Without a sort order, the limit applies before sorting, even if the sort target is not the key.
+  const fetchesAll = request.sortOrder !== 'NONE' || hasRevisionBounds(request)
+  const fetched = view.range(key, rangeEnd, revision, fetchesAll || limit <= 0 ? 0 : limit + 1)
+  let kvs = countOnly ? [] : fetched.kvs.filter((kv) => isWithinBounds(kv, request))
+  kvs = sortKeyValues(kvs, request)
   const more = limit > 0 && kvs.length > limit
   if (more) kvs = kvs.slice(0, limit)
   if (keysOnly) {
-    // By their values they can only be sorted when they are read whole.
+    // Sorting by value has to read the full key-values, which include the lease.
     const hasLeases = etcd.keysOnlyHasLeases || request.sortTarget === 'VALUE'
-    kvs = kvs.map((kv) => ({ ...kv, value: NO_BYTES, lease: hasLeases ? kv.lease : ID_NONE }))
+    kvs = kvs.map((kv) => ({ ...kv, value: EMPTY_BYTES, lease: hasLeases ? kv.lease : ID_NONE }))
   }
   return { kind: 'range', header: header(fetched.revision), kvs, more, count: fetched.count }
 }
 
-function bounds(request: RangeRequest): boolean {
+function hasRevisionBounds(request: RangeRequest): boolean {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request
   return minModRevision !== 0 || maxModRevision !== 0 || minCreateRevision !== 0 || maxCreateRevision !== 0
 }
 
-function within({ modRevision, createRevision }: KeyValue, request: RangeRequest): boolean {
+function isWithinBounds({ modRevision, createRevision }: KeyValue, request: RangeRequest): boolean {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request
   if (maxModRevision !== 0 && modRevision > maxModRevision) return false
   if (minModRevision !== 0 && modRevision < minModRevision) return false
@@ -50,8 +53,11 @@ function within({ modRevision, createRevision }: KeyValue, request: RangeRequest
   return minCreateRevision === 0 || createRevision >= minCreateRevision
 }
 
-/** DIFF(etcd): equals stay in key order; Go's sort may swap them in long lists. */
-function sorted(kvs: KeyValue[], { sortOrder, sortTarget }: RangeRequest): KeyValue[] {
+/**
+ * Sorts key-values as the request specifies. DIFF(etcd): ties stay in key order, whereas Go's sort may swap them in
+ * long lists.
+ */
+function sortKeyValues(kvs: KeyValue[], { sortOrder, sortTarget }: RangeRequest): KeyValue[] {
   const order = sortTarget !== 'KEY' && sortOrder === 'NONE' ? 'ASCEND' : sortOrder
   if (order === 'NONE') return kvs
   const compare = comparers[sortTarget]

@@ -1,8 +1,8 @@
 import type { Id64 } from '../../../base/id64.ts'
 import type { ServerRequest } from '../server-host.ts'
 
-/** The read that the corruption check makes for itself. No client's request has its number. */
-export const OWN_READ: ServerRequest = {
+/** The internal linearizable read of the corruption check. No client request has its number, 0. */
+export const CORRUPTION_CHECK_READ: ServerRequest = {
   request: 0,
   what: { verb: 'get', key: '', serializable: false },
   via: null,
@@ -10,20 +10,23 @@ export const OWN_READ: ServerRequest = {
 }
 
 export interface ReadBatch {
-  /** The contexts in which raft was asked, the newest last; it hands one back with the confirmed index. */
-  readonly asked: readonly Id64[]
+  /**
+   * The contexts of all ReadIndex attempts for this batch, newest last. Raft returns one of them with the confirmed
+   * index.
+   */
+  readonly contexts: readonly Id64[]
   readonly reads: readonly ServerRequest[]
 }
 
-/** A read that may be answered once `index` is applied. */
+/** A linearizable read that may be served once `index` is applied. */
 export interface ConfirmedRead {
   readonly index: number
   readonly read: ServerRequest
 }
 
 /**
- * Linearizable reads on their way, as etcd's linearizableReadLoop: one ReadIndex at a time, and those that come meanwhile
- * share the next one.
+ * The queue of linearizable reads, as in etcd's `linearizableReadLoop`: one ReadIndex is in flight at a time, and reads
+ * that arrive meanwhile share the next one.
  */
 export class ReadQueue {
   current: ReadBatch | null = null
@@ -34,16 +37,16 @@ export class ReadQueue {
     this.next = [...this.next, read]
   }
 
-  /** The batch that has just been confirmed at `index`, when it was asked for in `ctx`. */
+  /** Confirms the current batch at `index` and returns its reads, or returns none if `ctx` does not belong to it. */
   confirm(ctx: Id64, index: number): readonly ServerRequest[] {
-    if (this.current?.asked.includes(ctx) !== true) return []
+    if (this.current?.contexts.includes(ctx) !== true) return []
     const { reads } = this.current
     this.confirmed = [...this.confirmed, ...reads.map((read) => ({ index, read }))]
     this.current = null
     return reads
   }
 
-  /** Takes out the reads that `applied` has reached. */
+  /** Removes and returns the confirmed reads whose index is at most `applied`. */
   takeReady(applied: number): readonly ServerRequest[] {
     if (this.confirmed.length === 0) return []
     const ready = this.confirmed.filter(({ index }) => index <= applied).map(({ read }) => read)

@@ -1,37 +1,41 @@
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
-import { refusesKeys, refusesTxn } from '../auth/permits.ts'
-import { failure, success, type ServerAnswer, type ServerRequest } from '../server-host.ts'
+import { checkKeyPermission, checkTxnPermission } from '../auth/permissions.ts'
+import { errorResponse, okResponse, type ServerResponse, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { memberAnswer } from '../membership/member-answer.ts'
-import { askerOf } from './asker.ts'
-import { ERRORS } from './errors.ts'
-import { headerOf } from './header.ts'
-import { applyTxn, refusesRange } from './kv-apply.ts'
-import { rangeResponse } from './range.ts'
-import { rangeOfGet, txnOfText } from './to-pb.ts'
+import { buildMemberResponse } from '../membership/member-response.ts'
+import { identifyCaller } from './identify-caller.ts'
+import { RPC_ERRORS } from './errors.ts'
+import { headerFactory } from './header.ts'
+import { applyTxn, checkRangeRevision } from './kv-apply.ts'
+import { executeRange } from './range.ts'
+import { toRangeRequest, toTxnRequest } from './to-pb.ts'
 
-/** A read that may be answered now. */
-export function answerRead(server: ServerState, asked: ServerRequest): ServerAnswer {
-  const { what } = asked
+/** Executes a read against the local state, after checking the caller's permissions. */
+export function executeRead(server: ServerState, incoming: ServerRequest): ServerResponse {
+  const { what } = incoming
   const { api, kv } = server
   const { etcd } = server.options
-  const header = headerOf(server)
-  const asker = askerOf(api, asked)
-  if (typeof asker === 'string') return failure(asker)
+  const header = headerFactory(server)
+  const caller = identifyCaller(api, incoming)
+  if (typeof caller === 'string') return errorResponse(caller)
   if (what.verb === 'txn') {
-    const txn = txnOfText(what)
+    const txn = toTxnRequest(what)
     const { auth, lessor } = api
-    const guarded = { auth, lessor, etcd }
-    return answerOf(server, refusesTxn(guarded, asker, txn) ?? applyTxn({ kv, lessor, etcd }, txn, header))
+    const authContext = { auth, lessor, etcd }
+    return toServerResponse(
+      server,
+      checkTxnPermission(authContext, caller, txn) ?? applyTxn({ kv, lessor, etcd }, txn, header),
+    )
   }
-  if (what.verb === 'member-list') return memberAnswer(server, what.verb)
-  if (what.verb !== 'get') return failure(ERRORS.keyNotFound)
-  const range = rangeOfGet(what)
-  const refusal = refusesKeys(api.auth, asker, 'READ', range.key, range.rangeEnd) ?? refusesRange(kv, range)
-  return answerOf(server, refusal ?? rangeResponse(kv, range, header, etcd))
+  if (what.verb === 'member-list') return buildMemberResponse(server, what.verb)
+  if (what.verb !== 'get') return errorResponse(RPC_ERRORS.keyNotFound)
+  const range = toRangeRequest(what)
+  const error =
+    checkKeyPermission(api.auth, caller, 'READ', range.key, range.rangeEnd) ?? checkRangeRevision(kv, range)
+  return toServerResponse(server, error ?? executeRange(kv, range, header, etcd))
 }
 
-/** `response`: what it is answered with, or etcd's error. */
-export function answerOf(server: ServerState, response: ApiResponse | string): ServerAnswer {
-  return typeof response === 'string' ? failure(response) : success(server, response)
+/** Wraps an API response, or etcd's error message, as a server response. */
+export function toServerResponse(server: ServerState, response: ApiResponse | string): ServerResponse {
+  return typeof response === 'string' ? errorResponse(response) : okResponse(server, response)
 }

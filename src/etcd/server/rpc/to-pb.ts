@@ -1,5 +1,5 @@
 import { assertNever } from '../../../base/assert.ts'
-import { utf8 } from '../../../base/bytes.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
 import { ID_NONE, parseId64 } from '../../../base/id64.ts'
 import {
   deleteRangeRequest,
@@ -15,60 +15,64 @@ import {
 import type {
   DelRequest,
   GetRequest,
-  ClientPut as PutText,
+  ClientPutRequest as PutText,
   TxnCompare,
   TxnOp,
   TxnRequest as TxnText,
 } from '../../../model/input/client-request.ts'
-import { endOfSpan } from '../../../model/input/key-span.ts'
+import { spanRangeEnd } from '../../../model/input/key-span.ts'
 
-/** Requests as a client's library puts them on the wire. */
+/** Converts a client's get to the protobuf RangeRequest that clientv3 would send. */
 
-export function rangeOfGet(what: GetRequest): RangeRequest {
-  const { sortOrder, sortTarget } = what
-  return rangeRequest(utf8(what.key), {
-    rangeEnd: endOfSpan(what.key, what.span),
-    limit: what.limit ?? 0,
-    revision: what.revision ?? 0,
-    // Ascending by key is how it is stored: no sorting is asked for.
+export function toRangeRequest(request: GetRequest): RangeRequest {
+  const { sortOrder, sortTarget } = request
+  return rangeRequest(encodeUtf8(request.key), {
+    rangeEnd: spanRangeEnd(request.key, request.span),
+    limit: request.limit ?? 0,
+    revision: request.revision ?? 0,
+    // Keys are stored in ascending order, so that needs no sorting.
     sortOrder: sortOrder === 'ASCEND' && (sortTarget ?? 'KEY') === 'KEY' ? 'NONE' : (sortOrder ?? 'NONE'),
     sortTarget: sortTarget ?? 'KEY',
-    serializable: what.serializable,
-    keysOnly: what.keysOnly ?? false,
-    countOnly: what.countOnly ?? false,
-    minModRevision: what.minModRevision ?? 0,
-    maxModRevision: what.maxModRevision ?? 0,
-    minCreateRevision: what.minCreateRevision ?? 0,
-    maxCreateRevision: what.maxCreateRevision ?? 0,
+    serializable: request.serializable,
+    keysOnly: request.keysOnly ?? false,
+    countOnly: request.countOnly ?? false,
+    minModRevision: request.minModRevision ?? 0,
+    maxModRevision: request.maxModRevision ?? 0,
+    minCreateRevision: request.minCreateRevision ?? 0,
+    maxCreateRevision: request.maxCreateRevision ?? 0,
   })
 }
 
-export function putOfText(what: PutText): PutRequest {
-  return putRequest(utf8(what.key), utf8(what.value), {
-    lease: parseId64(what.lease ?? '0') ?? ID_NONE,
-    prevKv: what.prevKv ?? false,
-    ignoreValue: what.ignoreValue ?? false,
-    ignoreLease: what.ignoreLease ?? false,
+export function toPutRequest(request: PutText): PutRequest {
+  return putRequest(encodeUtf8(request.key), encodeUtf8(request.value), {
+    lease: parseId64(request.lease ?? '0') ?? ID_NONE,
+    prevKv: request.prevKv ?? false,
+    ignoreValue: request.ignoreValue ?? false,
+    ignoreLease: request.ignoreLease ?? false,
   })
 }
 
-export function deleteOfText(what: DelRequest): DeleteRangeRequest {
-  return deleteRangeRequest(utf8(what.key), endOfSpan(what.key, what.span), what.prevKv ?? false)
+export function toDeleteRangeRequest(request: DelRequest): DeleteRangeRequest {
+  return deleteRangeRequest(
+    encodeUtf8(request.key),
+    spanRangeEnd(request.key, request.span),
+    request.prevKv ?? false,
+  )
 }
 
-export function txnOfText({ compare, success, failure }: TxnText): TxnRequest {
+export function toTxnRequest({ compare, success, failure }: TxnText): TxnRequest {
   return {
-    compare: compare.map(compareOfText),
-    success: success.map(opOfText),
-    failure: failure.map(opOfText),
+    compare: compare.map(toCompare),
+    success: success.map(toRequestOp),
+    failure: failure.map(toRequestOp),
   }
 }
 
-function compareOfText({ target, key, span, result, value }: TxnCompare): Compare {
-  const where = { result, key: utf8(key), rangeEnd: endOfSpan(key, span) }
+function toCompare({ target, key, span, result, value }: TxnCompare): Compare {
+  const where = { result, key: encodeUtf8(key), rangeEnd: spanRangeEnd(key, span) }
   switch (target) {
     case 'VALUE':
-      return { ...where, target: { kind: target, value: utf8(value) } }
+      return { ...where, target: { kind: target, value: encodeUtf8(value) } }
     case 'LEASE':
       return { ...where, target: { kind: target, value: parseId64(value) ?? ID_NONE } }
     default:
@@ -76,16 +80,16 @@ function compareOfText({ target, key, span, result, value }: TxnCompare): Compar
   }
 }
 
-function opOfText(op: TxnOp): RequestOp {
+function toRequestOp(op: TxnOp): RequestOp {
   switch (op.verb) {
     case 'get':
-      return { kind: 'range', request: rangeOfGet(op) }
+      return { kind: 'range', request: toRangeRequest(op) }
     case 'put':
-      return { kind: 'put', request: putOfText(op) }
+      return { kind: 'put', request: toPutRequest(op) }
     case 'del':
-      return { kind: 'deleteRange', request: deleteOfText(op) }
+      return { kind: 'deleteRange', request: toDeleteRangeRequest(op) }
     case 'txn':
-      return { kind: 'txn', request: txnOfText(op) }
+      return { kind: 'txn', request: toTxnRequest(op) }
     default:
       return assertNever(op)
   }

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { textOf, utf8 } from '../../../base/bytes.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { revisionHeader, type WatchEvent } from '../../../model/pb/rpcpb.ts'
 import type { WatchRequest } from '../../../model/input/client-request.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import { WatchHub, type WatchNews } from './watch.ts'
+import { WatchHub, type WatchNotification } from './watch.ts'
 import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
 type Op = readonly [kind: 'put' | 'del', key: string]
@@ -14,10 +14,13 @@ function request(fields: Partial<WatchRequest>): WatchRequest {
   return { verb: 'watch', key: 'a', revision: 0, prevKv: true, filters: [], progressNotify: false, ...fields }
 }
 
-const shown = ({ type, kv, prevKv }: WatchEvent): string =>
-  `${kv.modRevision} ${type} ${textOf(kv.key)} was ${prevKv === null ? '-' : textOf(prevKv.value)}`
+const formatEvent = ({ type, kv, prevKv }: WatchEvent): string =>
+  `${kv.modRevision} ${type} ${decodeUtf8(kv.key)} was ${prevKv === null ? '-' : decodeUtf8(prevKv.value)}`
 
-/** What a watch of the prefix a from `first` on must be told, by whole maps, one a revision. */
+/**
+ * Computes the events that a watch on the prefix `a` must receive from revision `first` on, using one full map per
+ * revision.
+ */
 function expected(history: readonly (readonly Op[])[], first: number): string[] {
   const out: string[] = []
   let map = new Map<string, string>()
@@ -38,7 +41,7 @@ function expected(history: readonly (readonly Op[])[], first: number): string[] 
   return out
 }
 
-test('a watch is told every change from its revision on, once and in order, whenever it joins', () => {
+test('a watch receives every change from its start revision exactly once and in order, whenever it is created', () => {
   const histories = fc.array(
     fc.uniqueArray(ops, { selector: ([, key]) => key, minLength: 1, maxLength: 3 }),
     {
@@ -49,7 +52,7 @@ test('a watch is told every change from its revision on, once and in order, when
     fc.property(histories, fc.nat(13), fc.nat(16), fc.nat(3), (history, joinsAt, start, turns) => {
       const kv = new KvStore()
       const hub = new WatchHub()
-      const news: WatchNews[] = []
+      const notifications: WatchNotification[] = []
       let first = Infinity
       for (const [n, txn] of history.entries()) {
         if (n === joinsAt) {
@@ -59,17 +62,17 @@ test('a watch is told every change from its revision on, once and in order, when
         const before = kv.rev
         kv.write((write) => {
           for (const [kind, key] of txn) {
-            if (kind === 'put') write.put(utf8(key), utf8(`v${n}`))
-            else write.deleteRange(utf8(key), null)
+            if (kind === 'put') write.put(encodeUtf8(key), encodeUtf8(`v${n}`))
+            else write.deleteRange(encodeUtf8(key), null)
           }
         })
-        if (kv.rev > before) news.push(...hub.notify(kv, revisionHeader))
-        if (n % (turns + 1) === turns) news.push(...hub.catchUp(kv, revisionHeader))
+        if (kv.rev > before) notifications.push(...hub.notify(kv, revisionHeader))
+        if (n % (turns + 1) === turns) notifications.push(...hub.catchUp(kv, revisionHeader))
       }
-      news.push(...hub.catchUp(kv, revisionHeader))
-      const told = news.flatMap(({ response }) => response.events.map(shown))
-      expect(told).toEqual(first === Infinity ? [] : expected(history, first))
-      const revisions = news.map(({ response }) =>
+      notifications.push(...hub.catchUp(kv, revisionHeader))
+      const received = notifications.flatMap(({ response }) => response.events.map(formatEvent))
+      expect(received).toEqual(first === Infinity ? [] : expected(history, first))
+      const revisions = notifications.map(({ response }) =>
         response.events.map(({ kv: { modRevision } }) => modRevision),
       )
       for (const [i, list] of revisions.entries()) {
@@ -80,24 +83,24 @@ test('a watch is told every change from its revision on, once and in order, when
   )
 })
 
-test('a watch that a compaction has overtaken is cancelled with the compacted revision; one at it is not', () => {
+test('a watch below the compaction revision is canceled with that revision, but one at it is not', () => {
   const kv = new KvStore()
-  for (let n = 0; n < 5; n++) kv.put(utf8('a'), utf8(String(n)))
+  for (let n = 0; n < 5; n++) kv.put(encodeUtf8('a'), encodeUtf8(String(n)))
   kv.compact(4)
   const hub = new WatchHub()
   hub.add(1, request({ revision: 3 }), kv, revisionHeader, 0)
   hub.add(2, request({ revision: 4 }), kv, revisionHeader, 0)
-  const [overtaken, fine] = hub.catchUp(kv, revisionHeader)
-  expect(overtaken).toMatchObject({
+  const [compacted, fine] = hub.catchUp(kv, revisionHeader)
+  expect(compacted).toMatchObject({
     request: 1,
     last: true,
     response: { canceled: true, compactRevision: 4 },
   })
-  expect(fine?.response.events.map(shown)).toEqual(['4 PUT a was -', '5 PUT a was 2', '6 PUT a was 3'])
+  expect(fine?.response.events.map(formatEvent)).toEqual(['4 PUT a was -', '5 PUT a was 2', '6 PUT a was 3'])
   expect(hub.watchers.map(({ request: one }) => one)).toEqual([2])
 })
 
-test('filters hold back puts or deletes, a future revision waits, and who has gone is told nothing', () => {
+test('filters drop puts or deletes, a future start revision waits, and a canceled watch receives nothing', () => {
   const kv = new KvStore()
   const hub = new WatchHub()
   hub.add(1, request({ filters: ['NOPUT'] }), kv, revisionHeader, 0)
@@ -105,24 +108,24 @@ test('filters hold back puts or deletes, a future revision waits, and who has go
   hub.add(3, request({ revision: 3 }), kv, revisionHeader, 0)
   hub.add(4, request({}), kv, revisionHeader, 0)
   hub.cancel(4)
-  const told: string[] = []
-  const tell = (news: readonly WatchNews[]): void => {
-    for (const { request: one, response } of news)
-      told.push(...response.events.map((event) => `${one}: ${shown(event)}`))
+  const received: string[] = []
+  const collect = (notifications: readonly WatchNotification[]): void => {
+    for (const { request: one, response } of notifications)
+      received.push(...response.events.map((event) => `${one}: ${formatEvent(event)}`))
   }
-  kv.put(utf8('a'), utf8('x'))
-  tell(hub.notify(kv, revisionHeader))
-  kv.deleteRange(utf8('a'))
-  tell(hub.notify(kv, revisionHeader))
-  expect(told).toEqual(['2: 2 PUT a was -', '1: 3 DELETE a was x', '3: 3 DELETE a was x'])
+  kv.put(encodeUtf8('a'), encodeUtf8('x'))
+  collect(hub.notify(kv, revisionHeader))
+  kv.deleteRange(encodeUtf8('a'))
+  collect(hub.notify(kv, revisionHeader))
+  expect(received).toEqual(['2: 2 PUT a was -', '1: 3 DELETE a was x', '3: 3 DELETE a was x'])
 })
 
-test('a watch far behind is told a thousand revisions a turn, each of them whole', () => {
+test('an unsynced watch catches up 1000 revisions at a time, never splitting a revision', () => {
   const kv = new KvStore()
   for (let n = 0; n < 2500; n++) {
     kv.write((txn) => {
-      txn.put(utf8('a'), utf8(String(n)))
-      txn.put(utf8('b'), utf8(String(n)))
+      txn.put(encodeUtf8('a'), encodeUtf8(String(n)))
+      txn.put(encodeUtf8('b'), encodeUtf8(String(n)))
     })
   }
   const hub = new WatchHub()
@@ -139,53 +142,53 @@ test('a watch far behind is told a thousand revisions a turn, each of them whole
   ])
 })
 
-test('who wants it hears of the progress every ten minutes, unless something else was told since', () => {
+test('a watch with progressNotify is notified every ten minutes unless it received an event', () => {
   const kv = new KvStore()
   const hub = new WatchHub()
   hub.add(1, request({ progressNotify: true }), kv, revisionHeader, 0)
   hub.add(2, request({}), kv, revisionHeader, 0)
   const minute = 60_000_000
-  const heard = (at: number): readonly number[] =>
+  const notifiedAt = (at: number): readonly number[] =>
     hub.progress(at * minute, kv, revisionHeader).map(({ request: one }) => one)
   expect(hub.nextProgress).toBe(10 * minute)
-  expect([heard(9), heard(10)]).toEqual([[], [1]])
-  kv.put(utf8('a'), utf8('x'))
+  expect([notifiedAt(9), notifiedAt(10)]).toEqual([[], [1]])
+  kv.put(encodeUtf8('a'), encodeUtf8('x'))
   hub.notify(kv, revisionHeader)
-  expect([heard(20), heard(30)]).toEqual([[], [1]])
+  expect([notifiedAt(20), notifiedAt(30)]).toEqual([[], [1]])
   hub.cancel(1)
   expect(hub.nextProgress).toBe(null)
 })
 
-test('a watch of no key at all is refused, one from before the first revision is told what comes', () => {
+test('a watch on an empty range is rejected, and one with a negative revision receives new events', () => {
   const kv = new KvStore()
-  kv.put(utf8('a'), utf8('1'))
+  kv.put(encodeUtf8('a'), encodeUtf8('1'))
   const hub = new WatchHub()
   const empty = hub.add(1, request({ span: { kind: 'to', end: 'a' } }), kv, revisionHeader, 0)
   expect(empty).toMatchObject({ last: true, response: { cancelReason: 'mvcc: watcher range is empty' } })
   hub.add(2, request({ revision: -1 }), kv, revisionHeader, 0)
   expect(hub.catchUp(kv, revisionHeader)).toEqual([])
-  kv.put(utf8('a'), utf8('2'))
-  const [news] = hub.notify(kv, revisionHeader)
-  expect(news).toMatchObject({ request: 2, response: { events: [{ kv: { modRevision: 3 } }] } })
+  kv.put(encodeUtf8('a'), encodeUtf8('2'))
+  const [notifications] = hub.notify(kv, revisionHeader)
+  expect(notifications).toMatchObject({ request: 2, response: { events: [{ kv: { modRevision: 3 } }] } })
 })
 
-test('an answer over two megabytes is cut where the watch wants that, also inside a revision, and nowhere else', () => {
-  const told = (fragment: boolean): readonly WatchNews[] => {
+test('a response over 2 MB is split, even within a revision, only if the watch allows fragments', () => {
+  const received = (fragment: boolean): readonly WatchNotification[] => {
     const kv = new KvStore()
     const hub = new WatchHub()
     const wanted = request({ span: { kind: 'prefix' }, ...(fragment && { fragment: true }) })
     hub.add(1, wanted, kv, revisionHeader, 0)
     kv.write((txn) => {
-      for (const n of [1, 2, 3]) txn.put(utf8(`a${n}`), new Uint8Array(900_000))
+      for (const n of [1, 2, 3]) txn.put(encodeUtf8(`a${n}`), new Uint8Array(900_000))
     })
     return hub.notify(kv, revisionHeader)
   }
-  const shape = (news: readonly WatchNews[]): unknown =>
-    news.map(({ response }) =>
+  const shape = (notifications: readonly WatchNotification[]): unknown =>
+    notifications.map(({ response }) =>
       response.kind === 'watch' ? [response.events.length, response.fragment ?? false] : null,
     )
-  expect(shape(told(false))).toEqual([[3, false]])
-  expect(shape(told(true))).toEqual([
+  expect(shape(received(false))).toEqual([[3, false]])
+  expect(shape(received(true))).toEqual([
     [2, true],
     [1, false],
   ])

@@ -1,51 +1,58 @@
 import { ID_NONE } from '../../../base/id64.ts'
-import { compareBytes, NO_BYTES, utf8 } from '../../../base/bytes.ts'
-import { keyValueBytes, type KeyValue } from '../../../model/pb/mvccpb.ts'
+import { compareBytes, EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
+import { keyValueSize, type KeyValue } from '../../../model/pb/mvccpb.ts'
 import type { ResponseHeader, WatchEvent, WatchResponse } from '../../../model/pb/rpcpb.ts'
 import type { WatchRequest } from '../../../model/input/client-request.ts'
-import { endOfSpan } from '../../../model/input/key-span.ts'
+import { spanRangeEnd } from '../../../model/input/key-span.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { keyText, rangeOf } from '../../mvcc/key-range.ts'
+import { keyText, toKeyRange } from '../../mvcc/key-range.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
 import type { RevisionRow } from '../../mvcc/row.ts'
 import type { KeyRange } from '../../mvcc/tree-index.ts'
 
-/** One client's watch. `minRevision`: the next revision that it has not been told of. */
+/** The server-side state of one watch. `minRevision` is the next revision to deliver to it. */
 export interface Watcher {
   readonly request: number
   readonly range: KeyRange
   readonly minRevision: number
-  /** False: it still has history to catch up with. */
+  /** False while the watcher still has history to catch up on. */
   readonly synced: boolean
   readonly prevKv: boolean
   readonly requireLeader: boolean
   readonly filters: WatchRequest['filters']
-  /** Bytes of one answer, if it may come in parts (etcd `sendFragments`). DIFF(etcd): only the new keys and values count. */
-  readonly most: number
-  /** When it is told how far the store is, and whether it heard of a change since the last time; null: it does not want to. */
-  readonly progress: { readonly at: SimMicros; readonly heard: boolean } | null
+  /**
+   * Maximum bytes per response if the watch allows fragments (etcd's `sendFragments`). DIFF(etcd): only the new keys
+   * and values are counted.
+   */
+  readonly maxResponseBytes: number
+  /**
+   * When the next progress notification is due, and whether an event was sent since the last one. Null if the watch did
+   * not request them.
+   */
+  readonly progress: { readonly at: SimMicros; readonly sentEvent: boolean } | null
 }
 
-/** What a watcher is told; `last`: it ends with this. */
-export interface WatchNews {
+/** A response to send on a watch stream. `last` is true if it ends the stream. */
+export interface WatchNotification {
   readonly request: number
   readonly response: WatchResponse
   readonly last: boolean
 }
 
-/** DIFF(etcd): etcd adds up to a tenth by chance, so that not all are told at once. */
-const PROGRESS_MICROS: SimMicros = 600_000_000
-/** etcd's watchBatchMaxRevs. */
+/** Interval between progress notifications. DIFF(etcd): etcd adds up to 10% jitter to spread them out. */
+const PROGRESS_INTERVAL_MICROS: SimMicros = 600_000_000
+/** Maximum revisions sent to an unsynced watcher per batch (etcd's `watchBatchMaxRevs`). */
 const BATCH_REVISIONS = 1000
 
 const EMPTY_RANGE = 'mvcc: watcher range is empty'
 
-type Header = (revision: number) => ResponseHeader
+type HeaderFactory = (revision: number) => ResponseHeader
 
 /**
- * The watches that a member serves, as etcd's watchableStore: those in step are told at each transaction, the others
- * catch up in turns. Events of one revision stay together, and none is told twice.
- * DIFF(etcd): clients read at once, so no stream is ever full and no watcher a victim; all catch up in a turn, not 512.
+ * The watchers on a member, like etcd's `watchableStore`. Synced watchers are notified after each transaction, and
+ * unsynced ones catch up in batches. Events of one revision stay together, and none is sent twice.
+ * DIFF(etcd): clients read instantly, so no stream blocks and there are no victims. Each pass syncs all watchers
+ * instead of 512.
  */
 export class WatchHub {
   watchers: readonly Watcher[] = []
@@ -60,24 +67,30 @@ export class WatchHub {
     return this.watchers.some(({ synced }) => !synced)
   }
 
-  add(request: number, what: WatchRequest, kv: KvStore, header: Header, now: SimMicros): WatchNews {
-    const { revision } = what
+  add(
+    request: number,
+    watchReq: WatchRequest,
+    kv: KvStore,
+    header: HeaderFactory,
+    now: SimMicros,
+  ): WatchNotification {
+    const { revision } = watchReq
     const synced = revision === 0 || revision > kv.rev
-    const end = endOfSpan(what.key, what.span)
-    const created = { ...emptyResponse(header(kv.rev)), created: true }
-    if (what.span?.kind === 'to' && end.length > 0 && compareBytes(utf8(what.key), end) >= 0) {
+    const end = spanRangeEnd(watchReq.key, watchReq.span)
+    const created = { ...emptyWatchResponse(header(kv.rev)), created: true }
+    if (watchReq.span?.kind === 'to' && end.length > 0 && compareBytes(encodeUtf8(watchReq.key), end) >= 0) {
       return { request, response: { ...created, canceled: true, cancelReason: EMPTY_RANGE }, last: true }
     }
     const watcher: Watcher = {
       request,
-      range: rangeOf(what.key === '' ? Uint8Array.of(0) : utf8(what.key), end),
+      range: toKeyRange(watchReq.key === '' ? Uint8Array.of(0) : encodeUtf8(watchReq.key), end),
       minRevision: synced ? Math.max(revision, kv.rev + 1) : revision,
       synced,
-      prevKv: what.prevKv,
-      requireLeader: what.requireLeader === true,
-      filters: what.filters,
-      most: what.fragment === true ? 2_097_152 : 1e15,
-      progress: what.progressNotify ? { at: now + PROGRESS_MICROS, heard: false } : null,
+      prevKv: watchReq.prevKv,
+      requireLeader: watchReq.requireLeader === true,
+      filters: watchReq.filters,
+      maxResponseBytes: watchReq.fragment === true ? 2_097_152 : 1e15,
+      progress: watchReq.progressNotify ? { at: now + PROGRESS_INTERVAL_MICROS, sentEvent: false } : null,
     }
     this.watchers = [...this.watchers, watcher]
     return { request, response: created, last: false }
@@ -87,73 +100,83 @@ export class WatchHub {
     this.watchers = this.watchers.filter((watcher) => watcher.request !== request)
   }
 
-  /** A transaction made `kv.rev`. `notes`: each watch notes that it was told. */
-  notify(kv: KvStore, header: Header, notes = true): readonly WatchNews[] {
+  /**
+   * Returns the notifications for the synced watchers about the new revision `kv.rev`. With `advancesMinRevision`, each
+   * watcher records the delivery.
+   */
+  notify(kv: KvStore, header: HeaderFactory, advancesMinRevision = true): readonly WatchNotification[] {
     const due = this.watchers.filter(({ synced, minRevision }) => synced && minRevision <= kv.rev)
     if (due.length === 0) return []
-    const news: WatchNews[] = []
+    const notifications: WatchNotification[] = []
     this.watchers = this.watchers.map((watcher) => {
       if (!due.includes(watcher)) return watcher
-      const told = tell({ ...watcher, minRevision: kv.rev }, kv, header, Infinity)
-      news.push(...told.news)
-      return { ...after(watcher, told), ...(!notes && { minRevision: watcher.minRevision }) }
+      const delivery = collectEvents({ ...watcher, minRevision: kv.rev }, kv, header, Infinity)
+      notifications.push(...delivery.notifications)
+      return {
+        ...afterDelivery(watcher, delivery),
+        ...(!advancesMinRevision && { minRevision: watcher.minRevision }),
+      }
     })
-    return news
+    return notifications
   }
 
-  /** The store was replaced by a newer one: what happened meanwhile was told to nobody. */
-  lookAgain(): void {
+  /**
+   * Marks all watchers as unsynced after the store was replaced by a newer one, so that they get the events they
+   * missed.
+   */
+  markAllUnsynced(): void {
     this.watchers = this.watchers.map((watcher) => ({ ...watcher, synced: false }))
   }
 
-  /** The soonest time at which somebody is told of the progress. */
+  /** The time of the next progress notification, or null if no watch wants them. */
   get nextProgress(): SimMicros | null {
     const times = this.watchers.flatMap(({ progress }) => (progress === null ? [] : [progress.at]))
     return times.length === 0 ? null : Math.min(...times)
   }
 
-  /** Those whose time it is and who heard nothing since the last: they have been told everything up to the revision. */
-  progress(now: SimMicros, kv: KvStore, header: Header): readonly WatchNews[] {
-    const news: WatchNews[] = []
+  /** Returns progress notifications for the synced watchers that are due and received no event since their last one. */
+  progress(now: SimMicros, kv: KvStore, header: HeaderFactory): readonly WatchNotification[] {
+    const notifications: WatchNotification[] = []
     this.watchers = this.watchers.map((watcher) => {
       const { progress, synced, request } = watcher
       if (progress === null || progress.at > now) return watcher
-      const tells = synced && !progress.heard
-      if (tells) news.push({ request, response: emptyResponse(header(kv.rev)), last: false })
-      return { ...watcher, progress: { at: progress.at + PROGRESS_MICROS, heard: false } }
+      const isIdle = synced && !progress.sentEvent
+      if (isIdle) notifications.push({ request, response: emptyWatchResponse(header(kv.rev)), last: false })
+      return { ...watcher, progress: { at: progress.at + PROGRESS_INTERVAL_MICROS, sentEvent: false } }
     })
-    return news
+    return notifications
   }
 
   /**
-   * Those behind are told what they missed, a thousand revisions a turn, or that a compaction has overtaken them. `waits`: one for a
-   * later revision goes on waiting for that.
+   * Returns the missed events for unsynced watchers, up to 1000 revisions each, or cancels those behind the compaction
+   * revision. With `keepsFutureRevision`, a watch on a future revision keeps waiting for it.
    */
-  catchUp(kv: KvStore, header: Header, waits = true): readonly WatchNews[] {
-    const news: WatchNews[] = []
+  catchUp(kv: KvStore, header: HeaderFactory, keepsFutureRevision = true): readonly WatchNotification[] {
+    const notifications: WatchNotification[] = []
     const watchers: Watcher[] = []
     for (const watcher of this.watchers) {
       if (watcher.synced) watchers.push(watcher)
-      else if (watcher.minRevision < kv.compactRev) news.push(overtaken(watcher, kv, header))
-      // No revision is below 0, so there is nothing to look for: etcd looks behind the last one.
+      else if (watcher.minRevision < kv.compactRev)
+        notifications.push(compactedNotification(watcher, kv, header))
+      // A negative or future start revision has no history to send, so the watcher is synced.
       else if (watcher.minRevision < 0 || watcher.minRevision > kv.rev)
         watchers.push({
           ...watcher,
           synced: true,
-          minRevision: Math.max(waits ? watcher.minRevision : 0, kv.rev + 1),
+          minRevision: Math.max(keepsFutureRevision ? watcher.minRevision : 0, kv.rev + 1),
         })
       else {
-        const told = tell(watcher, kv, header, BATCH_REVISIONS)
-        news.push(...told.news)
-        watchers.push({ ...after(watcher, told), synced: told.next > kv.rev })
+        const delivery = collectEvents(watcher, kv, header, BATCH_REVISIONS)
+        notifications.push(...delivery.notifications)
+        watchers.push({ ...afterDelivery(watcher, delivery), synced: delivery.next > kv.rev })
       }
     }
     this.watchers = watchers
-    return news
+    return notifications
   }
 }
 
-export function emptyResponse(header: ResponseHeader): WatchResponse {
+export function emptyWatchResponse(header: ResponseHeader): WatchResponse {
   return {
     kind: 'watch',
     header,
@@ -165,26 +188,30 @@ export function emptyResponse(header: ResponseHeader): WatchResponse {
   }
 }
 
-function overtaken(watcher: Watcher, kv: KvStore, header: Header): WatchNews {
-  const response = { ...emptyResponse(header(0)), canceled: true, compactRevision: kv.compactRev }
+function compactedNotification(watcher: Watcher, kv: KvStore, header: HeaderFactory): WatchNotification {
+  const response = { ...emptyWatchResponse(header(0)), canceled: true, compactRevision: kv.compactRev }
   return { request: watcher.request, response, last: true }
 }
 
-/** What a watcher is told now, and the revision to go on with. */
+/** The notifications for one watcher, and the revision to continue from. */
 interface Delivery {
-  readonly news: readonly WatchNews[]
+  readonly notifications: readonly WatchNotification[]
   readonly next: number
 }
 
-function after(watcher: Watcher, { news, next }: Delivery): Watcher {
+function afterDelivery(watcher: Watcher, { notifications, next }: Delivery): Watcher {
   const { progress } = watcher
-  const heard = progress !== null && news.length > 0 ? { ...progress, heard: true } : progress
-  return { ...watcher, minRevision: next, progress: heard }
+  const sentEvent =
+    progress !== null && notifications.length > 0 ? { ...progress, sentEvent: true } : progress
+  return { ...watcher, minRevision: next, progress: sentEvent }
 }
 
-/** Nothing when nothing concerns it. At most so many revisions that do, each of them whole. */
-function tell(watcher: Watcher, kv: KvStore, header: Header, revisions: number): Delivery {
-  const parts: WatchEvent[][] = []
+/**
+ * Collects a watcher's matching events from at most `revisions` complete revisions. Yields no notification if nothing
+ * matches.
+ */
+function collectEvents(watcher: Watcher, kv: KvStore, header: HeaderFactory, revisions: number): Delivery {
+  const fragments: WatchEvent[][] = []
   let size = Infinity
   let seen = 0
   let next = kv.rev + 1
@@ -200,31 +227,31 @@ function tell(watcher: Watcher, kv: KvStore, header: Header, revisions: number):
       break
     }
     last = revision.main
-    const before = watcher.prevKv ? previous(kv, row, revision.main) : null
-    const now = row.kind === 'put' ? row.kv : gone(row.key, revision.main)
-    const bytes = keyValueBytes(now)
-    if ((size += bytes) >= watcher.most) {
-      parts.push([])
+    const before = watcher.prevKv ? previousKeyValue(kv, row, revision.main) : null
+    const now = row.kind === 'put' ? row.kv : tombstoneKeyValue(row.key, revision.main)
+    const bytes = keyValueSize(now)
+    if ((size += bytes) >= watcher.maxResponseBytes) {
+      fragments.push([])
       size = bytes
     }
-    parts.at(-1)?.push({ type, kv: now, prevKv: before })
+    fragments.at(-1)?.push({ type, kv: now, prevKv: before })
   }
-  const whole = emptyResponse(header(kv.rev))
-  const news = parts.map((events, i): WatchNews => ({
+  const base = emptyWatchResponse(header(kv.rev))
+  const notifications = fragments.map((events, i): WatchNotification => ({
     request: watcher.request,
-    response: { ...whole, events, ...(parts[i + 1] && { fragment: true }) },
+    response: { ...base, events, ...(fragments[i + 1] && { fragment: true }) },
     last: false,
   }))
-  return { news, next }
+  return { notifications, next }
 }
 
-/** As the revision before left the key; null when a compaction has taken it. */
-function previous(kv: KvStore, row: RevisionRow, main: number): KeyValue | null {
+/** Returns a key's value at the previous revision, or null if the key is new or that revision is compacted. */
+function previousKeyValue(kv: KvStore, row: RevisionRow, main: number): KeyValue | null {
   if (row.kind === 'put' && row.kv.createRevision === row.kv.modRevision) return null
   if (main - 1 < kv.compactRev) return null
   return kv.range(row.kind === 'put' ? row.kv.key : row.key, null, main - 1).kvs[0] ?? null
 }
 
-function gone(key: Uint8Array, modRevision: number): KeyValue {
-  return { key, value: NO_BYTES, createRevision: 0, modRevision, version: 0, lease: ID_NONE }
+function tombstoneKeyValue(key: Uint8Array, modRevision: number): KeyValue {
+  return { key, value: EMPTY_BYTES, createRevision: 0, modRevision, version: 0, lease: ID_NONE }
 }

@@ -1,66 +1,72 @@
-import { hexOf, ID_NONE, type Id64 } from '../../../base/id64.ts'
-import { ok, refuse, type Result } from '../../../base/result.ts'
+import { idToHex, ID_NONE, type Id64 } from '../../../base/id64.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
 import type { HardState } from '../../../model/pb/raftpb.ts'
-import { encodeMetadata } from '../../../model/pb/walpb.ts'
+import { encodeWalMetadata } from '../../../model/pb/walpb.ts'
 import type { Disk } from '../../disk/disk.ts'
 import type { RaftConfig } from '../../raft/config.ts'
 import { RawNode } from '../../raft/raw-node.ts'
 import { MemoryStorage } from '../../raft/storage.ts'
 import { Wal } from '../../wal/wal.ts'
-import { memberEntries } from '../initial-members.ts'
-import { hasWal, recover, type Recovered } from './recover.ts'
+import { bootstrapEntries } from '../initial-members.ts'
+import { hasWal, recoverFromDisk, type RecoveredState } from './recover.ts'
 import type { ServerOptions } from '../server-state.ts'
-import { standAlone } from './stand-alone.ts'
+import { restartAsStandalone } from './force-new-cluster.ts'
 
-/** A process's raft node, and what it found on its disk. Refuses with the line that it dies with. */
-export function bootOrReopen(
+/**
+ * Creates a process's raft node from its disk, first bootstrapping the disk if it has no WAL. Fails with etcd's fatal
+ * log line.
+ */
+export function bootRaftNode(
   options: ServerOptions,
   disk: Disk,
-): Result<{ readonly node: RawNode; readonly found: Recovered }> {
+): Result<{ readonly node: RawNode; readonly found: RecoveredState }> {
   if (!hasWal(disk)) {
-    if (options.joins) join(options, disk)
+    if (options.joinsExisting) createEmptyWal(options, disk)
     else if (options.bootstrapped) {
-      return refuse(`discovery failed: member ${hexOf(options.id)} has already been bootstrapped`)
+      return err(`discovery failed: member ${idToHex(options.id)} has already been bootstrapped`)
     } else bootstrap(options, disk)
   }
-  const read = recover(disk, options.etcd, options.config.walSegmentBytes)
-  const begun = read.ok && options.forceNewCluster ? standAlone(read.value, options) : read
-  if (!begun.ok) return begun
-  const found = begun.value
+  const read = recoverFromDisk(disk, options.etcd, options.config.walSegmentBytes)
+  const recovered = read.ok && options.forceNewCluster ? restartAsStandalone(read.value, options) : read
+  if (!recovered.ok) return recovered
+  const found = recovered.value
   const { hardState, snapshot, entries } = found
   const storage = new MemoryStorage()
   if (snapshot !== null) storage.applySnapshot(snapshot)
   storage.setHardState(hardState)
   storage.append(entries)
-  // DIFF(etcd): it makes the configuration of the members alone; one that is joint is only kept as such. That of a backup is another cluster's.
+  // DIFF(etcd): etcd derives the configuration from the members alone. Here the stored ConfState is kept if it is
+  // joint, unless it came from another cluster's backup.
   if (options.etcd.members === 'backend') {
     const [{ confState }, { membership }] = [found.backend, found.known]
-    const isOwn = confState?.voters.every((id) => membership.member(id) !== undefined) === true
-    // A restore gives some members their old ids again, and others new ones.
-    const knows = (id: Id64): boolean =>
+    const isOwnCluster = confState?.voters.every((id) => membership.member(id) !== undefined) === true
+    // After a restore, some members may have their old IDs and others new ones.
+    const isInConfState = (id: Id64): boolean =>
       Object.values(confState ?? {})
         .flat()
         .includes(id)
     const isJoint =
-      isOwn && confState.votersOutgoing.length > 0 && membership.voters.every(({ id }) => knows(id))
+      isOwnCluster &&
+      confState.votersOutgoing.length > 0 &&
+      membership.voters.every(({ id }) => isInConfState(id))
     storage.setConfState(isJoint ? confState : membership.confState)
   }
   return ok({ node: new RawNode(raftConfig(options, storage)), found })
 }
 
-// DIFF(etcd): the first save takes no time; in etcd the bootstrap entries come with the first Ready.
-function bootstrap({ config, id, clusterId, founders }: ServerOptions, disk: Disk): void {
-  const entries = memberEntries(founders)
-  const metadata = encodeMetadata({ nodeId: id, clusterId })
+// DIFF(etcd): the first save takes no time. In etcd, the bootstrap entries are saved with the first Ready.
+function bootstrap({ config, id, clusterId, initialMembers }: ServerOptions, disk: Disk): void {
+  const entries = bootstrapEntries(initialMembers)
+  const metadata = encodeWalMetadata({ nodeId: id, clusterId })
   const wal = Wal.create(disk, metadata, config.walSegmentBytes)
   const state: HardState = { term: 1, vote: ID_NONE, commit: entries.length }
   wal.save(state, entries)
   wal.sync()
 }
 
-/** `--initial-cluster-state=existing`: an empty log, which the leader will fill. */
-function join({ config, id, clusterId }: ServerOptions, disk: Disk): void {
-  const metadata = encodeMetadata({ nodeId: id, clusterId })
+/** Creates the empty WAL of a member started with `--initial-cluster-state=existing`, for the leader to fill. */
+function createEmptyWal({ config, id, clusterId }: ServerOptions, disk: Disk): void {
+  const metadata = encodeWalMetadata({ nodeId: id, clusterId })
   Wal.create(disk, metadata, config.walSegmentBytes).sync()
 }
 

@@ -1,57 +1,61 @@
-import { ok, refuse, type Result } from '../../../base/result.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
 import { EMPTY_HARD_STATE, type Entry, type HardState, type Snapshot } from '../../../model/pb/raftpb.ts'
-import type { ReleaseFacts } from '../../../model/releases/releases.ts'
-import type { Mended } from '../../../model/events/trace.ts'
+import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
+import type { StartupRepair } from '../../../model/events/trace.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import { entriesAt, readAll, type WalStart } from '../../wal/read-all.ts'
-import { allSegments } from '../../wal/segments.ts'
-import { validSnapshots } from '../../wal/valid-snapshots.ts'
+import { readEntriesAt, readWalContents, type WalStart } from '../../wal/read-all.ts'
+import { listSegments } from '../../wal/segments.ts'
+import { validSnapshotEntries } from '../../wal/valid-snapshots.ts'
 import { Wal } from '../../wal/wal.ts'
 import { WalLog } from '../../wal/wal-log.ts'
-import { type ServerLogLine, warn } from '../server-log-line.ts'
-import { NO_API_ROWS } from '../storage/api-rows.ts'
-import { NO_CLUSTER_ROWS } from '../storage/cluster-rows.ts'
+import { type ServerLogLine, warnLine } from '../server-log-line.ts'
+import { EMPTY_API_ROWS } from '../storage/api-rows.ts'
+import { EMPTY_CLUSTER_ROWS } from '../storage/cluster-rows.ts'
 import { DB_PATH } from '../storage/backend.ts'
-import { createdDb } from '../storage/backend-changes.ts'
-import { type BackendRead, readBackend } from '../storage/backend-image.ts'
-import { isSnapFile, newestSnapshot } from '../storage/snap-dir.ts'
-import type { KnownCluster } from '../membership/known-cluster.ts'
-import { findState, raftPanic } from './find-state.ts'
+import { initialDb } from '../storage/backend-changes.ts'
+import { type LoadedBackend, readBackend } from '../storage/backend-image.ts'
+import { isSnapFile, loadNewestSnapshot } from '../storage/snap-dir.ts'
+import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
+import { readBootState, findRaftStartPanic } from './read-boot-state.ts'
 
-/** What a process finds on its disk. */
-export interface Recovered {
+/** The state that a starting process recovered from its disk: open WAL, snapshot, entries and backend. */
+export interface RecoveredState {
   readonly wal: Wal
   readonly hardState: HardState
-  /** null: the log is read from its start. */
+  /** The snapshot to start from, or null if the WAL is read from its beginning. */
   readonly snapshot: Snapshot | null
-  /** Behind the snapshot. */
+  /** The log entries after the snapshot. */
   readonly entries: readonly Entry[]
-  readonly backend: BackendRead
-  /** As the snapshot has it. */
-  readonly known: KnownCluster
-  /** What the process logs on the way. */
+  readonly backend: LoadedBackend
+  /** The membership and cluster version before the WAL is replayed. */
+  readonly known: RecoveredClusterInfo
+  /** The log lines produced during recovery. */
   readonly lines: readonly ServerLogLine[]
-  readonly mended: readonly Mended[]
+  readonly repairs: readonly StartupRepair[]
 }
 
 export function hasWal(disk: Disk): boolean {
-  return allSegments(disk).length > 0
+  return listSegments(disk).length > 0
 }
 
 /**
- * What a start finds, and does to the disk on the way: a broken snapshot is renamed, a received key space takes its place, what is torn
- * is cut off. Refuses with the line that the process dies with.
+ * Recovers a member's state and repairs its disk: renames corrupt snapshots, moves a received db into place and
+ * truncates a torn WAL tail. Fails with etcd's fatal log line.
  */
-export function recover(disk: Disk, etcd: ReleaseFacts, segmentBytes: number): Result<Recovered> {
+export function recoverFromDisk(
+  disk: Disk,
+  etcd: ReleaseBehavior,
+  segmentBytes: number,
+): Result<RecoveredState> {
   const lines: ServerLogLine[] = []
   const log = new WalLog(disk)
-  const { broken, state } = findState(etcd, disk, log, (path) =>
+  const { broken, state } = readBootState(etcd, disk, log, (path) =>
     readBackend(disk.read(path), etcd.has('forgets-compacted-revision')),
   )
   for (const { path, error } of broken) {
     lines.push(
-      warn(`failed to read a snap file ${path}: ${error}`, 'failed to read a snap file', [
+      warnLine(`failed to read a snap file ${path}: ${error}`, 'failed to read a snap file', [
         ['path', path],
         ['error', error],
       ]),
@@ -60,51 +64,53 @@ export function recover(disk: Disk, etcd: ReleaseFacts, segmentBytes: number): R
     disk.fsync(`${path}.broken`)
   }
   if (!state.ok) return state
-  const { snapshot, known, db, received, contents } = state.value
-  if (received !== null) {
-    disk.rename(received, DB_PATH)
+  const { snapshot, known, db, receivedDbPath, contents } = state.value
+  if (receivedDbPath !== null) {
+    disk.rename(receivedDbPath, DB_PATH)
     disk.fsync(DB_PATH)
   }
-  const { wal, hardState, entries, repaired } = Wal.reopened(disk, log, contents, segmentBytes)
-  const panic = raftPanic(state.value, log)
-  if (panic !== null) return refuse(panic)
+  const { wal, hardState, entries, repaired } = Wal.resume(disk, log, contents, segmentBytes)
+  const panic = findRaftStartPanic(state.value, log)
+  if (panic !== null) return err(panic)
   if (repaired !== null)
-    lines.push(warn('repaired WAL: unexpected EOF', 'repaired WAL', [['error', 'unexpected EOF']]))
-  const mended: readonly Mended[] = [
+    lines.push(warnLine('repaired WAL: unexpected EOF', 'repaired WAL', [['error', 'unexpected EOF']]))
+  const repairs: readonly StartupRepair[] = [
     ...(repaired === null ? [] : (['log'] as const)),
     ...(broken.length === 0 ? [] : (['snapshot'] as const)),
   ]
-  return ok({ wal, hardState, snapshot, entries, backend: db ?? emptyBackend(), known, lines, mended })
+  return ok({ wal, hardState, snapshot, entries, backend: db ?? emptyBackend(), known, lines, repairs })
 }
 
-function emptyBackend(): BackendRead {
-  return { ...NO_API_ROWS, ...NO_CLUSTER_ROWS, db: createdDb(), kv: new KvStore(), consistentIndex: 0 }
+function emptyBackend(): LoadedBackend {
+  return { ...EMPTY_API_ROWS, ...EMPTY_CLUSTER_ROWS, db: initialDb(), kv: new KvStore(), consistentIndex: 0 }
 }
 
-/** The snapshot that a start would begin from, as etcd chooses it; null for the log's beginning, or when the log cannot be read. */
-export function startPoint(disk: Disk, log?: WalLog): WalStart | null {
+/**
+ * Returns the position of the snapshot that etcd would start from, or null if there is none or the WAL is unreadable.
+ */
+export function findStartSnapshot(disk: Disk, log?: WalLog): WalStart | null {
   if (!disk.paths().some(isSnapFile)) return null
-  const named = validSnapshots(log ?? new WalLog(disk))
-  const { snapshot } = newestSnapshot(disk, named.ok ? named.value : [])
+  const walSnapshots = validSnapshotEntries(log ?? new WalLog(disk))
+  const { snapshot } = loadNewestSnapshot(disk, walSnapshots.ok ? walSnapshots.value : [])
   return snapshot === null ? null : { index: snapshot.metadata.index, term: snapshot.metadata.term }
 }
 
-/** What the log of a member that is down still holds. */
-export interface KeptState {
+/** The Raft state that survives on the disk of a member that is down. */
+export interface PersistedRaftState {
   readonly hardState: HardState
-  /** Where the entries begin; index 0: at the start. */
+  /** The position after which `entries` begin. Index 0 means the start of the log. */
   readonly snapshot: { readonly index: number; readonly term: number }
   readonly entries: readonly Entry[]
 }
 
-/** Looks at a disk as the next start will. A log that cannot be read holds nothing. */
-export function readKept(disk: Disk): KeptState {
+/** Reads the Raft state that a member's next start would find. An unreadable WAL yields an empty state. */
+export function readPersistedRaftState(disk: Disk): PersistedRaftState {
   const log = new WalLog(disk)
-  const snapshot = startPoint(disk, log) ?? LOG_START
-  const contents = readAll(log, snapshot)
+  const snapshot = findStartSnapshot(disk, log) ?? LOG_START
+  const contents = readWalContents(log, snapshot)
   if (!contents.ok) return { hardState: EMPTY_HARD_STATE, snapshot: LOG_START, entries: [] }
   const { hardState, rows } = contents.value
-  return { hardState, snapshot, entries: entriesAt(log, rows) }
+  return { hardState, snapshot, entries: readEntriesAt(log, rows) }
 }
 
 const LOG_START: WalStart = { index: 0, term: 0 }

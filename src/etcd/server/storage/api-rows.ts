@@ -1,48 +1,51 @@
-import { NO_BYTES } from '../../../base/bytes.ts'
-import { bigintOf, ID_NONE, type Id64 } from '../../../base/id64.ts'
+import { EMPTY_BYTES } from '../../../base/bytes.ts'
+import { idToBigint, ID_NONE, type Id64 } from '../../../base/id64.ts'
 import { ALARM_TYPES } from '../../../model/pb/etcdserverpb.ts'
 import type { AlarmMember } from '../../../model/pb/rpcpb.ts'
-import { decode, encode, type WireReader } from '../../../model/pb/wire.ts'
+import { decodeProto, encodeProto, type WireReader } from '../../../model/pb/wire.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
-import { type AuthStore, NO_AUTH } from '../auth/auth-store.ts'
-import type { Alarms } from '../rpc/alarms.ts'
+import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
+import type { ActiveAlarms } from '../rpc/alarms.ts'
 
-/** What the backend keeps of a lease. */
+/** A lease as the backend stores it. */
 export interface LeaseRow {
   readonly id: Id64
-  /** Seconds, as granted. */
+  /** The granted TTL in seconds. */
   readonly ttl: number
 }
 
-/** What the backend keeps beside keys and members. */
+/** The backend's contents other than keys and members: leases, alarms and auth data. */
 export interface ApiRows {
   readonly leases: readonly LeaseRow[]
-  readonly alarms: Alarms
+  readonly alarms: ActiveAlarms
   readonly auth: AuthStore
 }
 
-export const NO_API_ROWS: ApiRows = { leases: [], alarms: [], auth: NO_AUTH }
+export const EMPTY_API_ROWS: ApiRows = { leases: [], alarms: [], auth: EMPTY_AUTH_STORE }
 
-/** Keyed by the id's bytes, so in the order of the ids. */
-export function leaseRow({ id, ttl }: LeaseRow): BoltRow {
+/** Encodes a lease as a bbolt row. The key is its big-endian ID, so rows sort by ID. */
+export function encodeLeaseRow({ id, ttl }: LeaseRow): BoltRow {
   const key = new Uint8Array(8)
-  new DataView(key.buffer).setBigUint64(0, bigintOf(id))
-  return { key, value: encode((out) => void out.idIfSet(1, id).numberIfSet(2, ttl), null) }
+  new DataView(key.buffer).setBigUint64(0, idToBigint(id))
+  return { key, value: encodeProto((out) => void out.idIfSet(1, id).numberIfSet(2, ttl), null) }
 }
 
-export function leaseOfRow({ value }: BoltRow): readonly LeaseRow[] {
-  const lease = decode(readLease, value)
+export function decodeLeaseRow({ value }: BoltRow): readonly LeaseRow[] {
+  const lease = decodeProto(readLease, value)
   return lease.ok ? [lease.value] : []
 }
 
-/** The record is the key. */
-export function alarmRow({ memberId, alarm }: AlarmMember): BoltRow {
+/** Encodes an alarm as a bbolt row. The whole record is the key, and the value is empty. */
+export function encodeAlarmRow({ memberId, alarm }: AlarmMember): BoltRow {
   const kind = ALARM_TYPES.indexOf(alarm)
-  return { key: encode((out) => void out.idIfSet(1, memberId).numberIfSet(2, kind), null), value: NO_BYTES }
+  return {
+    key: encodeProto((out) => void out.idIfSet(1, memberId).numberIfSet(2, kind), null),
+    value: EMPTY_BYTES,
+  }
 }
 
-export function alarmOfRow({ key }: BoltRow): Alarms {
-  const alarm = decode(readAlarm, key)
+export function decodeAlarmRow({ key }: BoltRow): ActiveAlarms {
+  const alarm = decodeProto(readAlarm, key)
   return alarm.ok ? [alarm.value] : []
 }
 

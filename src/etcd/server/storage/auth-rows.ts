@@ -1,66 +1,66 @@
-import { byteText } from '../../../base/byte-text.ts'
-import { textOf, utf8 } from '../../../base/bytes.ts'
+import { toBinaryString } from '../../../base/binary-string.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import {
   readRole,
   readUser,
   type AuthRole,
-  type User,
+  type AuthUser,
   writeRole,
   writeUser,
 } from '../../../model/pb/authpb.ts'
-import { decode, encode, type ReadRecord, type WriteRecord } from '../../../model/pb/wire.ts'
+import { decodeProto, encodeProto, type ReadRecord, type WriteRecord } from '../../../model/pb/wire.ts'
 import type { BoltTxn } from '../../backend/bolt-db.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
-import { type AuthStore, NO_AUTH } from '../auth/auth-store.ts'
-import { be64, readBe64 } from '../../../base/be64.ts'
+import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
+import { encodeUint64BE, decodeUint64BE } from '../../../base/uint64-be.ts'
 
-/** Of the bucket `auth`; users and roles are in buckets of their own, by name. */
-const ENABLED = 'authEnabled'
-const REVISION = 'authRevision'
+/** Keys in the `auth` bucket. Users and roles are stored by name in their own buckets. */
+const ENABLED_KEY = 'authEnabled'
+const REVISION_KEY = 'authRevision'
 
-/** `rowsOf`: the rows of a bucket. What cannot be read is left out. */
-export function authOf(rowsOf: (bucket: string) => readonly BoltRow[]): AuthStore {
+/** Decodes the auth store from the backend, skipping malformed rows. `getRows` returns a bucket's rows. */
+export function readAuthStore(getRows: (bucket: string) => readonly BoltRow[]): AuthStore {
   const valueOf = (name: string): Uint8Array | undefined =>
-    rowsOf('auth').find(({ key }) => textOf(key) === name)?.value
-  const revision = valueOf(REVISION)
+    getRows('auth').find(({ key }) => decodeUtf8(key) === name)?.value
+  const revision = valueOf(REVISION_KEY)
   return {
-    enabled: valueOf(ENABLED)?.[0] === 1,
-    revision: revision?.length === 8 ? readBe64(revision) : NO_AUTH.revision,
-    users: named(rowsOf('authUsers'), readUser),
-    roles: named(rowsOf('authRoles'), readRole),
+    enabled: valueOf(ENABLED_KEY)?.[0] === 1,
+    revision: revision?.length === 8 ? decodeUint64BE(revision) : EMPTY_AUTH_STORE.revision,
+    users: decodeByName(getRows('authUsers'), readUser),
+    roles: decodeByName(getRows('authRoles'), readRole),
   }
 }
 
-/** What is not in the backend yet, or no longer to be there. */
-export function putAuth(txn: BoltTxn, before: AuthStore, auth: AuthStore): void {
+/** Writes the difference between two auth stores to the backend. */
+export function writeAuthChanges(txn: BoltTxn, before: AuthStore, auth: AuthStore): void {
   if (before === auth) return
   const { enabled, revision, users, roles } = auth
-  if (enabled !== before.enabled) txn.put('auth', ENABLED, Uint8Array.of(enabled ? 1 : 0))
-  if (revision !== before.revision) txn.put('auth', REVISION, be64(revision))
-  putNamed<User>(txn, 'authUsers', before.users, users, writeUser)
-  putNamed<AuthRole>(txn, 'authRoles', before.roles, roles, writeRole)
+  if (enabled !== before.enabled) txn.put('auth', ENABLED_KEY, Uint8Array.of(enabled ? 1 : 0))
+  if (revision !== before.revision) txn.put('auth', REVISION_KEY, encodeUint64BE(revision))
+  writeChangedRecords<AuthUser>(txn, 'authUsers', before.users, users, writeUser)
+  writeChangedRecords<AuthRole>(txn, 'authRoles', before.roles, roles, writeRole)
 }
 
-function named<T extends { readonly name: string }>(
+function decodeByName<T extends { readonly name: string }>(
   rows: readonly BoltRow[],
   read: ReadRecord<T>,
 ): ReadonlyMap<string, T> {
   const found = rows.flatMap(({ value }) => {
-    const one = decode(read, value)
+    const one = decodeProto(read, value)
     return one.ok ? [one.value] : []
   })
   return new Map(found.map((one) => [one.name, one]))
 }
 
-function putNamed<T>(
+function writeChangedRecords<T>(
   txn: BoltTxn,
   bucket: string,
   before: ReadonlyMap<string, T>,
   now: ReadonlyMap<string, T>,
   write: WriteRecord<T>,
 ): void {
-  for (const name of before.keys()) if (!now.has(name)) txn.delete(bucket, byteText(utf8(name)))
+  for (const name of before.keys()) if (!now.has(name)) txn.delete(bucket, toBinaryString(encodeUtf8(name)))
   for (const [name, one] of now) {
-    if (before.get(name) !== one) txn.put(bucket, byteText(utf8(name)), encode(write, one))
+    if (before.get(name) !== one) txn.put(bucket, toBinaryString(encodeUtf8(name)), encodeProto(write, one))
   }
 }

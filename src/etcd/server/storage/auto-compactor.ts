@@ -1,104 +1,109 @@
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
 import { internalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
-import { goDuration } from '../../../base/go-duration.ts'
-import { autoCompactionOf, type AutoCompaction } from '../../../model/recording/auto-compaction.ts'
+import { formatGoDuration } from '../../../base/go-duration.ts'
+import { parseAutoCompaction, type AutoCompaction } from '../../../model/recording/auto-compaction.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { NO_COMPACTOR } from './compactor-state.ts'
-import { submit } from '../propose.ts'
-import { ERRORS } from '../rpc/errors.ts'
+import { INITIAL_COMPACTOR_STATE } from './compactor-state.ts'
+import { submitProposal } from '../propose.ts'
+import { RPC_ERRORS } from '../rpc/errors.ts'
 import { compactorLines, logLines } from '../server-log.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 
 const HOUR_MICROS: SimMicros = 3_600_000_000
-const TURNS_A_PERIOD = 10
-const REVISION_TURN_MICROS: SimMicros = 300_000_000
-/** etcd's ReqTimeout: five seconds and two elections. */
+const CHECKS_PER_PERIOD = 10
+const REVISION_CHECK_INTERVAL_MICROS: SimMicros = 300_000_000
+/** The fixed part of etcd's `ReqTimeout`, which is five seconds plus two election timeouts. */
 const TIMEOUT_MICROS: SimMicros = 5_000_000
 
-/** etcd's v3compactor: every process looks, the leader alone compacts. */
-export function startCompactor(server: ServerState, host: ServerHost): void {
-  const plan = planOf(server)
+/** Starts the auto-compactor (etcd's `v3compactor`). Its timer runs on every member, but only the leader compacts. */
+export function startAutoCompactor(server: ServerState, host: ServerHost): void {
+  const plan = autoCompactionPlan(server)
   if (plan === null) return
-  server.compactor = { ...NO_COMPACTOR, lastSuccess: host.now, revisions: [server.kv.rev] }
-  host.wake(host.now + turnOf(plan), 'auto-compact')
+  server.compactor = { ...INITIAL_COMPACTOR_STATE, lastSuccess: host.now, revisions: [server.kv.rev] }
+  host.setTimer(host.now + checkIntervalOf(plan), 'auto-compact')
 }
 
-export function compactorTurn(server: ServerState, host: ServerHost): void {
-  const plan = planOf(server)
+export function runAutoCompactor(server: ServerState, host: ServerHost): void {
+  const plan = autoCompactionPlan(server)
   if (plan === null) return
-  const { asked } = server.compactor
-  if (asked !== null) {
-    server.pending.delete(asked.id)
-    return compactorAnswered(server, 'etcdserver: request timed out', host)
+  const { inFlight } = server.compactor
+  if (inFlight !== null) {
+    server.pending.delete(inFlight.id)
+    return finishAutoCompaction(server, 'etcdserver: request timed out', host)
   }
   const revision = dueRevision(server, plan, host.now)
-  if (revision === null) return nextTurn(server, plan, host)
+  if (revision === null) return scheduleNextCheck(server, plan, host)
   host.log(linesOf(plan, revision).begun())
   const id = server.nextId()
-  server.compactor = { ...server.compactor, asked: { id, revision } }
-  host.wake(host.now + TIMEOUT_MICROS + 2000 * server.options.config.electionMs, 'auto-compact')
+  server.compactor = { ...server.compactor, inFlight: { id, revision } }
+  host.setTimer(host.now + TIMEOUT_MICROS + 2000 * server.options.config.electionMs, 'auto-compact')
   const data = encodeInternalRaftRequest(
     internalRaftRequest(id, { compaction: { revision, physical: false } }),
   )
-  submit(server, { id, data }, { kind: 'auto-compaction' }, host)
+  submitProposal(server, { id, data }, { kind: 'auto-compaction' }, host)
 }
 
-/** The compaction that was asked for is applied, or refused. */
-export function compactorAnswered(server: ServerState, error: string | null, host: ServerHost): void {
-  const plan = planOf(server)
-  const { asked } = server.compactor
-  if (plan === null || asked === null) return
-  const { revision } = asked
-  if (error === null || error === ERRORS.compacted) {
+/** Records the result of the proposed auto-compaction and schedules the next check. */
+export function finishAutoCompaction(server: ServerState, error: string | null, host: ServerHost): void {
+  const plan = autoCompactionPlan(server)
+  const { inFlight } = server.compactor
+  if (plan === null || inFlight === null) return
+  const { revision } = inFlight
+  if (error === null || error === RPC_ERRORS.compacted) {
     host.log(linesOf(plan, revision).done())
-    server.compactor = { ...server.compactor, asked: null, lastSuccess: host.now, previous: revision }
+    server.compactor = {
+      ...server.compactor,
+      inFlight: null,
+      lastSuccess: host.now,
+      lastCompactedRevision: revision,
+    }
   } else {
-    logLines(host, linesOf(plan, revision).failed(error, goDuration(turnOf(plan))))
-    server.compactor = { ...server.compactor, asked: null }
+    logLines(host, linesOf(plan, revision).failed(error, formatGoDuration(checkIntervalOf(plan))))
+    server.compactor = { ...server.compactor, inFlight: null }
   }
-  nextTurn(server, plan, host)
+  scheduleNextCheck(server, plan, host)
 }
 
-/** What is due now; null: nothing, or not by this process. */
+/** Returns the revision to compact now, or null if none is due or this member is not the leader. */
 function dueRevision(
   server: ServerState,
   plan: Exclude<AutoCompaction, null>,
   now: SimMicros,
 ): number | null {
   if (!server.isLeader) return null
-  const { revisions, lastSuccess, begun, previous } = server.compactor
+  const { revisions, lastSuccess, firstPeriodElapsed, lastCompactedRevision } = server.compactor
   if (plan.mode === 'revision') {
     const revision = server.kv.rev - plan.keep
-    return revision <= 0 || revision === previous ? null : revision
+    return revision <= 0 || revision === lastCompactedRevision ? null : revision
   }
-  const interval = begun ? Math.min(plan.period, HOUR_MICROS) : plan.period
+  const interval = firstPeriodElapsed ? Math.min(plan.period, HOUR_MICROS) : plan.period
   if (now - lastSuccess < interval) return null
-  server.compactor = { ...server.compactor, begun: true }
+  server.compactor = { ...server.compactor, firstPeriodElapsed: true }
   return revisions[0] ?? null
 }
 
-function nextTurn(server: ServerState, plan: Exclude<AutoCompaction, null>, host: ServerHost): void {
-  host.unwake('auto-compact')
-  host.wake(host.now + turnOf(plan), 'auto-compact')
+function scheduleNextCheck(server: ServerState, plan: Exclude<AutoCompaction, null>, host: ServerHost): void {
+  host.clearTimer('auto-compact')
+  host.setTimer(host.now + checkIntervalOf(plan), 'auto-compact')
   if (plan.mode !== 'periodic') return
-  const kept = Math.floor(plan.period / turnOf(plan)) + 1
+  const kept = Math.floor(plan.period / checkIntervalOf(plan)) + 1
   const revisions = [...server.compactor.revisions, server.kv.rev].slice(-kept)
   server.compactor = { ...server.compactor, revisions }
 }
 
 function linesOf(plan: Exclude<AutoCompaction, null>, revision: number): ReturnType<typeof compactorLines> {
-  const kept = plan.mode === 'periodic' ? goDuration(plan.period) : `${plan.keep} revisions`
+  const kept = plan.mode === 'periodic' ? formatGoDuration(plan.period) : `${plan.keep} revisions`
   return compactorLines(plan.mode, revision, kept)
 }
 
-function turnOf(plan: Exclude<AutoCompaction, null>): SimMicros {
-  if (plan.mode === 'revision') return REVISION_TURN_MICROS
-  return Math.floor(Math.min(plan.period, HOUR_MICROS) / TURNS_A_PERIOD)
+function checkIntervalOf(plan: Exclude<AutoCompaction, null>): SimMicros {
+  if (plan.mode === 'revision') return REVISION_CHECK_INTERVAL_MICROS
+  return Math.floor(Math.min(plan.period, HOUR_MICROS) / CHECKS_PER_PERIOD)
 }
 
-function planOf({ options }: ServerState): AutoCompaction {
+function autoCompactionPlan({ options }: ServerState): AutoCompaction {
   const { autoCompactionMode, autoCompactionRetention } = options.config
-  const plan = autoCompactionOf(autoCompactionMode, autoCompactionRetention)
+  const plan = parseAutoCompaction(autoCompactionMode, autoCompactionRetention)
   return plan.ok ? plan.value : null
 }

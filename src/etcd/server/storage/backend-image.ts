@@ -1,19 +1,19 @@
-import { ok, refuse, type Result } from '../../../base/result.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
-import { BROKEN_TREE } from '../../backend/bolt-page.ts'
+import { CORRUPT_TREE_MESSAGE } from '../../backend/bolt-page.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
-import { keyRow, readRevision, ROW_ERRORS } from '../../backend/key-rows.ts'
+import { decodeKeyRow, readRevision, INDEX_RESTORE_ERRORS } from '../../backend/key-rows.ts'
 import type { FileContent } from '../../disk/disk.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import type { RevisionRow } from '../../mvcc/row.ts'
 import { compareRevisions, type Revision } from '../../mvcc/revision.ts'
-import { alarmOfRow, type ApiRows, leaseOfRow } from './api-rows.ts'
-import { authOf } from './auth-rows.ts'
-import { readBe64 } from '../../../base/be64.ts'
-import { type ClusterRows, clusterRows } from './cluster-rows.ts'
+import { decodeAlarmRow, type ApiRows, decodeLeaseRow } from './api-rows.ts'
+import { readAuthStore } from './auth-rows.ts'
+import { decodeUint64BE } from '../../../base/uint64-be.ts'
+import { type ClusterRows, readClusterRows } from './cluster-rows.ts'
 
-/** The file `db` as one commit leaves it. `consistentIndex`: the last entry that is in it. */
+/** The contents of the `db` file after one commit. `consistentIndex` is the last log entry that it includes. */
 export class BackendImage implements FileContent {
   constructor(
     readonly db: BoltDb,
@@ -32,38 +32,41 @@ export class BackendImage implements FileContent {
     return this.db.bytes()
   }
 
-  torn(before: Uint8Array, bytes: number): Uint8Array {
-    return this.db.torn(before, bytes)
+  tornImage(before: Uint8Array, bytes: number): Uint8Array {
+    return this.db.tornImage(before, bytes)
   }
 }
 
-/** What a server takes from its `db` when it starts. */
-export interface BackendRead extends ApiRows, ClusterRows {
+/** The state that a server loads from its `db` file at startup. */
+export interface LoadedBackend extends ApiRows, ClusterRows {
   readonly db: BoltDb
   readonly kv: KvStore
   readonly consistentIndex: number
 }
 
-/** How etcd dies of a file that bbolt refuses, or of a tree that it panics over. */
-export function openError(error: string): string {
-  return error.startsWith(BROKEN_TREE) ? `panic: ${error}` : `failed to open database: ${error}`
+/** Converts a bbolt error to etcd's fatal log line: a panic for a corrupt tree, otherwise "failed to open database". */
+export function formatDbOpenError(error: string): string {
+  return error.startsWith(CORRUPT_TREE_MESSAGE) ? `panic: ${error}` : `failed to open database: ${error}`
 }
 
-/** The key space that a db file holds, or how etcd dies of it. `forgets`: see `KvStore.restored`. */
-export function readBackend(bytes: Uint8Array, forgets = false): Result<BackendRead> {
+/**
+ * Loads the key space and other state from a db file, or fails with etcd's fatal log line. For `ignoresScheduledRev`,
+ * see `KvStore.restored`.
+ */
+export function readBackend(bytes: Uint8Array, ignoresScheduledRev = false): Result<LoadedBackend> {
   const file = openBolt(bytes)
-  if (!file.ok) return refuse(openError(file.error))
+  if (!file.ok) return err(formatDbOpenError(file.error))
   const { buckets } = file.value
   const rows: (readonly [Revision, RevisionRow])[] = []
   const newest = new Map<string, Revision>()
   for (const bytesOfRow of buckets.get('key') ?? []) {
-    const read = keyRow(bytesOfRow)
-    if (read === null) return refuse(ROW_ERRORS.unreadable)
+    const read = decodeKeyRow(bytesOfRow)
+    if (read === null) return err(INDEX_RESTORE_ERRORS.unreadable)
     const { main, sub, tombstone, kv } = read
     const key = keyText(kv.key)
     const before = newest.get(key)
     if (before !== undefined && compareRevisions(before, { main, sub }) >= 0)
-      return refuse(ROW_ERRORS.notRising)
+      return err(INDEX_RESTORE_ERRORS.revisionOutOfOrder)
     newest.set(key, { main, sub })
     const change: RevisionRow = tombstone
       ? { kind: 'delete', key: kv.key.slice(), modRevision: main }
@@ -76,12 +79,17 @@ export function readBackend(bytes: Uint8Array, forgets = false): Result<BackendR
   const compaction = (name: string): number => readRevision(meta.get(name) ?? new Uint8Array(0))?.main ?? -1
   const index = meta.get('consistent_index')
   return ok({
-    ...clusterRows((bucket) => buckets.get(bucket) ?? []),
-    db: BoltDb.opened(bytes, file.value),
-    kv: KvStore.restored(rows, compaction('finishedCompactRev'), compaction('scheduledCompactRev'), forgets),
-    leases: (buckets.get('lease') ?? []).flatMap(leaseOfRow),
-    alarms: (buckets.get('alarm') ?? []).flatMap(alarmOfRow),
-    auth: authOf((bucket) => buckets.get(bucket) ?? []),
-    consistentIndex: index?.length === 8 ? readBe64(index) : 0,
+    ...readClusterRows((bucket) => buckets.get(bucket) ?? []),
+    db: BoltDb.open(bytes, file.value),
+    kv: KvStore.restored(
+      rows,
+      compaction('finishedCompactRev'),
+      compaction('scheduledCompactRev'),
+      ignoresScheduledRev,
+    ),
+    leases: (buckets.get('lease') ?? []).flatMap(decodeLeaseRow),
+    alarms: (buckets.get('alarm') ?? []).flatMap(decodeAlarmRow),
+    auth: readAuthStore((bucket) => buckets.get(bucket) ?? []),
+    consistentIndex: index?.length === 8 ? decodeUint64BE(index) : 0,
   })
 }

@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest'
 import { encodeKvStore } from '../../../../tests/support/encode-kv-store.ts'
 
 import { ByteWriter } from '../../../base/byte-writer.ts'
-import { utf8 } from '../../../base/bytes.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
 import { id64 } from '../../../base/id64.ts'
 import type { Member } from '../../../model/pb/membership.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
 import { Disk } from '../../disk/disk.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import type { ApiRows } from './api-rows.ts'
-import { commitChanges, createdDb } from './backend-changes.ts'
-import { BackendImage, type BackendRead, readBackend } from './backend-image.ts'
-import { DB_PATH, NOTHING_HELD } from './backend.ts'
+import { commitBackendChanges, initialDb } from './backend-changes.ts'
+import { BackendImage, type LoadedBackend, readBackend } from './backend-image.ts'
+import { DB_PATH, EMPTY_COMMITTED_STATE } from './backend.ts'
 import { Membership } from '../membership/membership.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
-import type { KnownCluster } from '../membership/known-cluster.ts'
+import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
 
 const member = (n: number, changes: Partial<Member> = {}): Member => ({
@@ -27,7 +27,7 @@ const member = (n: number, changes: Partial<Member> = {}): Member => ({
   ...changes,
 })
 
-const STORE: KnownCluster = {
+const STORE: RecoveredClusterInfo = {
   membership: Membership.of(
     [member(1), member(2, { name: '', clientURLs: [] }), member(3, { isLearner: true })],
     [id64(9)],
@@ -49,31 +49,34 @@ const API: ApiRows = {
       ['root', { name: 'root', password: '$2a$04$', roles: ['r', 'root'], noPassword: false }],
     ]),
     roles: new Map([
-      ['r', { name: 'r', permissions: [{ permType: 'WRITE', key: utf8('a'), rangeEnd: Uint8Array.of(0) }] }],
+      [
+        'r',
+        { name: 'r', permissions: [{ permType: 'WRITE', key: encodeUtf8('a'), rangeEnd: Uint8Array.of(0) }] },
+      ],
       ['root', { name: 'root', permissions: [] }],
     ]),
   },
 }
 
-/** Older releases keep nothing of raft, and do not mark their layout. */
+/** Older releases store no Raft state and no storage version. */
 const OLD = { raft: null, storageVersion: null, downgrade: null }
 
-/** A new db after one commit of everything. */
+/** Builds a new db and commits all of the state at once. */
 function imageOf(kv: KvStore, consistentIndex = 7): BackendImage {
   const leases = new Map(API.leases.map((one) => [one.id, { ...one, expiry: null, keys: new Set<string>() }]))
   const rest = { alarms: API.alarms, auth: API.auth, consistentIndex, ...OLD }
   const stored = { kv: kv.clone(), ...STORE, leases, ...rest }
-  return new BackendImage(commitChanges(createdDb(), NOTHING_HELD, stored), consistentIndex)
+  return new BackendImage(commitBackendChanges(initialDb(), EMPTY_COMMITTED_STATE, stored), consistentIndex)
 }
 
-function readOf(bytes: Uint8Array): BackendRead {
+function loadOrThrow(bytes: Uint8Array): LoadedBackend {
   const read = readBackend(bytes)
   if (!read.ok) throw new Error(read.error)
   return read.value
 }
 
-it('leases, alarms and users are read back from their buckets', () => {
-  const { leases, alarms, auth } = readOf(imageOf(new KvStore()).bytes())
+it('leases, alarms and users round-trip through their buckets', () => {
+  const { leases, alarms, auth } = loadOrThrow(imageOf(new KvStore()).bytes())
   expect({ leases, alarms, auth }).toEqual(API)
 })
 
@@ -83,10 +86,10 @@ function encoded(kv: KvStore): string {
   return Buffer.from(out.finish()).toString('hex')
 }
 
-/** What every revision shows. */
+/** Returns the result of a range read at every revision. */
 function reads(kv: KvStore): readonly unknown[] {
   return Array.from({ length: kv.rev + 2 }, (_, at) => {
-    const { kvs, error } = kv.range(utf8('k'), utf8('l'), at)
+    const { kvs, error } = kv.range(encodeUtf8('k'), encodeUtf8('l'), at)
     return [error, ...kvs.map((one) => `${one.createRevision}/${one.modRevision}/${one.version}`)].join(' ')
   })
 }
@@ -104,25 +107,26 @@ const changes: fc.Arbitrary<Change> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('compact' as const), permille: fc.nat(1000) }) },
 )
 
-function make(kv: KvStore, change: Change): void {
+function applyChange(kv: KvStore, change: Change): void {
   if (change.kind === 'compact') kv.compact(Math.ceil((kv.rev * change.permille) / 1000))
-  else if (change.kind === 'put') kv.put(utf8(`k${change.key}`), new Uint8Array(change.size).fill(change.key))
-  else kv.deleteRange(utf8(`k${change.key}`))
+  else if (change.kind === 'put')
+    kv.put(encodeUtf8(`k${change.key}`), new Uint8Array(change.size).fill(change.key))
+  else kv.deleteRange(encodeUtf8(`k${change.key}`))
 }
 
 describe('a db file', () => {
-  it('gives back the key space that was written: rows, reads of every revision, hash, and what comes after', () => {
+  it('round-trips the key space: its rows, reads at every revision, hash and later changes', () => {
     fc.assert(
       fc.property(
         fc.array(changes, { maxLength: 60 }),
         fc.array(changes, { maxLength: 10 }),
         (before, after) => {
           const kv = new KvStore()
-          for (const change of before) make(kv, change)
-          const { kv: read, consistentIndex } = readOf(imageOf(kv).bytes())
+          for (const change of before) applyChange(kv, change)
+          const { kv: read, consistentIndex } = loadOrThrow(imageOf(kv).bytes())
           expect(consistentIndex).toBe(7)
           for (const change of [null, ...after]) {
-            if (change !== null) for (const store of [kv, read]) make(store, change)
+            if (change !== null) for (const store of [kv, read]) applyChange(store, change)
             expect(encoded(read)).toBe(encoded(kv))
             expect(read.hashKv()).toBe(kv.hashKv())
             expect(reads(read)).toEqual(reads(kv))
@@ -133,7 +137,7 @@ describe('a db file', () => {
     )
   })
 
-  it('holds etcd’s buckets', () => {
+  it('has etcd’s buckets and row formats', () => {
     const file = openBolt(imageOf(new KvStore()).bytes())
     if (!file.ok) throw new Error(file.error)
     const text = (bucket: string): string[] =>
@@ -150,58 +154,58 @@ describe('a db file', () => {
     expect(text('meta')).toEqual(['consistent_index \0\0\0\0\0\0\0\u0007'])
   })
 
-  it('is the one before, when the power goes between its pages and the page that names them', () => {
+  it('keeps the previous commit if power fails before the meta page is written', () => {
     const disk = new Disk()
     const kv = new KvStore()
-    kv.put(utf8('a'), utf8('1'))
+    kv.put(encodeUtf8('a'), encodeUtf8('1'))
     disk.replace(DB_PATH, imageOf(kv, 1))
     disk.fsync(DB_PATH)
     const before = kv.clone()
-    for (let i = 0; i < 300; i++) kv.put(utf8('a'), utf8(`later ${i}`))
+    for (let i = 0; i < 300; i++) kv.put(encodeUtf8('a'), encodeUtf8(`later ${i}`))
     const next = after(disk.contentOf(DB_PATH), kv, 301)
     for (let surviving = 0; surviving <= next.bytesWritten - 4096; surviving += 1000) {
       const torn = disk.clone()
       torn.replace(DB_PATH, next)
       torn.crash([{ path: DB_PATH, bytes: surviving }])
-      const read = readOf(torn.read(DB_PATH))
+      const read = loadOrThrow(torn.read(DB_PATH))
       expect([read.consistentIndex, read.kv.hashKv()]).toEqual([1, before.hashKv()])
     }
     disk.replace(DB_PATH, next)
     disk.fsync(DB_PATH)
     disk.crash()
-    expect(readOf(disk.read(DB_PATH)).kv.hashKv()).toBe(kv.hashKv())
+    expect(loadOrThrow(disk.read(DB_PATH)).kv.hashKv()).toBe(kv.hashKv())
   })
 
-  it('that is damaged is refused in etcd’s words, or read', () => {
+  it('that is corrupt either loads or fails with etcd’s error message', () => {
     const kv = new KvStore()
-    for (let i = 0; i < 300; i++) kv.put(utf8(`k${i % 9}`), utf8(`v${i}`))
-    const whole = imageOf(kv).bytes()
-    expect(readBackend(whole.slice(0, 4000))).toEqual({
+    for (let i = 0; i < 300; i++) kv.put(encodeUtf8(`k${i % 9}`), encodeUtf8(`v${i}`))
+    const intact = imageOf(kv).bytes()
+    expect(readBackend(intact.slice(0, 4000))).toEqual({
       ok: false,
       error: 'failed to open database: invalid database',
     })
-    let refused = 0
-    for (let at = 8192; at < whole.length; at += 97) {
-      const bytes = whole.slice()
+    let failures = 0
+    for (let at = 8192; at < intact.length; at += 97) {
+      const bytes = intact.slice()
       bytes[at] = (bytes[at] ?? 0) ^ 0x55
-      if (!readBackend(bytes).ok) refused++
+      if (!readBackend(bytes).ok) failures++
     }
-    expect(refused).toBeGreaterThan(10)
+    expect(failures).toBeGreaterThan(10)
   })
 })
 
-/** The commit that follows. */
+/** Builds the commit that follows `before`. */
 function after(before: unknown, kv: KvStore, consistentIndex: number): BackendImage {
-  if (!(before instanceof BackendImage)) throw new Error('a commit comes before')
-  const { leases, alarms, auth } = readOf(before.bytes())
-  const held = { revision: readOf(before.bytes()).kv.rev, leases: new Map(), alarms, auth }
+  if (!(before instanceof BackendImage)) throw new Error('expected a previous commit')
+  const { leases, alarms, auth } = loadOrThrow(before.bytes())
+  const committed = { revision: loadOrThrow(before.bytes()).kv.rev, leases: new Map(), alarms, auth }
   const all = new Map(leases.map((one) => [one.id, { ...one, expiry: null, keys: new Set<string>() }]))
   const stored = { kv: kv.clone(), ...STORE, leases: all, alarms, auth, consistentIndex, ...OLD }
-  return new BackendImage(commitChanges(before.db, held, stored), consistentIndex)
+  return new BackendImage(commitBackendChanges(before.db, committed, stored), consistentIndex)
 }
 
 describe('the v2 store', () => {
-  it('is read back from its JSON', () => {
+  it('round-trips through its JSON', () => {
     const read = decodeV2Store(encodeV2Store(STORE))
     if (!read.ok) throw new Error(read.error)
     expect(read.value.clusterVersion).toBe('3.4.0')
@@ -209,7 +213,7 @@ describe('the v2 store', () => {
     expect(read.value.membership.removed).toEqual([id64(9)])
   })
 
-  it('refuses what is no JSON', () => {
-    expect(decodeV2Store(utf8('{"Root":')).ok).toBe(false)
+  it('rejects invalid JSON', () => {
+    expect(decodeV2Store(encodeUtf8('{"Root":')).ok).toBe(false)
   })
 })

@@ -1,101 +1,107 @@
-import { hexOf } from '../../../base/id64.ts'
+import { idToHex } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { DbSize } from '../../../model/events/trace.ts'
 import type { BoltDb } from '../../backend/bolt-db.ts'
 import type { Disk } from '../../disk/disk.ts'
-import { NO_AUTH } from '../auth/auth-store.ts'
-import { commitChanges, type StoredState, reopenedDb, type Stored } from './backend-changes.ts'
+import { EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
+import {
+  commitBackendChanges,
+  type CommittedBackendState,
+  applyStartupCommits,
+  type BackendState,
+} from './backend-changes.ts'
 import { BackendImage } from './backend-image.ts'
 import type { ServerHost } from '../server-host.ts'
 
 export const SNAP_DIR = 'member/snap'
 export const DB_PATH = `${SNAP_DIR}/db`
-/** etcd's --backend-batch-interval. */
-export const BATCH_MICROS: SimMicros = 100_000
+/** The interval between backend commits (etcd's `--backend-batch-interval`). */
+export const BATCH_INTERVAL_MICROS: SimMicros = 100_000
 
 /**
- * When the backend is written: changes gather and are committed together, on a beat of 100 ms; a snapshot and a clean end commit
- * at once. Between a commit and its fsync a crash leaves the tree before it. What is stored is the server's, handed in at each commit.
- * DIFF(etcd): no commit after 10,000 changes; one that is forced takes no time.
+ * A member's bbolt backend. Changes are batched and committed every 100 ms, or immediately for a snapshot or a clean
+ * shutdown. A crash between a commit and its fsync leaves the previous tree. The server owns the state and passes it to
+ * each commit.
+ * DIFF(etcd): there is no commit after 10,000 changes, and a forced commit takes no time.
  */
 export class Backend {
-  /** The last entry that changed something in it. */
+  /** Index of the last entry that changed the backend. */
   consistentIndex = 0
-  /** Something changed since the last commit began. */
+  /** True if something has changed since the last commit began. */
   private dirty = false
-  /** When the commit began whose fsyncs are under way. */
+  /** When the commit that is being fsynced began, or null if there is none. */
   private syncingSince: SimMicros | null = null
-  private held: StoredState
+  private committed: CommittedBackendState
 
   constructor(
     private readonly disk: Disk,
-    /** As the last commit left it. */
+    /** The db as of the last commit. */
     private db: BoltDb,
-    held: StoredState,
-    /** The beat's zero. */
+    committed: CommittedBackendState,
+    /** The time from which batch intervals are counted. */
     private readonly startedAt: SimMicros,
   ) {
-    this.held = held
+    this.committed = committed
   }
 
-  /** The same backend on `disk`, which must be a clone of this one's. */
+  /** Returns a copy of this backend that uses `disk`, which must be a clone of its current disk. */
   clone(disk: Disk): Backend {
-    const copy = new Backend(disk, this.db, this.held, this.startedAt)
+    const copy = new Backend(disk, this.db, this.committed, this.startedAt)
     copy.consistentIndex = this.consistentIndex
     copy.dirty = this.dirty
     copy.syncingSince = this.syncingSince
     return copy
   }
 
-  /** Whether a commit has told it the term of an entry. */
-  get knowsTerm(): boolean {
+  /** True once a commit has stored a Raft term in the db. */
+  get hasStoredTerm(): boolean {
     return this.db.lookup('meta', 'term') !== null
   }
 
-  /** What `endpoint status` tells: bytes of all pages that were ever used, and those without the free ones. */
+  /** The db sizes in bytes that `endpoint status` reports: the total, and the part in use. */
   get size(): DbSize {
     return { total: this.db.size, inUse: this.db.sizeInUse }
   }
 
-  /** Bytes inside the file that new data may take, also those that the last commit gave up. */
-  get free(): number {
+  /** Bytes inside the file that are available for new data, including the pages freed by the last commit. */
+  get freeBytes(): number {
     return this.db.sizeFree
   }
 
-  /** A start makes the file, or makes sure of its buckets. */
-  opened(isNew: boolean, stored: Stored): void {
-    this.held = heldOf(stored)
-    if (!isNew) this.db = reopenedDb(this.db)
-    this.replace()
+  /** Creates the db file at startup, or makes sure that an existing one has all buckets. */
+  open(isNew: boolean, state: BackendState): void {
+    this.committed = toCommittedState(state)
+    if (!isNew) this.db = applyStartupCommits(this.db)
+    this.writeFile()
     this.disk.fsync(DB_PATH)
   }
 
-  /** An entry changed the key space. */
-  changedBy(index: number, host: ServerHost): void {
+  /** Records that the entry at `index` changed the key space, and schedules a commit. */
+  markDirtyAt(index: number, host: ServerHost): void {
     this.consistentIndex = index
-    this.changed(host)
+    this.markDirty(host)
   }
 
-  /** Something else changed that the backend keeps: the members, the cluster's version. */
-  changed(host: ServerHost): void {
+  /** Schedules a commit after any other change to persisted state, such as the members or the cluster version. */
+  markDirty(host: ServerHost): void {
     if (!this.dirty && this.syncingSince === null) this.scheduleCommit(host)
     this.dirty = true
   }
 
   /**
-   * The beat: new pages are written, then the page that names them; durable when both fsyncs have ended. False when the disk has no
-   * room for them.
+   * Starts a batch commit: writes the new pages and then the meta page, which are durable after two fsyncs. Returns
+   * false if the disk is full.
    */
-  beginCommit(stored: Stored, host: ServerHost): boolean {
+  beginCommit(state: BackendState, host: ServerHost): boolean {
     const before = this.db.length
-    this.write(stored)
+    this.write(state)
     if (this.disk.full && this.db.length > before) return false
     this.syncingSince = host.now
-    host.wake(host.now + 2 * host.fsyncMicros, 'backend-synced')
+    host.setTimer(host.now + 2 * host.fsyncMicros, 'backend-synced')
     return true
   }
 
-  commitSynced(host: ServerHost): void {
+  completeCommit(host: ServerHost): void {
     const took = host.now - (this.syncingSince ?? host.now)
     this.syncingSince = null
     this.disk.fsync(DB_PATH)
@@ -103,69 +109,72 @@ export class Backend {
     if (this.dirty) this.scheduleCommit(host)
   }
 
-  /** Everything that is applied is in the file, durably, before this returns. */
-  forceCommit(stored: Stored, host: ServerHost | null): void {
-    // After a restart the backend may be ahead of what raft knows to be committed; it never goes back.
-    this.consistentIndex = stored.consistentIndex
-    // A commit that is under way ends first: the next one takes the pages of the tree before it.
+  /** Commits everything that is applied, and makes it durable before returning. */
+  forceCommit(state: BackendState, host: ServerHost | null): void {
+    // After a restart the backend may be ahead of raft's commit index. Its consistent index never decreases.
+    this.consistentIndex = state.consistentIndex
+    // Finish any commit in progress first, because the next one reuses the pages of the tree before it.
     if (this.syncingSince !== null) this.disk.fsync(DB_PATH)
-    this.write(stored)
+    this.write(state)
     this.disk.fsync(DB_PATH)
     this.syncingSince = null
-    host?.unwake('backend-commit')
-    host?.unwake('backend-synced')
+    host?.clearTimer('backend-commit')
+    host?.clearTimer('backend-synced')
   }
 
-  /** A copy for a follower or a client, of all that is applied. */
-  copy(stored: Stored, host: ServerHost): BackendImage {
-    this.forceCommit(stored, host)
-    return new BackendImage(this.db.copied(), this.consistentIndex)
+  /** Commits and returns a copy of the db, for a follower's snapshot or a client's backup. */
+  copy(state: BackendState, host: ServerHost): BackendImage {
+    this.forceCommit(state, host)
+    return new BackendImage(this.db.backupCopy(), this.consistentIndex)
   }
 
-  /** The rows in a new file, as a defragmentation leaves them. */
-  defragment(stored: Stored, host: ServerHost): void {
-    this.forceCommit(stored, host)
-    this.db = this.db.defragmented()
-    this.replace()
+  /** Commits and rewrites the db into a new, defragmented file. */
+  defragment(state: BackendState, host: ServerHost): void {
+    this.forceCommit(state, host)
+    this.db = this.db.defragment()
+    this.writeFile()
     this.disk.fsync(DB_PATH)
   }
 
-  /** Rows of members that the server does not know go. */
-  dropStrangers(stored: Stored, host: ServerHost): void {
-    const known = stored.membership.members.map(({ id }) => hexOf(id))
-    const removed = stored.membership.removed.map(hexOf)
-    const strangers = this.db.keys('members').filter((id) => !known.includes(id) && !removed.includes(id))
-    if (strangers.length === 0) return
-    this.forceCommit(stored, host)
+  /** Deletes the rows of members that the server does not know. */
+  dropUnknownMembers(state: BackendState, host: ServerHost): void {
+    const known = state.membership.members.map(({ id }) => idToHex(id))
+    const removed = state.membership.removed.map(idToHex)
+    const unknown = this.db.keys('members').filter((id) => !known.includes(id) && !removed.includes(id))
+    if (unknown.length === 0) return
+    this.forceCommit(state, host)
     const txn = this.db.begin()
-    for (const id of strangers) txn.delete('members', id)
+    for (const id of unknown) txn.delete('members', id)
     this.db = txn.commit()
-    this.replace()
+    this.writeFile()
     this.disk.fsync(DB_PATH)
   }
 
-  /** Another file took its place. */
-  replaced(db: BoltDb, stored: Stored, host: ServerHost): void {
-    this.db = reopenedDb(db)
-    this.held = heldOf(stored)
-    this.replace()
+  /** Switches to another db file, such as one received with a snapshot. */
+  replaceDb(db: BoltDb, state: BackendState, host: ServerHost): void {
+    this.db = applyStartupCommits(db)
+    this.committed = toCommittedState(state)
+    this.writeFile()
     this.disk.fsync(DB_PATH)
     this.dirty = false
     this.syncingSince = null
-    host.unwake('backend-commit')
-    host.unwake('backend-synced')
+    host.clearTimer('backend-commit')
+    host.clearTimer('backend-synced')
   }
 
-  private write(stored: Stored): void {
+  private write(state: BackendState): void {
     this.dirty = false
-    // What is kept of the members is as of the last applied entry, whether that changed the key space or not.
-    if (stored.raft !== null) this.consistentIndex = stored.consistentIndex
-    this.db = commitChanges(this.db, this.held, { ...stored, consistentIndex: this.consistentIndex })
-    this.held = heldOf(stored)
-    this.replace()
+    // The stored membership reflects the last applied entry, whether or not that changed the key space.
+    if (state.raft !== null) this.consistentIndex = state.consistentIndex
+    this.db = commitBackendChanges(this.db, this.committed, {
+      ...state,
+      consistentIndex: this.consistentIndex,
+    })
+    this.committed = toCommittedState(state)
+    this.writeFile()
   }
 
-  private replace(): void {
+  private writeFile(): void {
     this.disk.replace(DB_PATH, new BackendImage(this.db, this.consistentIndex))
   }
 
@@ -175,13 +184,18 @@ export class Backend {
   }
 
   private scheduleCommit(host: ServerHost): void {
-    const beats = Math.floor((host.now - this.startedAt) / BATCH_MICROS) + 1
-    host.wake(this.startedAt + beats * BATCH_MICROS, 'backend-commit')
+    const intervals = Math.floor((host.now - this.startedAt) / BATCH_INTERVAL_MICROS) + 1
+    host.setTimer(this.startedAt + intervals * BATCH_INTERVAL_MICROS, 'backend-commit')
   }
 }
 
-export const NOTHING_HELD: StoredState = { revision: 1, leases: new Map(), alarms: [], auth: NO_AUTH }
+export const EMPTY_COMMITTED_STATE: CommittedBackendState = {
+  revision: 1,
+  leases: new Map(),
+  alarms: [],
+  auth: EMPTY_AUTH_STORE,
+}
 
-function heldOf({ kv, leases, alarms, auth }: Stored): StoredState {
+function toCommittedState({ kv, leases, alarms, auth }: BackendState): CommittedBackendState {
   return { revision: kv.rev, leases, alarms, auth }
 }

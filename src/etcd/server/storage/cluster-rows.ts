@@ -1,78 +1,81 @@
-import { textOf, utf8 } from '../../../base/bytes.ts'
-import { decimalOf, id64, parseId64 } from '../../../base/id64.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
+import { idToDecimal, id64, parseId64 } from '../../../base/id64.ts'
 import { decodeMember } from '../../../model/pb/membership.ts'
 import type { ConfState } from '../../../model/pb/raftpb.ts'
 import {
   clusterVersionOf,
-  factsOf,
-  minorOf,
-  type ReleaseFacts,
-  MINORS,
+  getReleaseBehavior,
+  minorNumberOf,
+  type ReleaseBehavior,
+  MINOR_VERSIONS,
 } from '../../../model/releases/releases.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
-import type { KnownCluster } from '../membership/known-cluster.ts'
+import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 import { Membership } from '../membership/membership.ts'
 
-/** What the backend keeps of the cluster. Every release writes the members there; newer ones also read them. */
+/** The cluster metadata in the backend. Every release writes the members there, but only newer ones read them back. */
 export interface ClusterRows {
-  readonly known: KnownCluster
-  /** The layout that the file says it has: `3.6.0`; null for none. */
+  readonly known: RecoveredClusterInfo
+  /** The db's storage version, such as `3.6.0`, or null if it has none. */
   readonly storageVersion: string | null
-  /** Raft's configuration, where the release keeps it. */
+  /** Raft's ConfState, or null if the release does not store it. */
   readonly confState: ConfState | null
-  /** A downgrade under way, to the version `target`. */
+  /** The downgrade state and its target version, or null if none was ever stored. */
   readonly downgrade: { readonly enabled: boolean; readonly target: string } | null
 }
 
-export const NO_CLUSTER_ROWS: ClusterRows = {
+export const EMPTY_CLUSTER_ROWS: ClusterRows = {
   known: { membership: Membership.EMPTY, clusterVersion: null },
   storageVersion: null,
   confState: null,
   downgrade: null,
 }
 
-/** `rowsOf`: the rows of a bucket. What cannot be read is left out. */
-export function clusterRows(rowsOf: (bucket: string) => readonly BoltRow[]): ClusterRows {
-  const members = rowsOf('members').flatMap(({ value }) => {
+/** Decodes the cluster metadata from the backend, skipping malformed rows. `getRows` returns a bucket's rows. */
+export function readClusterRows(getRows: (bucket: string) => readonly BoltRow[]): ClusterRows {
+  const members = getRows('members').flatMap(({ value }) => {
     const member = decodeMember(value)
     return member.ok ? [member.value] : []
   })
-  const removed = rowsOf('members_removed').flatMap(({ key }) => parseId64(textOf(key)) ?? [])
+  const removed = getRows('members_removed').flatMap(({ key }) => parseId64(decodeUtf8(key)) ?? [])
   const text = (bucket: string, name: string): string | null => {
-    const row = rowsOf(bucket).find(({ key }) => textOf(key) === name)
-    return row === undefined ? null : textOf(row.value)
+    const row = getRows(bucket).find(({ key }) => decodeUtf8(key) === name)
+    return row === undefined ? null : decodeUtf8(row.value)
   }
   return {
     known: { membership: Membership.of(members, removed), clusterVersion: text('cluster', 'clusterVersion') },
     storageVersion: text('meta', 'storageVersion'),
-    confState: confStateOf(text('meta', 'confState')),
-    downgrade: downgradeOf(text('cluster', 'downgrade')),
+    confState: parseConfStateJson(text('meta', 'confState')),
+    downgrade: parseDowngradeJson(text('cluster', 'downgrade')),
   }
 }
 
-/** `{"target-version":"3.5.0","enabled":true}` */
-function downgradeOf(json: string | null): ClusterRows['downgrade'] {
+/** Parses downgrade info of the form `{"target-version":"3.5.0","enabled":true}`. */
+function parseDowngradeJson(json: string | null): ClusterRows['downgrade'] {
   if (json === null) return null
   const target = /"target-version":"([^"]*)"/.exec(json)?.[1] ?? ''
   return { enabled: /"enabled":true/.test(json), target }
 }
 
-export function downgradeJson({ enabled, target }: NonNullable<ClusterRows['downgrade']>): Uint8Array {
-  return utf8(`{"target-version":"${target}","enabled":${enabled}}`)
+export function encodeDowngradeJson({ enabled, target }: NonNullable<ClusterRows['downgrade']>): Uint8Array {
+  return encodeUtf8(`{"target-version":"${target}","enabled":${enabled}}`)
 }
 
-/** What a server calls its layout: the cluster's version, from the release on that marks its layout at all. */
-export function storageVersionOf(etcd: ReleaseFacts, clusterVersion: string | null): string | null {
-  if (!etcd.marksStorage || clusterVersion === null) return null
-  const marked = MINORS.find((release) => factsOf(release).marksStorage)
-  return marked !== undefined && minorOf(clusterVersion) >= minorOf(clusterVersionOf(marked))
+/**
+ * Returns the storage version that a server should record: the cluster version, or null if either predates storage
+ * versions.
+ */
+export function targetStorageVersion(etcd: ReleaseBehavior, clusterVersion: string | null): string | null {
+  if (!etcd.recordsStorageVersion || clusterVersion === null) return null
+  const marked = MINOR_VERSIONS.find((release) => getReleaseBehavior(release).recordsStorageVersion)
+  return marked !== undefined && minorNumberOf(clusterVersion) >= minorNumberOf(clusterVersionOf(marked))
     ? clusterVersion
     : null
 }
 
-function confStateOf(json: string | null): ConfState | null {
+function parseConfStateJson(json: string | null): ConfState | null {
   if (json === null) return null
-  // Ids exceed what JSON.parse can hold as numbers.
+  // Use a regex, because member IDs are too large for JSON.parse's numbers.
   const ids = (name: string): ConfState['voters'] =>
     (new RegExp(`"${name}":\\[([\\d,]*)\\]`).exec(json)?.[1] ?? '')
       .split(',')
@@ -87,8 +90,8 @@ function confStateOf(json: string | null): ConfState | null {
   }
 }
 
-/** `{"voters":[10276657743932975437],"auto_leave":false}`, as Go prints it. */
-export function confStateJson({
+/** Encodes a ConfState as Go's JSON does: `{"voters":[10276657743932975437],"auto_leave":false}`. */
+export function encodeConfStateJson({
   voters,
   learners,
   votersOutgoing,
@@ -96,12 +99,12 @@ export function confStateJson({
   autoLeave,
 }: ConfState): Uint8Array {
   const list = (name: string, ids: ConfState['voters']): string =>
-    ids.length === 0 ? '' : `"${name}":[${ids.map(decimalOf).join(',')}],`
+    ids.length === 0 ? '' : `"${name}":[${ids.map(idToDecimal).join(',')}],`
   const lists = [
     list('voters', voters),
     list('learners', learners),
     list('voters_outgoing', votersOutgoing),
     list('learners_next', learnersNext),
   ]
-  return utf8(`{${lists.join('')}"auto_leave":${String(autoLeave)}}`)
+  return encodeUtf8(`{${lists.join('')}"auto_leave":${String(autoLeave)}}`)
 }

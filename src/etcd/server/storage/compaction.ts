@@ -1,49 +1,55 @@
 import type { SimMicros } from '../../../model/position.ts'
-import { BATCH_MICROS } from './backend.ts'
-import { headerOf } from '../rpc/header.ts'
-import { success, type ServerHost } from '../server-host.ts'
-import { compactedLine, logLines, resumedCompactionLine } from '../server-log.ts'
+import { BATCH_INTERVAL_MICROS } from './backend.ts'
+import { headerFactory } from '../rpc/header.ts'
+import { okResponse, type ServerHost } from '../server-host.ts'
+import { compactionFinishedLine, logLines, resumedCompactionLine } from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
 
-/** Rows that one turn of a compaction looks at, and the pause behind it. */
-const COMPACT_ROWS = 1000
+/** Rows processed per compaction batch. The next constant is the pause between batches. */
+const COMPACTION_BATCH_ROWS = 1000
 const COMPACT_PAUSE_MICROS = 10_000
 
-/** One that the db has scheduled and not finished. */
+/** Resumes a compaction that the db had scheduled but not finished. */
 export function resumeCompaction(server: ServerState, host: ServerHost): void {
   if (!server.kv.isCompacting) return
   logLines(host, [resumedCompactionLine(server.kv.compactRev)])
-  scheduleCompaction(server, 0, host)
+  scheduleCompactionBatch(server, 0, host)
 }
 
-/** The rows of a scheduled compaction go beside everything else, a thousand at a time. */
-export function scheduleCompaction(server: ServerState, after: SimMicros, host: ServerHost): void {
+/** Schedules the next batch of a pending compaction, which deletes up to 1000 rows in the background. */
+export function scheduleCompactionBatch(server: ServerState, after: SimMicros, host: ServerHost): void {
   if (!server.kv.isCompacting) return
-  host.unwake('compact')
-  host.wake(host.now + after, 'compact')
+  host.clearTimer('compact')
+  host.setTimer(host.now + after, 'compact')
 }
 
-export function compactSome(server: ServerState, host: ServerHost): void {
-  if (server.api.defrag !== null) return scheduleCompaction(server, COMPACT_PAUSE_MICROS, host)
+export function runCompactionBatch(server: ServerState, host: ServerHost): void {
+  if (server.api.defrag !== null) return scheduleCompactionBatch(server, COMPACT_PAUSE_MICROS, host)
   const { etcd } = server.options
-  // DIFF(etcd): there a full portion is committed by itself, and its end noted in the next batch. Here each counts as full, and the end
-  // is noted a whole batch later, so that a crash between the two can be met.
-  const forgets = etcd.has('forgets-compacted-revision')
-  const finished = server.kv.compactSome(COMPACT_ROWS, {
+  // DIFF(etcd): etcd commits a full batch separately and marks the compaction as finished in the next one. Here every
+  // batch counts as full, and the mark comes one batch interval later, so that a crash between the two can be
+  // reproduced.
+  const hasLostRevisionBug = etcd.has('forgets-compacted-revision')
+  const finished = server.kv.compactBatch(COMPACTION_BATCH_ROWS, {
     keepsLastTombstones: !etcd.has('compacts-last-tombstone'),
     hashesCompactions: etcd.hashesCompactions,
-    notesEndLater: forgets,
+    finishesInNextBatch: hasLostRevisionBug,
   })
-  if (forgets && finished === null) server.backend.forceCommit(server.stored, host)
-  server.backend.changed(host)
-  if (finished !== null) host.log(compactedLine(finished))
-  scheduleCompaction(server, forgets ? BATCH_MICROS : COMPACT_PAUSE_MICROS, host)
-  const done = server.api.physical.filter(({ revision }) => revision <= server.kv.finishedCompactRev)
+  if (hasLostRevisionBug && finished === null) server.backend.forceCommit(server.backendState, host)
+  server.backend.markDirty(host)
+  if (finished !== null) host.log(compactionFinishedLine(finished))
+  scheduleCompactionBatch(server, hasLostRevisionBug ? BATCH_INTERVAL_MICROS : COMPACT_PAUSE_MICROS, host)
+  const done = server.api.physicalCompactions.filter(
+    ({ revision }) => revision <= server.kv.finishedCompactRev,
+  )
   if (done.length === 0) return
-  // Whoever asked for the rows to be gone is answered when that is durable.
-  server.backend.forceCommit(server.stored, host)
-  server.api.physical = server.api.physical.filter((one) => !done.includes(one))
+  // Answer `compaction --physical` requests only once the deletion is durable.
+  server.backend.forceCommit(server.backendState, host)
+  server.api.physicalCompactions = server.api.physicalCompactions.filter((one) => !done.includes(one))
   for (const { request } of done) {
-    host.answer(request, success(server, { kind: 'compaction', header: headerOf(server)(server.kv.rev) }))
+    host.respond(
+      request,
+      okResponse(server, { kind: 'compaction', header: headerFactory(server)(server.kv.rev) }),
+    )
   }
 }

@@ -1,23 +1,23 @@
 import type { Id64 } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
-/** Where a process stands with the compactions that it asks for by itself. */
+/** The state of a member's auto-compactor. */
 export interface CompactorState {
-  /** Periodic: the revision at each turn, oldest first. */
+  /** In periodic mode, the store's revision at each check, oldest first. */
   readonly revisions: readonly number[]
   readonly lastSuccess: SimMicros
-  /** The whole first period has passed. */
-  readonly begun: boolean
-  /** Revision: the last one that was compacted. */
-  readonly previous: number
-  /** Under way: the entry's id and the revision. */
-  readonly asked: { readonly id: Id64; readonly revision: number } | null
+  /** True once the first full retention period has passed. */
+  readonly firstPeriodElapsed: boolean
+  /** In revision mode, the last revision that was compacted. */
+  readonly lastCompactedRevision: number
+  /** The request ID and revision of the compaction in flight, or null. */
+  readonly inFlight: { readonly id: Id64; readonly revision: number } | null
 }
 
-export const NO_COMPACTOR: CompactorState = {
+export const INITIAL_COMPACTOR_STATE: CompactorState = {
   revisions: [],
   lastSuccess: 0,
-  begun: false,
-  previous: 0,
-  asked: null,
+  firstPeriodElapsed: false,
+  lastCompactedRevision: 0,
+  inFlight: null,
 }

@@ -1,11 +1,11 @@
-/** How a process dies that cannot write a file because the disk is full: `<msg>: <error>`, as etcd logs it. */
-export function noSpace(message: string, path: string): string {
+/** Builds etcd's fatal log line, `<msg>: <error>`, for a write that failed because the disk is full. */
+export function diskFullError(message: string, path: string): string {
   return `${message}: write ${path}: no space left on device`
 }
 
-/** How older releases die behind a defragmentation on a full disk. */
-export const DB_IS_GONE = 'panic: runtime error: invalid memory address or nil pointer dereference'
+/** The panic of older releases after a defragmentation fails on a full disk. */
+export const FAILED_DEFRAG_PANIC = 'panic: runtime error: invalid memory address or nil pointer dereference'
 
-export function isNoSpace(text: string): boolean {
-  return text === DB_IS_GONE || text.endsWith(': no space left on device')
+export function isDiskFullError(text: string): boolean {
+  return text === FAILED_DEFRAG_PANIC || text.endsWith(': no space left on device')
 }

@@ -2,12 +2,18 @@ import type { FileSet } from '../../../base/file-set.ts'
 import type { Snapshot } from '../../../model/pb/raftpb.ts'
 import type { WalSnapshot } from '../../../model/pb/walpb.ts'
 import type { Disk } from '../../disk/disk.ts'
-import { decodeSnapFile, encodeSnapFile, isSnapName, snapBytes, snapName } from '../../snap/snap-file.ts'
+import {
+  decodeSnapFile,
+  encodeSnapFile,
+  isSnapFileName,
+  readSnapBytes,
+  snapFileName,
+} from '../../snap/snap-file.ts'
 import { SNAP_DIR } from './backend.ts'
 
-/** The snapshots in a member's `snap/`, as etcd's Snapshotter keeps them. */
+/** Manages the snapshot files in a member's `snap/` directory, like etcd's `Snapshotter`. */
 
-/** Does not fsync. */
+/** Writes a `.snap` file without fsyncing it. */
 export function writeSnapFile(disk: Disk, snapshot: Snapshot): void {
   const path = snapPath(snapshot)
   if (disk.has(path)) disk.remove(path)
@@ -16,47 +22,48 @@ export function writeSnapFile(disk: Disk, snapshot: Snapshot): void {
 }
 
 export function snapPath({ metadata }: Snapshot): string {
-  return `${SNAP_DIR}/${snapName(metadata.term, metadata.index)}`
+  return `${SNAP_DIR}/${snapFileName(metadata.term, metadata.index)}`
 }
 
-/** Where the key space lies that came with a leader's snapshot. */
+/** Returns the path of the `.snap.db` file that holds the db received with a leader's snapshot. */
 export function snapDbPath(index: number): string {
   return `${SNAP_DIR}/${index.toString(16).padStart(16, '0')}.snap.db`
 }
 
 export function isSnapFile(path: string): boolean {
-  return path.startsWith(`${SNAP_DIR}/`) && isSnapName(path.slice(SNAP_DIR.length + 1))
+  return path.startsWith(`${SNAP_DIR}/`) && isSnapFileName(path.slice(SNAP_DIR.length + 1))
 }
 
 export function isSnapDb(path: string): boolean {
   return /^member\/snap\/[0-9a-f]{16}\.snap\.db$/.test(path)
 }
 
-/** Received key spaces that an applied snapshot made useless go (etcd's `ReleaseSnapDBs`). */
+/** Deletes the received `.snap.db` files older than the applied snapshot (etcd's `ReleaseSnapDBs`). */
 export function releaseSnapDbs(disk: Disk, index: number): void {
   for (const path of disk.paths()) if (isSnapDb(path) && path < snapDbPath(index)) disk.remove(path)
 }
 
-/** A `.snap` file that cannot be read: etcd passes over it and renames it `.broken`. */
-export interface BrokenSnap {
+/** A corrupt `.snap` file, which etcd skips and renames to `.broken`. */
+export interface BrokenSnapFile {
   readonly path: string
   readonly error: string
 }
 
-/** The newest snapshot that the log names and that can be read, and those that were found broken on the way. */
-export function newestSnapshot(
+/** Loads the newest readable snapshot that the WAL lists. Also returns the corrupt files skipped on the way. */
+export function loadNewestSnapshot(
   files: FileSet,
-  named: readonly WalSnapshot[],
-): { readonly snapshot: Snapshot | null; readonly broken: readonly BrokenSnap[] } {
-  const broken: BrokenSnap[] = []
+  walSnapshots: readonly WalSnapshot[],
+): { readonly snapshot: Snapshot | null; readonly broken: readonly BrokenSnapFile[] } {
+  const broken: BrokenSnapFile[] = []
   for (const path of files.paths().filter(isSnapFile).reverse()) {
-    const read = decodeSnapFile(snapBytes(files.source(path)))
+    const read = decodeSnapFile(readSnapBytes(files.source(path)))
     if (!read.ok) {
       broken.push({ path, error: read.error })
       continue
     }
     const { index, term } = read.value.metadata
-    if (named.some((one) => one.index === index && one.term === term)) return { snapshot: read.value, broken }
+    if (walSnapshots.some((one) => one.index === index && one.term === term))
+      return { snapshot: read.value, broken }
   }
   return { snapshot: null, broken }
 }

@@ -5,71 +5,78 @@ import type { ConfState, Message, Snapshot } from '../../../model/pb/raftpb.ts'
 import { messageSize } from '../../../model/pb/raftpb-codec.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { FileContent } from '../../disk/disk.ts'
-import { purge } from '../../disk/purge.ts'
+import { purgeOldFiles } from '../../disk/purge.ts'
 import { parseSegmentPath } from '../../wal/segment-name.ts'
 import { DB_PATH, SNAP_DIR } from './backend.ts'
 import { readBackend } from './backend-image.ts'
 import { resumeCompaction } from './compaction.ts'
-import { noSpace } from './no-space.ts'
-import { scheduleCatchUp } from '../rpc/watch-turns.ts'
+import { diskFullError } from './no-space.ts'
+import { scheduleWatcherSync } from '../rpc/watch-notifications.ts'
 import type { ServerHost } from '../server-host.ts'
-import { purgedLine, SNAPSHOT_LINES } from '../snapshot-log.ts'
+import { filePurgedLine, SNAPSHOT_LINES } from '../snapshot-log.ts'
 import type { ServerState } from '../server-state.ts'
 import { isSnapDb, isSnapFile, releaseSnapDbs, snapDbPath, snapPath, writeSnapFile } from './snap-dir.ts'
-import type { SnapshotsUnderWay } from './snapshots-under-way.ts'
-import { INVALID_DOWNGRADE, isNewer } from '../membership/known-cluster.ts'
-import { takeStores, tellStore } from './stores.ts'
+import type { SnapshotState } from './snapshot-state.ts'
+import { INVALID_DOWNGRADE_ERROR, isClusterVersionNewer } from '../membership/cluster-info.ts'
+import { installRecoveredState, logRecoveredMembers } from './install-state.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
 
 /**
- * A server's snapshots: taken every `snapshotCount` entries, sent to whom the log no longer serves, received, restored, and old
- * files purged. As etcdserver's `triggerSnapshot`, `createMergedSnapshotMessage` and `applySnapshot`.
+ * A server's snapshot handling: taking one every `snapshotCount` entries, sending them to lagging followers, receiving
+ * and restoring them, and purging old files. Follows etcdserver's `triggerSnapshot`, `createMergedSnapshotMessage` and
+ * `applySnapshot`.
  */
 
-/** How long the log is not compacted after a snapshot was sent, so that its receiver finds what follows it. */
+/**
+ * How long log compaction is delayed after sending a snapshot, so that the receiver can still get the entries that
+ * follow it.
+ */
 const RELEASE_DELAY_MICROS: SimMicros = 30_000_000
-const PURGE_EVERY_MICROS: SimMicros = 30_000_000
+const PURGE_INTERVAL_MICROS: SimMicros = 30_000_000
 
-/** After every apply. The backend is committed at once, the file is written beside the loop. */
+/**
+ * Takes a snapshot if one is due; runs after every apply. The backend is committed immediately, and the file is written
+ * in the background.
+ */
 export function maybeTakeSnapshot(server: ServerState, host: ServerHost): void {
   const { applied, confState, node, disk } = server
   const { last: since, writing, forced } = server.snapshots
   const isDue = applied - since > server.options.config.snapshotCount
-  if (!isDue && !forced) return maybeCutLog(server, host)
-  note(server, { last: applied, cutAt: applied, forced: false })
-  server.backend.forceCommit(server.stored, host)
-  if (disk.full) return server.die(noSpace('panic: failed to save snapshot', SNAP_DIR), host)
+  if (!isDue && !forced) return maybeCompactMemoryLog(server, host)
+  updateSnapshotState(server, { last: applied, compactedAt: applied, forced: false })
+  server.backend.forceCommit(server.backendState, host)
+  if (disk.full) return server.exitFatally(diskFullError('panic: failed to save snapshot', SNAP_DIR), host)
   const snapshot = node.storage.createSnapshot(applied, confState, encodeV2Store(server))
   if (typeof snapshot === 'string') return
   const { index, term } = snapshot.metadata
   host.event({ kind: 'snapshot-taken', index, term, since, applied: index - since })
   host.log(SNAPSHOT_LINES.taken(applied, since, server.options.config.snapshotCount))
   writeSnapFile(disk, snapshot)
-  note(server, { writing: [...writing, snapshot] })
+  updateSnapshotState(server, { writing: [...writing, snapshot] })
   if (writing.length === 0) scheduleWritten(host)
 }
 
-/** Newer releases cut the log in memory long before a snapshot is due on the disk, and say nothing of it. */
-function maybeCutLog(server: ServerState, host: ServerHost): void {
+/** Compacts the in-memory log between disk snapshots, which newer releases do without logging it. */
+function maybeCompactMemoryLog(server: ServerState, host: ServerHost): void {
   const { applied, confState, node, options } = server
   const { memorySnapshotCount } = options.etcd
-  if (memorySnapshotCount === null || applied - server.snapshots.cutAt <= memorySnapshotCount) return
-  note(server, { cutAt: applied })
+  if (memorySnapshotCount === null || applied - server.snapshots.compactedAt <= memorySnapshotCount) return
+  updateSnapshotState(server, { compactedAt: applied })
   node.storage.createSnapshot(applied, confState, encodeV2Store(server))
   compactLog(server, applied, host.now)
 }
 
-/** The `.snap` file is durable, then the WAL's record of it; then the log behind it may go. */
-export function snapshotWritten(server: ServerState, host: ServerHost): void {
+/** Finishes saving a snapshot: syncs the `.snap` file, records it in the WAL, and then compacts the log. */
+export function finishSnapshotWrite(server: ServerState, host: ServerHost): void {
   const { disk, wal } = server
   const [snapshot, ...rest] = server.snapshots.writing
   const written = defined(snapshot, 'a snapshot was being written')
   const { index, term } = written.metadata
-  note(server, { writing: rest })
+  updateSnapshotState(server, { writing: rest })
   if (disk.has(snapPath(written))) disk.fsync(snapPath(written))
   wal.saveSnapshot(index, term, confStateFor(server, written))
   wal.sync()
-  release(server, index)
+  releaseOldFiles(server, index)
   const compacted = compactLog(server, index, host.now)
   host.event({ kind: 'snapshot-saved', index, term, compacted })
   host.log(SNAPSHOT_LINES.saved(index))
@@ -77,16 +84,16 @@ export function snapshotWritten(server: ServerState, host: ServerHost): void {
   if (rest.length > 0) scheduleWritten(host)
 }
 
-/** A leader's MsgSnaps, as raft makes them of the last snapshot: the present state takes its place. */
+/** Sends the queued MsgSnap messages, replacing raft's last snapshot in each with the currently applied state. */
 export function sendSnapshots(server: ServerState, host: ServerHost): void {
   const { toMerge } = server.snapshots
   if (toMerge.length === 0) return
-  note(server, { toMerge: [] })
+  updateSnapshotState(server, { toMerge: [] })
   for (const m of toMerge) {
-    const db = server.backend.copy(server.stored, host)
+    const db = server.backend.copy(server.backendState, host)
     const metadata = { index: server.applied, term: server.appliedTerm, confState: server.confState }
     const { index, term } = metadata
-    note(server, { sending: [...server.snapshots.sending, { to: m.to, index, until: null }] })
+    updateSnapshotState(server, { sending: [...server.snapshots.sending, { to: m.to, index, until: null }] })
     const { progress, lastIndex } = server.node.status()
     const isAhead = progress.some(({ id, match }) => id === m.to && match > lastIndex)
     const first = server.node.storage.firstIndex()
@@ -97,36 +104,39 @@ export function sendSnapshots(server: ServerState, host: ServerHost): void {
   }
 }
 
-/** The receiver's answer, or the end of the connection. */
-export function snapshotArrived(server: ServerState, to: Id64, ok: boolean, host: ServerHost): void {
+/** Records that a snapshot transfer succeeded or failed, and reports it to raft. */
+export function finishSnapshotSend(server: ServerState, to: Id64, ok: boolean, host: ServerHost): void {
   const { sending } = server.snapshots
-  const place = sending.findIndex((one) => one.to === to && one.until === null)
-  const sent = sending[place]
+  const position = sending.findIndex((one) => one.to === to && one.until === null)
+  const sent = sending[position]
   if (sent !== undefined) {
     host.log(ok ? SNAPSHOT_LINES.sent(sent.index, to) : SNAPSHOT_LINES.notSent(sent.index, to))
     const until = ok ? host.now + RELEASE_DELAY_MICROS : 0
-    const after = sending.map((one, i) => (i === place ? { ...one, until } : one))
-    note(server, { sending: stillSending(after, host.now) })
+    const after = sending.map((one, i) => (i === position ? { ...one, until } : one))
+    updateSnapshotState(server, { sending: stillSending(after, host.now) })
   }
   if (!ok) server.node.reportUnreachable(to)
   server.node.reportSnapshot(to, ok)
 }
 
-/** The key space comes first, as a file beside the own one; then raft hears of the snapshot. False on a full disk. */
-export function keepReceivedDb(server: ServerState, m: Message, db: FileContent, host: ServerHost): boolean {
+/**
+ * Saves the db that came with a MsgSnap as a `.snap.db` file, before raft sees the message. Returns false if the disk
+ * is full.
+ */
+export function saveReceivedDb(server: ServerState, m: Message, db: FileContent, host: ServerHost): boolean {
   const { disk } = server
   if (disk.full) return false
-  // Own snapshots began earlier, so the WAL names them first: 3.7 starts from the last one that it names.
+  // Finish this member's own, older snapshots first, because 3.7 starts from the last one recorded in the WAL.
   while (server.snapshots.writing.length > 0) {
-    host.unwake('snapshot-written')
-    snapshotWritten(server, host)
+    host.clearTimer('snapshot-written')
+    finishSnapshotWrite(server, host)
   }
   const { index, term } = defined(m.snapshot, 'a MsgSnap carries a snapshot').metadata
   const path = snapDbPath(index)
   disk.replace(path, db)
   disk.fsync(path)
   host.event({ kind: 'snapshot-received', from: m.from, index, term })
-  const [size, bytes] = [messageSize(m), disk.bytesOf(path)]
+  const [size, bytes] = [messageSize(m), disk.fileLength(path)]
   host.log(SNAPSHOT_LINES.receiving(index, m.from, size))
   host.log(SNAPSHOT_LINES.dbSaved(bytes))
   host.log(SNAPSHOT_LINES.received(index, m.from, size, bytes))
@@ -134,11 +144,11 @@ export function keepReceivedDb(server: ServerState, m: Message, db: FileContent,
 }
 
 /**
- * Before anything else of its Ready: the file must be durable before the WAL can name it or a commit that rests on it. Gives the
- * bytes that the WAL took.
- * DIFF(etcd): its fsync takes no time.
+ * Saves a received snapshot before the rest of its Ready, since the file must be durable before the WAL refers to it.
+ * Returns the bytes written to the WAL.
+ * DIFF(etcd): this fsync takes no time.
  */
-export function saveSnapshot(server: ServerState, snapshot: Snapshot): number {
+export function saveReceivedSnapshot(server: ServerState, snapshot: Snapshot): number {
   const { disk, wal } = server
   const { index, term } = snapshot.metadata
   writeSnapFile(disk, snapshot)
@@ -146,13 +156,16 @@ export function saveSnapshot(server: ServerState, snapshot: Snapshot): number {
   return wal.saveSnapshot(index, term, confStateFor(server, snapshot)).bytes
 }
 
-/** What the WAL's record of a snapshot says of it beside its place. */
+/** Returns the ConfState for a snapshot's WAL record, or null if the release does not store one. */
 function confStateFor({ options }: ServerState, { metadata }: Snapshot): ConfState | null {
   return options.etcd.walKeepsConfState ? metadata.confState : null
 }
 
-/** It is durable: the received key space takes the place of the own one, and the members are those of the snapshot. */
-export function restoreSnapshot(server: ServerState, snapshot: Snapshot, host: ServerHost): void {
+/**
+ * Applies a durable snapshot from the leader: the received db replaces the member's own, and the membership is
+ * reloaded.
+ */
+export function applyReceivedSnapshot(server: ServerState, snapshot: Snapshot, host: ServerHost): void {
   const { disk } = server
   const { index, term } = snapshot.metadata
   host.log(SNAPSHOT_LINES.applying(server.snapshots.last, server.applied, index, term))
@@ -161,27 +174,28 @@ export function restoreSnapshot(server: ServerState, snapshot: Snapshot, host: S
   disk.rename(snapDbPath(index), DB_PATH)
   disk.fsync(DB_PATH)
   const backend = readBackend(disk.read(DB_PATH))
-  if (!backend.ok) return server.die(backend.error, host)
+  if (!backend.ok) return server.exitFatally(backend.error, host)
   const isInDb = server.options.etcd.members === 'backend'
   const known = isInDb ? ok(backend.value.known) : decodeV2Store(snapshot.data ?? new Uint8Array(0))
-  if (!known.ok) return server.die('failed to recover from snapshot', host)
-  if (isNewer(known.value.clusterVersion, server.options.etcd)) return server.die(INVALID_DOWNGRADE, host)
-  takeStores(server, backend.value, known.value, snapshot.metadata)
-  scheduleCatchUp(server, host)
-  server.backend.replaced(backend.value.db, server.stored, host)
+  if (!known.ok) return server.exitFatally('failed to recover from snapshot', host)
+  if (isClusterVersionNewer(known.value.clusterVersion, server.options.etcd))
+    return server.exitFatally(INVALID_DOWNGRADE_ERROR, host)
+  installRecoveredState(server, backend.value, known.value, snapshot.metadata)
+  scheduleWatcherSync(server, host)
+  server.backend.replaceDb(backend.value.db, server.backendState, host)
   resumeCompaction(server, host)
-  note(server, { last: index, cutAt: index })
-  release(server, index)
-  const { consistentIndex: holds, kv } = server
+  updateSnapshotState(server, { last: index, compactedAt: index })
+  releaseOldFiles(server, index)
+  const { consistentIndex, kv } = server
   const db = server.backend.size
-  host.event({ kind: 'snapshot-restored', index, term, holds, revision: kv.rev, db })
-  tellStore(server, host)
+  host.event({ kind: 'snapshot-restored', index, term, consistentIndex, revision: kv.rev, db })
+  logRecoveredMembers(server, host)
   host.log(SNAPSHOT_LINES.finished(index, term))
 }
 
 /**
- * Files beyond the most that are kept, oldest first; a WAL segment only when no snapshot needs it. DIFF(etcd): a `.snap` file that
- * is still being written does not count, so that one that is durable always stays.
+ * Deletes the oldest snapshot and WAL files beyond the configured limits. A WAL segment goes only if no snapshot needs
+ * it. DIFF(etcd): a `.snap` file still being written is not counted, so a durable one always remains.
  */
 export function purgeFiles(server: ServerState, host: ServerHost): void {
   const { disk, wal, snapshots, options } = server
@@ -191,42 +205,45 @@ export function purgeFiles(server: ServerState, host: ServerHost): void {
   const isFinished = (path: string): boolean => isSnapFile(path) && !unfinished.has(path)
   const isSegment = (path: string): boolean => parseSegmentPath(path) !== null
   const isLocked = (path: string): boolean => wal.isLocked(path)
-  const gone = [
-    ...(maxSnapshots > 0 ? purge(disk, isSnapDb, maxSnapshots, none) : []),
-    ...(maxSnapshots > 0 ? purge(disk, isFinished, maxSnapshots, none) : []),
-    ...(maxWals > 0 ? purge(disk, isSegment, maxWals, isLocked) : []),
+  const purged = [
+    ...(maxSnapshots > 0 ? purgeOldFiles(disk, isSnapDb, maxSnapshots, none) : []),
+    ...(maxSnapshots > 0 ? purgeOldFiles(disk, isFinished, maxSnapshots, none) : []),
+    ...(maxWals > 0 ? purgeOldFiles(disk, isSegment, maxWals, isLocked) : []),
   ]
-  for (const path of gone) {
+  for (const path of purged) {
     host.event({ kind: 'purged', path })
-    host.log(purgedLine(options.name, path))
+    host.log(filePurgedLine(options.name, path))
   }
-  host.wake(host.now + PURGE_EVERY_MICROS, 'purge')
+  host.setTimer(host.now + PURGE_INTERVAL_MICROS, 'purge')
 }
 
-function note(server: ServerState, changed: Partial<SnapshotsUnderWay>): void {
+function updateSnapshotState(server: ServerState, changed: Partial<SnapshotState>): void {
   server.snapshots = { ...server.snapshots, ...changed }
 }
 
-function release({ wal, disk }: ServerState, index: number): void {
+function releaseOldFiles({ wal, disk }: ServerState, index: number): void {
   wal.releaseLockTo(index)
   releaseSnapDbs(disk, index)
 }
 
-/** What the log lost up to and with; 0 when nothing went. Nothing goes while a snapshot is on its way. */
+/**
+ * Compacts the in-memory log after a snapshot and returns the last index removed, or 0 if none was. Does nothing while
+ * a snapshot is being sent.
+ */
 function compactLog(server: ServerState, index: number, now: SimMicros): number {
   const sending = stillSending(server.snapshots.sending, now)
-  note(server, { sending })
+  updateSnapshotState(server, { sending })
   if (sending.length > 0) return 0
   const { snapshotCatchUpEntries } = server.options.config
   const to = index > snapshotCatchUpEntries ? index - snapshotCatchUpEntries : 1
   return server.node.storage.compact(to) === null ? to : 0
 }
 
-function stillSending(sending: SnapshotsUnderWay['sending'], now: SimMicros): SnapshotsUnderWay['sending'] {
+function stillSending(sending: SnapshotState['sending'], now: SimMicros): SnapshotState['sending'] {
   return sending.filter(({ until }) => until === null || until > now)
 }
 
-/** Two fsyncs: of the file, then of the WAL. */
+/** Schedules the end of a snapshot write, which takes two fsyncs: the file, then the WAL. */
 function scheduleWritten(host: ServerHost): void {
-  host.wake(host.now + 2 * host.fsyncMicros, 'snapshot-written')
+  host.setTimer(host.now + 2 * host.fsyncMicros, 'snapshot-written')
 }

@@ -1,51 +1,55 @@
-import { textOf, utf8 } from '../../../base/bytes.ts'
-import { hexOf, parseId64, type Id64 } from '../../../base/id64.ts'
-import { ok, refuse, type Result } from '../../../base/result.ts'
-import { decodeAttributes, encodeAttributes, goJson, type Member } from '../../../model/pb/membership.ts'
-import type { KnownCluster } from '../membership/known-cluster.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
+import { idToHex, parseId64, type Id64 } from '../../../base/id64.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
+import { decodeAttributes, encodeAttributes, toGoJson, type Member } from '../../../model/pb/membership.ts'
+import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 import { Membership } from '../membership/membership.ts'
 
-/** The v2 store, in which older releases keep what they know of the cluster, and whose form the data of a snapshot has in all. */
+/**
+ * A JSON node of the v2 store. Older releases keep the cluster membership in that store, and all releases use its
+ * format for snapshot data.
+ */
 
 type Node = { readonly [field: string]: unknown }
 const NO_EXPIRY = '0001-01-01T00:00:00Z'
 
 /**
- * The store as JSON, the data of a snapshot. DIFF(etcd): without the watcher hub's last thousand events and the counters,
- * which etcd does not need to start, and without the index at which a node was written.
+ * Encodes the membership and cluster version as v2 store JSON, which is a snapshot's data. DIFF(etcd): omits the
+ * watcher hub's last 1000 events and the counters, which etcd does not need to start, and the index at which each node
+ * was written.
  */
-export function encodeV2Store({ membership, clusterVersion }: KnownCluster): Uint8Array {
+export function encodeV2Store({ membership, clusterVersion }: RecoveredClusterInfo): Uint8Array {
   const members = membership.members.map((member) => {
-    const path = `/0/members/${hexOf(member.id)}`
+    const path = `/0/members/${idToHex(member.id)}`
     const { name, clientURLs, peerURLs, isLearner } = member
-    const raft = goJson(isLearner ? { peerURLs, isLearner } : { peerURLs })
+    const raft = toGoJson(isLearner ? { peerURLs, isLearner } : { peerURLs })
     const files = [file(`${path}/raftAttributes`, raft)]
     if (name !== '') files.unshift(file(`${path}/attributes`, encodeAttributes(name, clientURLs)))
     return directory(path, files)
   })
-  const removed = membership.removed.map((id) => file(`/0/removed_members/${hexOf(id)}`, 'removed'))
+  const removed = membership.removed.map((id) => file(`/0/removed_members/${idToHex(id)}`, 'removed'))
   const below0 = [directory('/0/members', members)]
   if (removed.length > 0) below0.push(directory('/0/removed_members', removed))
   if (clusterVersion !== null) below0.push(file('/0/version', clusterVersion))
   const root = directory('/', [directory('/0', below0), directory('/1', [])])
-  return utf8(goJson({ Root: root, CurrentIndex: 0, CurrentVersion: 2 }))
+  return encodeUtf8(toGoJson({ Root: root, CurrentIndex: 0, CurrentVersion: 2 }))
 }
 
-/** Refuses what is not such JSON. */
-export function decodeV2Store(data: Uint8Array): Result<KnownCluster> {
+/** Decodes the membership and cluster version from v2 store JSON. Fails if the JSON is malformed. */
+export function decodeV2Store(data: Uint8Array): Result<RecoveredClusterInfo> {
   try {
-    return ok(storeIn(objectOf(objectOf(JSON.parse(textOf(data))).Root)))
+    return ok(readClusterInfo(asObject(asObject(JSON.parse(decodeUtf8(data))).Root)))
   } catch (error) {
-    return refuse(error instanceof Error ? error.message : 'not JSON')
+    return err(error instanceof Error ? error.message : 'not JSON')
   }
 }
 
-function storeIn(root: Node): KnownCluster {
+function readClusterInfo(root: Node): RecoveredClusterInfo {
   const members: Member[] = []
   const removed: Id64[] = []
   for (const [name, node] of childrenOf(root, '0', 'members')) {
     const id = parseId64(name)
-    if (id !== undefined) members.push(memberOf(id, node))
+    if (id !== undefined) members.push(readMemberNode(id, node))
   }
   for (const [name] of childrenOf(root, '0', 'removed_members')) removed.push(parseId64(name) ?? ('' as Id64))
   const version = childOf(childOf(root, '0'), 'version').Value
@@ -53,9 +57,9 @@ function storeIn(root: Node): KnownCluster {
   return { membership: Membership.of(members, removed), clusterVersion }
 }
 
-function memberOf(id: Id64, node: Node): Member {
-  const raft = objectOf(JSON.parse(textIn(childOf(node, 'raftAttributes')) ?? '{}'))
-  const { name, clientURLs } = decodeAttributes(textIn(childOf(node, 'attributes')) ?? '{}')
+function readMemberNode(id: Id64, node: Node): Member {
+  const raft = asObject(JSON.parse(nodeValue(childOf(node, 'raftAttributes')) ?? '{}'))
+  const { name, clientURLs } = decodeAttributes(nodeValue(childOf(node, 'attributes')) ?? '{}')
   const peerURLs = Array.isArray(raft.peerURLs) ? raft.peerURLs.filter((url) => typeof url === 'string') : []
   return { id, name, clientURLs, peerURLs, isLearner: raft.isLearner === true }
 }
@@ -78,17 +82,17 @@ function head(path: string): Node {
 
 function childrenOf(root: Node, ...path: readonly string[]): readonly (readonly [string, Node])[] {
   const node = path.reduce(childOf, root)
-  return Object.entries(objectOf(node.Children)).map(([name, child]) => [name, objectOf(child)])
+  return Object.entries(asObject(node.Children)).map(([name, child]) => [name, asObject(child)])
 }
 
 function childOf(node: Node, name: string): Node {
-  return objectOf(objectOf(node.Children)[name])
+  return asObject(asObject(node.Children)[name])
 }
 
-function textIn({ Value }: Node): string | null {
+function nodeValue({ Value }: Node): string | null {
   return typeof Value === 'string' ? Value : null
 }
 
-function objectOf(value: unknown): Node {
+function asObject(value: unknown): Node {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Node) : {}
 }

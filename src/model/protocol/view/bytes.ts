@@ -2,31 +2,34 @@ import type { LogPoint } from '../../pb/raft-state.ts'
 import type { Name } from '../../input/input.ts'
 import type { EntryKind } from '../../events/trace.ts'
 
-/** A WAL's records as pictures need them, of a simulated member or of a foreign file. Places are bytes from the file's start. */
+/**
+ * The type of a WAL record in views of a simulated member's or an imported WAL. Offsets in these views are bytes from
+ * the start of the file.
+ */
 
-export type RecordKind = 'metadata' | 'crc' | 'snapshot' | 'entry' | 'state' | 'unknown'
+export type WalRecordKind = 'metadata' | 'crc' | 'snapshot' | 'entry' | 'state' | 'unknown'
 
 /**
- * How an entry's record stands: in the page cache only, on the platter, known to be committed, applied, or replaced by a later record of
- * the same index. Records that are no entries are `buffered` or `durable`.
+ * The status of a WAL record: only in the page cache, on disk, known to be committed, applied, or overwritten by a
+ * later record with the same index. Records other than entries are only ever `buffered` or `durable`.
  */
-export type RecordStanding = 'buffered' | 'durable' | 'committed' | 'applied' | 'overwritten'
+export type WalRecordStatus = 'buffered' | 'durable' | 'committed' | 'applied' | 'overwritten'
 
-export interface RecordItem {
-  /** Of the length field. */
+export interface WalRecordItem {
+  /** The file offset of the record's length field. */
   readonly offset: number
-  /** With length field and padding. */
+  /** The record's size in bytes, including its length field and padding. */
   readonly bytes: number
-  readonly kind: RecordKind
-  readonly standing: RecordStanding
-  /** Running CRC after it, 8 hex digits. */
+  readonly kind: WalRecordKind
+  readonly status: WalRecordStatus
+  /** The rolling CRC after this record, as 8 hex digits. */
   readonly crc: string
   readonly entry: LogEntryView | null
   readonly state: { readonly term: number; readonly vote: Name | null; readonly commit: number } | null
   readonly snapshot: LogPoint | null
 }
 
-/** Key and value are cut at 60 characters. */
+/** A log entry in a WAL record, with its key and value truncated to 60 characters. */
 export interface LogEntryView extends LogPoint {
   readonly kind: EntryKind
   readonly key: string
@@ -34,76 +37,76 @@ export interface LogEntryView extends LogPoint {
   readonly subject: string
 }
 
-/** Neighbours that are too narrow at this scale to be drawn one by one. */
-export interface FoldItem {
+/** A group of adjacent WAL records that are too narrow to draw individually at the current scale. */
+export interface WalRecordGroup {
   readonly offset: number
   readonly bytes: number
   readonly records: number
-  /** First and last index of the entries in it; null with none. */
+  /** The first and last entry index in the group, or null if it has no entries. */
   readonly first: number | null
   readonly last: number | null
-  /** Of its entries, each once, ascending. */
+  /** The distinct terms of the group's entries, ascending. */
   readonly terms: readonly number[]
-  readonly standing: RecordStanding
+  readonly status: WalRecordStatus
 }
 
-export type StripItem = RecordItem | FoldItem
+export type WalStripItem = WalRecordItem | WalRecordGroup
 
-/** A stretch of one segment. */
-export interface StripView {
+/** A byte range of one WAL segment, prepared for drawing as a strip. */
+export interface WalStripView {
   readonly path: string
-  /** Position in the chain, from 0. */
+  /** The segment's sequence number, starting at 0. */
   readonly seq: number
-  /** Index of the first entry that it may hold. */
+  /** The index of the first entry that the segment may hold. */
   readonly index: number
   readonly bytes: number
-  /** With the room that was set aside. */
+  /** The file size in bytes, including preallocated space. */
   readonly size: number
-  /** What is right of it a crash takes. */
+  /** The number of fsynced bytes. A crash loses everything after them. */
   readonly durableBytes: number
   readonly records: number
-  /** `items` are those that touch [from, to). */
+  /** The start of the byte range [from, to). `items` holds the records that overlap it. */
   readonly from: number
   readonly to: number
-  readonly items: readonly StripItem[]
-  /** Running CRC that the segment begins with, and that it ends with. */
+  readonly items: readonly WalStripItem[]
+  /** The rolling CRC at the start of the segment; `crcAfter` is the one at its end. */
   readonly crcBefore: string
   readonly crcAfter: string
-  /** Where reading ends before the file does, and how etcd calls it; null for a good end. */
-  readonly broken: BrokenPlace | null
+  /** Where decoding fails before the end of the file, with etcd's error. Null if the segment is intact. */
+  readonly broken: WalDamage | null
 }
 
-export interface BrokenPlace {
+export interface WalDamage {
   readonly offset: number
-  /** Only the last segment's tail is torn, and is repaired. */
+  /** `torn` is an incomplete write at the end of the last segment, which etcd repairs. Anything else is `corrupt`. */
   readonly kind: 'torn' | 'corrupt'
   readonly message: string
 }
 
-/** One record down to its bytes. */
-export interface RecordCard {
+/** The byte-level details of one WAL record. */
+export interface WalRecordDetails {
   readonly path: string
-  readonly item: RecordItem
-  /** What the length field says. */
+  readonly item: WalRecordItem
+  /** The record size according to its length field. */
   readonly recordBytes: number
   readonly padBytes: number
-  /** From the length field on, at most `CARD_BYTES_MOST`. */
+  /** The raw bytes starting at the length field, at most `MAX_RECORD_DETAIL_BYTES`. */
   readonly bytes: Uint8Array
-  /** Cover the whole frame, from its first byte on; places are in the frame. */
+  /** The decoded fields, which cover the whole frame. Offsets are relative to the frame. */
   readonly fields: readonly FieldView[]
-  /** Running CRC before it. */
+  /** The rolling CRC before this record. */
   readonly crcBefore: string
-  /** Whether the record's CRC is that of the chain. */
-  readonly crcHolds: boolean
+  /** Whether the record's stored CRC matches the rolling CRC. */
+  readonly crcValid: boolean
 }
 
-export const CARD_BYTES_MOST = 512
+export const MAX_RECORD_DETAIL_BYTES = 512
 
 export interface FieldView {
   readonly from: number
   readonly to: number
   readonly depth: number
-  /** A name of the .proto file; `length` and `pad` of the frame; '' for what could not be read. */
+  /** The field name from the .proto file, `length` or `pad` for framing bytes, or '' for undecodable bytes. */
   readonly name: string
   readonly value: string
 }

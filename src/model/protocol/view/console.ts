@@ -1,15 +1,18 @@
 import type { Name } from '../../input/input.ts'
 import type { Pos } from '../../position.ts'
 
-/** The reader's terminal at one moment. */
+/** The state of the user's terminal at one moment. */
 export interface ConsoleView {
-  /** In the order in which they were typed; the newest some hundreds. */
+  /** The last few hundred commands, in the order typed. */
   readonly lines: readonly ConsoleLine[]
-  /** What the next line will be: a command, input of the line in front, or one that waits for that line's end. */
+  /**
+   * How the next typed line is handled: as a command, as stdin for the foreground command, or queued until that command
+   * ends.
+   */
   readonly next: 'command' | 'input' | 'waits'
-  /** Number of the line in front; null when there is none. */
-  readonly front: number | null
-  /** Where the members listen for clients, as etcdctl writes it: `n1` is `127.0.0.1:2379`. */
+  /** The number of the foreground command, or null if there is none. */
+  readonly foreground: number | null
+  /** The members' client addresses as etcdctl writes them, such as `127.0.0.1:2379` for `n1`. */
   readonly endpoints: readonly Endpoint[]
 }
 
@@ -19,28 +22,28 @@ export interface Endpoint {
 }
 
 export interface ConsoleLine {
-  /** From 0, over the whole run. */
+  /** The command's sequence number in the run, starting at 0. */
   readonly number: number
   readonly text: string
-  /** By a script of the page. */
-  readonly apart: boolean
+  /** Whether a script on the page issued the command, rather than the user. */
+  readonly fromScript: boolean
   readonly typedAt: Pos
-  /** null while it waits for the line before it. */
+  /** When the command started, or null while it is queued behind the previous one. */
   readonly startedAt: Pos | null
   readonly endedAt: Pos | null
-  readonly does: 'queues' | 'waits' | 'reads' | 'listens' | 'ended'
-  /** null before its end. */
+  readonly state: 'queues' | 'waits' | 'reads' | 'listens' | 'ended'
+  /** The exit code, or null until the command ends. */
   readonly exit: number | null
-  /** What stood under it, in order: printed, or typed to it. Neighbours are of different kinds. */
+  /** The command's stdout, stderr and typed input, in order. Adjacent pieces are from different streams. */
   readonly pieces: readonly { readonly to: 'out' | 'err' | 'in'; readonly text: string }[]
-  /** It asked the cluster: it has a life to look at. */
-  readonly asks: boolean
-  /** Whom it asks, or asked; null when that is nobody, or not one alone. */
-  readonly asked: Name | null
+  /** Whether the command sent a request to the cluster, so that it has a lifecycle to show. */
+  readonly sendsRequest: boolean
+  /** The member that the command contacted, or null if it contacted none or several. */
+  readonly target: Name | null
 }
 
-/** One step in the life of a line's request. */
-export interface LifeStep {
+/** One stage in the lifecycle of a console command's request. */
+export interface RequestLifecycleStep {
   readonly stage:
     | 'sent'
     | 'lost'
@@ -57,22 +60,22 @@ export interface LifeStep {
     | 'done'
     | 'failed'
     | 'unknown'
-  /** Where it happened; the client, for what it sends and hears. */
+  /** The member where the stage happened, or the client for its own sends and receives. */
   readonly at: Name
-  /** Whom it goes to or came from; '' for nobody. */
+  /** The recipient or sender, or '' if there is none. */
   readonly other: Name
-  /** Log index; 0 for none. */
+  /** The log index, or 0 for none. */
   readonly index: number
   readonly pos: Pos
-  /** The message that leaves; 0 for none. */
+  /** The number of the message sent in this stage, or 0 for none. */
   readonly message: number
-  /** The client request that it belongs to. */
+  /** The number of the client request that this stage belongs to. */
   readonly request: number
 }
 
-/** What could stand at the caret. */
+/** Tab completion candidates for the word at the caret. */
 export interface CompletionView {
-  /** Where the word begins that is completed. */
+  /** The offset at which the word being completed starts. */
   readonly from: number
   readonly words: readonly string[]
 }

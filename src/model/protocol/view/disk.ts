@@ -1,229 +1,235 @@
 import type { LogPoint } from '../../pb/raft-state.ts'
 import type { Name } from '../../input/input.ts'
 import type { Pos, SimMicros } from '../../position.ts'
-import type { RecordCard, RecordItem, StripView } from './bytes.ts'
+import type { WalRecordDetails, WalRecordItem, WalStripView } from './bytes.ts'
 
-/** What the Disk lens asks: a member's data dir, its newest segments, and one record of them. */
-export interface DiskQuestion {
+/** The Disk panel's query: a member's data dir, its newest WAL segments, and one selected record. */
+export interface DiskQuery {
   readonly about: 'disk'
   readonly member: Name
-  /** So many of the newest segments are told. */
+  /** How many of the newest segments to return. */
   readonly segments: number
-  /** Of a strip, so many bytes are told, at its end. */
+  /** How many bytes of each segment to return, by default from its end. */
   readonly windowBytes: number
-  /** Records narrower than this are told as folds. */
+  /** Records smaller than this many bytes are merged into groups. */
   readonly foldBytes: number
-  /** Strips that were scrolled: from where on. */
+  /** The start offset for each segment that the user has scrolled. */
   readonly scrolled: readonly { readonly path: string; readonly from: number }[]
-  /** The record, or the file, that is looked at. */
-  readonly chosen: RecordPlace | null
+  /** The selected record or file, or null. */
+  readonly selected: DiskSelection | null
 }
 
-export type RecordPlace =
+export type DiskSelection =
   | { readonly path: string; readonly offset: number | null }
-  /** The last record of that entry. */
+  /** Selects the last WAL record for the given entry. */
   | { readonly index: number; readonly term: number }
 
 export interface DiskFilesView {
-  /** The data dir's name, as in `etcd --data-dir`. */
+  /** The name of the data dir, as in `etcd --data-dir`. */
   readonly dir: string
   readonly running: boolean
-  /** By path. Of the WAL's segments the newest ones. */
+  /** The files, sorted by path. Only the newest WAL segments are included. */
   readonly files: readonly FileView[]
-  /** Segments that exist and are not told. */
+  /** The number of older segments that are not included. */
   readonly olderSegments: number
-  /** Of the segments told, oldest first. */
-  readonly strips: readonly StripView[]
-  readonly card: FileCard | null
-  /** A cut whose fsync is under way. */
+  /** One strip per included segment, oldest first. */
+  readonly strips: readonly WalStripView[]
+  readonly card: FileDetails | null
+  /** Whether a WAL rotation is waiting for its fsync. */
   readonly cutting: boolean
   readonly fsyncMicros: SimMicros
   readonly full: boolean
-  /** Its fsync writes nothing. */
-  readonly lies: boolean
-  /** The next write will be torn. */
-  readonly tears: boolean
-  /** Copies of this data dir that were kept, by name. */
+  /** Whether fsync returns without persisting anything. */
+  readonly fsyncLies: boolean
+  /** Whether the next write will be torn. */
+  readonly tearsNextWrite: boolean
+  /** The names of the saved copies of this data dir. */
   readonly copies: readonly string[]
-  /** There is a backup to restore it from. */
+  /** Whether a backup exists to restore from. */
   readonly backup: boolean
-  /** The line that its last process died with, if it is down because of it. */
-  readonly died: { readonly text: string; readonly event: number } | null
+  /** The fatal log line of the last process, if that is why the member is down. Otherwise null. */
+  readonly fatalError: { readonly text: string; readonly event: number } | null
 }
 
 export interface FileView {
   readonly path: string
-  /** What was written. */
+  /** The number of bytes written. */
   readonly bytes: number
-  /** What a directory listing shows: with the room that was set aside. */
+  /** The size that a directory listing shows, including preallocated space. */
   readonly size: number
-  /** What a crash of the machine would leave. */
+  /** The number of bytes that would survive a power failure. */
   readonly durableBytes: number
-  readonly why: FileReason
+  readonly why: FileRole
 }
 
-/** Why a file is there. */
-export type FileReason =
-  /** The segment that is written to. */
+/** The role of a file in a data dir, which explains why it is kept. */
+export type FileRole =
+  /** The active WAL segment, which receives new writes. */
   | { readonly kind: 'tail' }
-  /** Holds what follows the last snapshot, at `since`; 0 for none. */
+  /** A segment that holds entries after the last snapshot, at index `since` (0 if there is none). */
   | { readonly kind: 'needed'; readonly since: number }
-  /** No snapshot needs it: goes at the next purge, or stays as one of `most` (0: all stay). */
+  /**
+   * A segment that is no longer needed. It is either removed at the next purge or retained as one of `maxFiles` (0
+   * keeps all).
+   */
   | {
       readonly kind: 'released'
-      readonly goes: boolean
+      readonly willBePurged: boolean
       readonly purgeAt: SimMicros | null
-      readonly most: number
+      readonly maxFiles: number
     }
-  /** Nobody runs: whether the next start reads it. */
+  /** For a member that is down, whether the next start will read this segment. */
   | { readonly kind: 'read' }
   | { readonly kind: 'unread' }
-  /** Lies ready to become segment `seq`. */
+  /** A preallocated file that will become segment `seq`. */
   | { readonly kind: 'ready'; readonly seq: number }
   | { readonly kind: 'snapshot'; readonly at: LogPoint }
-  /** An earlier snapshot: goes at the next purge, or stays as one of `most` (0: all stay). */
+  /** An older snapshot. It is either removed at the next purge or retained as one of `maxFiles` (0 keeps all). */
   | {
       readonly kind: 'old-snapshot'
       readonly at: LogPoint
-      readonly goes: boolean
+      readonly willBePurged: boolean
       readonly purgeAt: SimMicros | null
-      readonly most: number
+      readonly maxFiles: number
     }
-  /** Being written: the WAL does not name it yet. */
+  /** A snapshot that is being written and is not yet recorded in the WAL. */
   | { readonly kind: 'saving'; readonly at: LogPoint }
   | { readonly kind: 'db' }
-  /** The leader's key space, until its snapshot is applied. */
+  /** A db snapshot received from the leader and not yet applied. */
   | { readonly kind: 'received'; readonly index: number }
-  /** What a repair, or a snapshot that could not be read, left. */
+  /** A file left behind by a WAL repair or by an unreadable snapshot. */
   | { readonly kind: 'broken' }
   | { readonly kind: 'other' }
 
-export type FileCard =
-  | { readonly kind: 'record'; readonly record: RecordCard }
-  | { readonly kind: 'snap'; readonly path: string; readonly snap: SnapCard }
-  | { readonly kind: 'db'; readonly path: string; readonly db: DbCard }
+export type FileDetails =
+  | { readonly kind: 'record'; readonly record: WalRecordDetails }
+  | { readonly kind: 'snap'; readonly path: string; readonly snap: SnapFileDetails }
+  | { readonly kind: 'db'; readonly path: string; readonly db: DbFileDetails }
 
-export interface SnapCard {
+export interface SnapFileDetails {
   readonly bytes: number
   readonly crc: string
-  /** null: it is sound; else how the snapshotter calls it. */
-  readonly refused: string | null
+  /** The snapshotter's error for this file, or null if it is valid. */
+  readonly error: string | null
   readonly at: LogPoint
   readonly voters: readonly Name[]
   readonly learners: readonly Name[]
-  /** Of the v2 store's JSON. */
+  /** The size in bytes of the v2 store's JSON. */
   readonly dataBytes: number
-  /** The first bytes. */
+  /** The first bytes of the file. */
   readonly head: Uint8Array
 }
 
-export interface DbCard {
+export interface DbFileDetails {
   readonly bytes: number
-  /** null: it opens; else how bbolt refuses it. */
-  readonly refused: string | null
+  /** bbolt's error on opening the file, or null if it opens. */
+  readonly error: string | null
   readonly pageSize: number
   readonly txid: number
   readonly pages: { readonly highWater: number; readonly used: number; readonly free: number }
   readonly consistentIndex: number
-  /** What the running process has applied; null while nobody runs. */
+  /** The applied index of the running process, or null if the member is down. */
   readonly applied: number | null
   readonly revision: number
-  /** Rows by bucket, in name order. */
+  /** The row count of each bucket, sorted by name. */
   readonly buckets: readonly { readonly name: string; readonly rows: number }[]
 }
 
-/** *If it lost power now*, and was started again. */
-export interface PowerQuestion {
+/** A what-if query: what would happen if a member lost power now and then restarted. */
+export interface PowerLossQuery {
   readonly about: 'power'
   readonly member: Name
 }
 
-export interface PowerView {
-  /** It runs, and would lose power first; else it is down, and only started. */
+export interface PowerLossView {
+  /** Whether the member is running and would first lose power. If not, it is only started. */
   readonly running: boolean
-  /** Records and bytes of the WAL that no fsync has covered. */
+  /** The number of WAL records (and, in `lostBytes`, bytes) that are not yet fsynced. */
   readonly lostRecords: number
   readonly lostBytes: number
-  /** Entries that would be gone: the first and the last; null for none. */
+  /** The range of entries that would be lost, or null if there are none. */
   readonly lost: { readonly first: number; readonly last: number } | null
-  /** How the start ends. */
-  readonly start: StartEnd | null
-  /** The last entry that it told its leader to have, or counts itself for as leader; 0 for none. */
-  readonly vouched: number
-  /** It would lack what it vouched for: entries from here on; null when every promise stands. */
-  readonly brokenFrom: number | null
-  /** The last of the lost entries that is committed: on how many voters' disks it would still be; null when none of them is. */
+  /** The outcome of the restart. */
+  readonly start: StartupOutcome | null
+  /** The last index that the member acknowledged to its leader, or counted for itself as leader. 0 for none. */
+  readonly ackedIndex: number
+  /** The first acknowledged entry that would be lost, or null if all of them survive. */
+  readonly firstLostAckedIndex: number | null
+  /**
+   * The last lost entry that is committed, and how many voters would still have it on disk. Null if no lost entry is
+   * committed.
+   */
   readonly committed: { readonly index: number; readonly copies: number; readonly quorum: number } | null
 }
 
-export type StartEnd =
+export type StartupOutcome =
   | {
       readonly kind: 'runs'
       readonly term: number
       readonly last: LogPoint
       readonly commit: number
-      /** Where its snapshot stands; 0: it reads from the start. */
+      /** The index of the snapshot that startup begins from, or 0 if it replays the whole WAL. */
       readonly snapshot: number
-      /** Numbers of the segments that it reads. */
+      /** The sequence numbers of the WAL segments that startup reads. */
       readonly segments: readonly number[]
       readonly repaired: boolean
-      /** Nothing is there: it begins as a new member does. */
+      /** Whether the data dir is empty, so that the member starts as a new one. */
       readonly fresh: boolean
     }
   | { readonly kind: 'dies'; readonly text: string }
 
-/** What the last start read, or what the next one would read, record by record. */
-export interface ReplayQuestion {
+/** A query for the record-by-record WAL replay of a member's last start, or of its next one. */
+export interface WalReplayQuery {
   readonly about: 'replay'
   readonly member: Name
   readonly from: number
   readonly count: number
 }
 
-export interface ReplayView {
-  /** The moment before the start; null: nobody has started it yet. */
+export interface WalReplayView {
+  /** The position just before the start, or null if the start has not happened yet. */
   readonly before: Pos | null
   readonly total: number
   readonly from: number
-  readonly steps: readonly ReplayStep[]
-  readonly end: StartEnd
+  readonly steps: readonly WalReplayStep[]
+  readonly end: StartupOutcome
 }
 
-export interface ReplayStep {
+export interface WalReplayStep {
   readonly path: string
-  readonly item: RecordItem
-  readonly effect: ReplayEffect
-  /** What is known after it. */
+  readonly item: WalRecordItem
+  readonly effect: WalReplayEffect
+  /** With `vote`, `commit` and `last`, the state recovered after this record. */
   readonly term: number
   readonly vote: Name | null
   readonly commit: number
   readonly last: LogPoint
 }
 
-export type ReplayEffect =
-  /** Who this member is. */
+export type WalReplayEffect =
+  /** The record identifies the member and its cluster. */
   | { readonly kind: 'identity' }
-  /** The chain goes on from here. */
+  /** The record seeds the rolling CRC for this segment. */
   | { readonly kind: 'chain' }
   | { readonly kind: 'append' }
-  /** Takes the place of entries from its index on. */
+  /** The entry overwrites existing entries from its index on. */
   | { readonly kind: 'replace'; readonly entries: number }
-  /** The snapshot holds it already. */
+  /** The entry is skipped because the snapshot already covers it. */
   | { readonly kind: 'passed' }
   | { readonly kind: 'state' }
-  /** `used`: this is the snapshot that the start begins from. */
+  /** A snapshot record. `used` marks the snapshot that startup begins from. */
   | { readonly kind: 'snapshot'; readonly used: boolean }
 
-/** Data dirs as a zip, from which a real etcd boots. */
-export interface DataDirQuestion {
+/** A query that exports data dirs as a zip file that a real etcd can boot from. */
+export interface DataDirExportQuery {
   readonly about: 'data-dir'
-  /** null: of all members. */
+  /** The member to export, or null for all members. */
   readonly member: Name | null
 }
 
-export interface DataDirView {
+export interface DataDirExportView {
   readonly zip: Uint8Array
   readonly name: string
-  /** One command a member, as typed where the zip was unpacked. */
+  /** One start command per member, to run in the directory where the zip was extracted. */
   readonly commands: readonly string[]
 }

@@ -1,29 +1,32 @@
 import type { Name } from '../../name.ts'
 import type { SimMicros } from '../../position.ts'
 
-/** What somebody on call sees of the cluster. */
-export interface DrillQuestion {
+/** A query for what an on-call engineer can see of the cluster during a drill. */
+export interface DrillQuery {
   readonly about: 'drill'
 }
 
 export interface DrillView {
-  /** Since when each open write of the app waits, oldest first. */
+  /** The start time of each of the app's pending writes, oldest first. */
   readonly waiting: readonly SimMicros[]
-  /** Its writes that came to nothing since one was answered last, and when the first of them did; null: the last one was answered. */
+  /**
+   * The number of app writes that failed since the last success. `since` is the time of the first, or null if the last
+   * write succeeded.
+   */
   readonly failed: number
   readonly since: SimMicros | null
-  /** How long the write took that was answered last; null before there was one. */
+  /** The latency of the last successful write, or null if there has been none. */
   readonly took: SimMicros | null
-  /** All that came to nothing in the whole run. */
+  /** The total number of failed writes in the run. */
   readonly unanswered: number
-  /** What the servers wrote in the whole run, the newest last. */
-  readonly logs: readonly FoldedLine[]
+  /** The servers' log lines for the whole run, newest last. */
+  readonly logs: readonly GroupedLogLine[]
 }
 
-/** A line that a server wrote so often, with other numbers in it. */
-export interface FoldedLine {
+/** A server log line grouped with its repeats, which may differ only in their numbers. */
+export interface GroupedLogLine {
   readonly member: Name
-  /** As it was written last, and when. */
+  /** The text of the latest occurrence; `at` is its time. */
   readonly text: string
   readonly at: SimMicros
   readonly count: number

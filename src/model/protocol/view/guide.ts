@@ -1,102 +1,102 @@
-import type { Facts } from '../../story/fact.ts'
+import type { CaptionValues } from '../../story/caption-value.ts'
 import type { DueLine, Grade, PlayedStory } from '../../story/story.ts'
 import type { OutageSettings, Outage } from '../../claims/outage.ts'
 import type { Pos, SimMicros } from '../../position.ts'
 import type { Recording } from '../../recording/recording.ts'
-import type { TwoRuns } from '../../claims/two-runs.ts'
-import type { TaskQuestion, TaskView } from './task.ts'
+import type { RunComparisonResult } from '../../claims/run-comparison.ts'
+import type { AuthoringQuery, AuthoringResponse } from './authoring.ts'
 import type { EntryView, Flight, World } from './world.ts'
 
 /**
- * What the page asks to be staged: its script is played in the worker, and the run comes back as a recording with the moments
- * that its sentences speak of. The run that is shown stays as it is; `load` shows the new one.
+ * A query that plays guide content in the worker. A story comes back as a recording with the positions of its steps.
+ * The displayed run is unchanged until the page sends `load`.
  */
-export type GuideQuestion =
-  | TaskQuestion
-  | StoryQuestion
-  | GoalQuestion
-  /** What somebody's run of an exercise comes to. `id`: its name in the guide. */
+export type GuideQuery =
+  | AuthoringQuery
+  | StoryQuery
+  | GoalQuery
+  /** Grades a user's run of an exercise. `text` is the exercise's page. */
   | {
       readonly about: 'grade'
       readonly text: string
       readonly recording: Recording
       readonly until: Pos
     }
-  | CompareQuestion
-  /** How long clusters had no leader after a crash: one run a seed, from `first` to `last`. */
+  | CompareRunsQuery
+  /** Measures how long the cluster has no leader after a crash, with one run per seed from `first` to `last`. */
   | {
       readonly about: 'outages'
-      readonly dials: OutageSettings
+      readonly settings: OutageSettings
       readonly first: number
       readonly last: number
     }
-  /** The stops of a story that was staged, for paper. */
+  /** Renders a still frame for each step of a played story, for printing. */
   | { readonly about: 'stills'; readonly story: PlayedStory }
 
-/** A page to be played. Refused with the line that is wrong. */
-export interface StoryQuestion {
+/** A query that plays a story page. On failure, the error names the offending line. */
+export interface StoryQuery {
   readonly about: 'story'
   readonly text: string
-  /** Where the story takes another course on it, the next ones are tried. */
+  /** The first seed to try. If the story does not play out as written, the following seeds are tried. */
   readonly seed: number
-  /** On top of the page's own. */
+  /** Settings that override the page's own. */
   readonly settings?: Readonly<Record<string, string>>
-  /** Nobody knows who wrote it. */
-  readonly stranger?: boolean
+  /** Whether the page comes from an unknown author. */
+  readonly untrusted?: boolean
 }
 
 /**
- * Whether a reader has solved an exercise, in the run as he has made it up to `until`. Cheap to ask again and again: only what is new
- * is played.
+ * A query for whether the user has solved an exercise in their run up to `until`. Repeating it is cheap, because only
+ * the new part is simulated.
  */
-export interface GoalQuestion {
+export interface GoalQuery {
   readonly about: 'goal'
-  /** Its page. */
+  /** The source text of the exercise's page. */
   readonly text: string
   readonly recording: Recording
-  /** Of the exercise as it was staged. */
+  /** The position at which the exercise starts, after its setup. */
   readonly begins: Pos
   readonly until: Pos
 }
 
-export interface GoalJudgement {
-  /** The moment that proves it; null while it is not solved. */
+export interface GoalCheckResult {
+  /** The position at which the goal was met, or null if it has not been. */
   readonly solved: Pos | null
-  /** Which parts of the goal are true by now. */
-  readonly parts: readonly boolean[]
-  /** For what is said when it is solved. */
-  readonly facts: Facts
-  /** What somebody else has to do before it is judged further. */
+  /** For each part of the goal, whether it has been met so far. */
+  readonly goalsReached: readonly boolean[]
+  /** Values for the placeholders in the success message. */
+  readonly captionValues: CaptionValues
+  /** A scripted line that must run before checking can continue, or null. */
   readonly due: DueLine | null
 }
 
-/** How a run and the one beside it differ, up to one moment. Cheap to ask again: only what is new is played. */
-export interface CompareQuestion {
+/** A query that compares two runs up to `until`. Repeating it is cheap, because only the new part is simulated. */
+export interface CompareRunsQuery {
   readonly about: 'two-runs'
   readonly a: Recording
   readonly b: Recording
   readonly until: SimMicros
 }
 
-/** A moment as a picture needs it. */
-export interface Still {
+/** Everything needed to draw one moment of a run as a static image. */
+export interface StillFrame {
   readonly world: World
   readonly flights: readonly Flight[]
-  /** What the entries of the logs are. */
+  /** Descriptions of the entries in the members' logs. */
   readonly entries: readonly EntryView[]
   readonly at: SimMicros
   readonly electionMs: number
 }
 
 export type GuideView =
-  | TaskView
+  | AuthoringResponse
   | { readonly about: 'outages'; readonly outages: readonly Outage[] }
-  | { readonly about: 'two-runs'; readonly runs: TwoRuns }
+  | { readonly about: 'two-runs'; readonly runs: RunComparisonResult }
   | { readonly about: 'story'; readonly story: PlayedStory }
-  | ({ readonly about: 'goal' } & GoalJudgement)
+  | ({ readonly about: 'goal' } & GoalCheckResult)
   | { readonly about: 'grade'; readonly grade: Grade }
-  /** One a stop. */
-  | { readonly about: 'stills'; readonly stills: readonly Still[] }
+  /** One still frame per story step. */
+  | { readonly about: 'stills'; readonly stills: readonly StillFrame[] }
 
-/** What answers a question. */
-export type GuideAnswer<Q extends GuideQuestion> = Extract<GuideView, { readonly about: Q['about'] }>
+/** The response type for a given guide query. */
+export type GuideResponse<Q extends GuideQuery> = Extract<GuideView, { readonly about: Q['about'] }>

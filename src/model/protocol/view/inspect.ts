@@ -1,15 +1,16 @@
 import type { ClusterConfig } from '../../recording/config.ts'
-import type { RecordCard } from './bytes.ts'
-import type { DirWarning } from '../../data-dirs/dir-warning.ts'
+import type { WalRecordDetails } from './bytes.ts'
+import type { DataDirWarning } from '../../data-dirs/dir-warning.ts'
 import type { RecordedInput } from '../../recording/recording.ts'
 import type { RecoveryPlan } from '../../data-dirs/recovery-plan.ts'
-import type { Minor, Release, ReleaseName } from '../../releases/releases.ts'
+import type { MinorVersion, Release, ReleaseName } from '../../releases/releases.ts'
 
 /**
- * What the Inspect lens asks its own worker about files that the reader opened. They are private: nothing of this enters a link or a
- * message, nor a recording but the one that the reader makes of them. Keys and values are text where they are printable, else `0x…`; ids are hex as etcd prints them.
+ * A query from the Inspect page to its dedicated worker, about files that the user opened. The files are private: their
+ * contents never enter a link, a message, or any recording other than one the user makes from them. Keys and values are
+ * text if printable and `0x…` otherwise; IDs are hex, as etcd prints them.
  */
-export type InspectQuestion =
+export type InspectQuery =
   | { readonly about: 'open'; readonly files: readonly PrivateFile[] }
   | {
       readonly about: 'records'
@@ -20,89 +21,97 @@ export type InspectQuestion =
     }
   | { readonly about: 'record'; readonly member: number; readonly row: number }
   | { readonly about: 'key'; readonly member: number; readonly key: string }
-  /** All of the value of one revision: what is in a Secret is shown to nobody who does not ask for it. */
+  /**
+   * Fetches the full value at one revision. It is a separate query so that a Secret's contents are shown only on
+   * request.
+   */
   | { readonly about: 'value'; readonly member: number; readonly main: number; readonly sub: number }
-  /** `depth`: how many parts of a key count together; 0: as Kubernetes names its resources, else one. */
+  /**
+   * Groups space usage by the first `depth` key segments. 0 groups by Kubernetes resource, or by one segment for other
+   * keys.
+   */
   | { readonly about: 'space'; readonly member: number; readonly depth: number }
-  | ({ readonly about: 'replay' } & ReplayPlan)
-  /** How their cluster comes back. */
+  | ({ readonly about: 'replay' } & DataDirRunOptions)
+  /** Computes a plan for recovering the cluster from the open files. */
   | { readonly about: 'recovery' }
 
 export type InspectView =
-  | { readonly about: 'open'; readonly opened: OpenedView }
+  | { readonly about: 'open'; readonly opened: OpenedFilesView }
   | { readonly about: 'records'; readonly records: RecordsView }
-  | { readonly about: 'record'; readonly card: RecordCard }
+  | { readonly about: 'record'; readonly card: WalRecordDetails }
   | { readonly about: 'key'; readonly history: KeyHistoryView }
   | { readonly about: 'value'; readonly text: string }
-  | { readonly about: 'space'; readonly space: SpaceView }
+  | { readonly about: 'space'; readonly space: SpaceUsageView }
   | {
       readonly about: 'replay'
       readonly config: ClusterConfig
       readonly inputs: readonly RecordedInput[]
     }
-  /** null where there is nothing to recover from. */
+  /** The recovery plan, or null if there is nothing to recover from. */
   | { readonly about: 'recovery'; readonly recovery: RecoveryView | null }
 
-/** A way back to a whole cluster that was played before anybody is told of it. */
+/** A recovery plan and the result of simulating it, which happens before the plan is shown. */
 export interface RecoveryView {
   readonly plan: RecoveryPlan
-  readonly tried: TriedRecovery | { readonly problem: string }
+  readonly trial: RecoveryTrial | { readonly problem: string }
 }
 
-export interface TriedRecovery {
-  /** The run that begins with these files, and what is done to it. */
+export interface RecoveryTrial {
+  /** With `inputs`, the simulated run that starts from these files and carries out the plan. */
   readonly config: ClusterConfig
   readonly inputs: readonly RecordedInput[]
-  /** How it ends. */
+  /** With `revision` and `keys`, the state of the cluster after recovery. */
   readonly members: number
   readonly revision: number
   readonly keys: number
 }
 
-/** A run that begins with the data dirs that are open. */
-export interface ReplayPlan {
-  /** The one that starts alone, by its place; null for all as they are. */
+/** Options for a simulated run that starts from the open data dirs. */
+export interface DataDirRunOptions {
+  /** The index of the member to start alone, or null to start all members unchanged. */
   readonly member: number | null
-  /** What they start with; null: the release that the data belongs to. */
-  readonly release: Minor | null
-  /** Then one after the other is upgraded to it, minor by minor; null: nobody. */
+  /** The release to start with, or null for the one that wrote the data. */
+  readonly release: MinorVersion | null
+  /** The release to reach by rolling upgrades, one minor version at a time. Null for no upgrade. */
   readonly upgradeTo: ReleaseName | null
-  /** Each writes a snapshot to its disk before it is upgraded. */
+  /** Whether each member writes a snapshot before it is upgraded. */
   readonly snapshotFirst: boolean
 }
 
-/** The view that answers a question. */
-export type InspectViewOf<Q extends InspectQuestion> = Extract<InspectView, { readonly about: Q['about'] }>
+/** The response type for a given inspect query. */
+export type InspectViewOf<Q extends InspectQuery> = Extract<InspectView, { readonly about: Q['about'] }>
 
-/** `blob`: a `File` or `Blob`, by reference: its bytes stay where they are until a slice is read. */
+/**
+ * A file that the user opened. `blob` is a `File` or `Blob` passed by reference, so its bytes are read only on demand.
+ */
 export interface PrivateFile {
   readonly path: string
   readonly blob: object
 }
 
-export interface OpenedView {
+export interface OpenedFilesView {
   readonly members: readonly InspectedMember[]
-  readonly verdict: VerdictView | null
-  /** A lone file is not what its name says; etcd's words. */
+  readonly verdict: BootVerdictView | null
+  /** etcd's error if a single opened file is not what its name suggests, otherwise null. */
   readonly problem: string | null
-  readonly compared: ComparedView | null
-  /** null where it is no lone db. */
+  readonly compared: DataDirComparisonView | null
+  /** Backup details if a single db file was opened, otherwise null. */
   readonly backup: BackupView | null
 }
 
-export interface VerdictView {
-  /** Whose verdict it is: the release that the data belongs to. */
-  readonly release: Minor
-  readonly byRelease: Readonly<Record<Minor, StartView>>
+export interface BootVerdictView {
+  /** The release that this verdict applies to: the one that wrote the data. */
+  readonly release: MinorVersion
+  readonly byRelease: Readonly<Record<MinorVersion, ReleaseBootView>>
   readonly boots: boolean
-  /** Enough of the voters go on to elect a leader. */
+  /** Whether enough voters start to elect a leader. */
   readonly serves: boolean
-  readonly warnings: readonly DirWarning[]
+  readonly warnings: readonly DataDirWarning[]
   readonly repaired: boolean
-  /** The line that etcd ends with. */
+  /** The fatal log line that etcd exits with, or null. */
   readonly fatal: string | null
   readonly noLeader: boolean
-  /** There is no WAL; `index`: entries of a new log that the kept db takes for applied. */
+  /** Set if there is no WAL. The db would treat a new log's entries up to `index` as already applied. */
   readonly noWal: { readonly index: number } | null
   readonly after: {
     readonly revision: number
@@ -113,34 +122,37 @@ export interface VerdictView {
   } | null
 }
 
-export interface StartView {
+export interface ReleaseBootView {
   readonly boots: boolean
-  /** The line that it ends with. */
+  /** The fatal log line that this release exits with, or null. */
   readonly fatal: string | null
-  /** The entry of the log that it dies of; null when it is something else. */
-  readonly stopsAt: number | null
-  /** What clients hear once it has started. `reads`: writes time out, or are refused. */
+  /** The index of the log entry that crashes the process, or null if no entry does. */
+  readonly entryIndex: number | null
+  /** Which requests succeed after startup. With `reads`, writes time out or are rejected. */
   readonly answers: 'all' | 'reads' | 'nothing'
-  /** The last patch that dies, where later ones start; null when all do alike. */
-  readonly diesUpTo: Release | null
+  /** The last patch release that crashes if later ones start, or null if all patches behave alike. */
+  readonly lastFailingPatch: Release | null
 }
 
-/** A saved snapshot, or a db that was copied from a data dir. */
+/** The integrity and contents of a saved snapshot, or of a db copied from a data dir. */
 export interface BackupView {
-  /** `opened`: nothing in it has changed, but its hash fits no more, as after `etcdutl hashkv`. */
+  /**
+   * The backup's integrity. `opened` means that its data is unchanged but its hash no longer matches, as after
+   * `etcdutl hashkv`.
+   */
   readonly state: 'whole' | 'opened' | 'changed' | 'cut' | 'no-hash'
   readonly file: string
-  /** What `snapshot restore` ends with, unless it is told to skip the hash. */
-  readonly refused: string | null
+  /** The error from `snapshot restore` unless the hash check is skipped, or null if it succeeds. */
+  readonly restoreError: string | null
   readonly revision: number
   readonly keys: number
-  /** How long the file is, and how long its db says that it is. */
+  /** The actual file size in bytes; `declaredBytes` is the size that the db itself records. */
   readonly bytes: number
-  readonly told: number
+  readonly declaredBytes: number
 }
 
 export interface InspectedMember {
-  /** Of its directory. */
+  /** The name of the member's data dir. */
   readonly dir: string
   readonly name: string | null
   readonly memberId: string
@@ -151,7 +163,7 @@ export interface InspectedMember {
   readonly db: DbView | { readonly problem: string } | null
   readonly members: readonly ClusterMemberView[]
   readonly removed: readonly string[]
-  readonly checks: readonly CheckView[]
+  readonly checks: readonly ConsistencyCheckView[]
 }
 
 export interface WalView {
@@ -165,7 +177,7 @@ export interface WalView {
   readonly overwritten: number
   readonly records: number
   readonly kinds: readonly { readonly kind: string; readonly count: number }[]
-  /** Terms of the entries, ascending, the last 100, each with its first entry here. */
+  /** The last 100 terms in the log, ascending, each with the index of its first entry. */
   readonly terms: readonly { readonly term: number; readonly from: number }[]
   readonly files: readonly WalFileView[]
 }
@@ -182,10 +194,10 @@ export interface SnapView {
   readonly size: number
   readonly index: number
   readonly term: number
-  /** Why etcd passes over it; null when it is good. */
-  readonly refused: string | null
-  /** A record of the WAL names it. */
-  readonly named: boolean
+  /** The reason that etcd skips this snapshot file, or null if it is valid. */
+  readonly error: string | null
+  /** Whether a WAL record refers to this snapshot. */
+  readonly inWal: boolean
 }
 
 export interface DbView {
@@ -213,8 +225,8 @@ export interface ClusterMemberView {
   readonly isLearner: boolean
 }
 
-/** One thing that must fit together, and whether it does. */
-export type CheckView = { readonly ok: boolean } & (
+/** The result of one consistency check on a data dir. */
+export type ConsistencyCheckView = { readonly ok: boolean } & (
   | { readonly kind: 'crc-chain'; readonly records: number; readonly files: number }
   | { readonly kind: 'broken'; readonly file: string; readonly offset: number; readonly message: string }
   | { readonly kind: 'torn'; readonly file: string; readonly offset: number }
@@ -230,29 +242,31 @@ export type CheckView = { readonly ok: boolean } & (
   | { readonly kind: 'db-unreadable'; readonly message: string }
 )
 
-/** Members side by side. */
-export interface ComparedView {
-  /** All files are of one cluster. */
+/** A comparison of several members' data dirs. */
+export interface DataDirComparisonView {
+  /** Whether all files belong to the same cluster. */
   readonly oneCluster: boolean
-  /** Directories with the longest log of the newest term. */
+  /** The directories with the most up-to-date log: the longest one in the latest term. */
   readonly ahead: readonly string[]
-  /** The first index that two logs disagree about. */
+  /** The first index at which two logs disagree, or null if they all agree. */
   readonly divergent: {
     readonly index: number
     readonly terms: readonly { readonly dir: string; readonly term: number | null }[]
   } | null
   readonly voters: number
   readonly quorum: number
-  /** Up to here the log that is ahead is held by a quorum of the voters; null when fewer than a quorum are here. */
+  /**
+   * The highest index of the most up-to-date log that a quorum of voters has. Null if fewer than a quorum were opened.
+   */
   readonly quorumHolds: number | null
-  /** Dbs at one revision whose hashes differ. */
+  /** Whether two dbs at the same revision have different hashes. */
   readonly hashesDiffer: boolean
 }
 
 export interface RecordFilter {
-  /** A record type, an entry kind (`v3:put`), or '' for all. */
+  /** A record type, an entry kind such as `v3:put`, or '' to match all. */
   readonly kind: string
-  /** Part of a key, a value or a path; '' for all. */
+  /** A substring of a key, value or path, or '' to match all. */
   readonly text: string
   readonly term: number | null
 }
@@ -268,24 +282,24 @@ export interface RecordRow {
   readonly file: number
   readonly offset: number
   readonly bytes: number
-  /** A record type, or of an entry its kind. */
+  /** The record type, or for an entry, the entry kind. */
   readonly kind: string
   readonly index: number | null
   readonly term: number | null
-  /** What it says, at most 120 characters. */
+  /** A summary of the record, at most 120 characters. */
   readonly text: string
-  /** A later record of the same index took its place. */
+  /** Whether a later record with the same index overwrote this one. */
   readonly replaced: boolean
 }
 
 export interface KeyHistoryView {
   readonly key: string
-  /** Oldest first, the last 500. */
+  /** The key's last 500 revisions, oldest first. */
   readonly revisions: readonly KeyRevision[]
-  /** Entries of the WAL that name the key, the last 500; a txn may not have done what it says. */
+  /** The last 500 WAL entries that mention the key. A txn among them may not have taken that branch. */
   readonly entries: readonly KeyEntry[]
-  /** Keys that begin like what was asked for, at most 20. */
-  readonly near: readonly string[]
+  /** Up to 20 keys that start with the queried text. */
+  readonly similarKeys: readonly string[]
   readonly compactRevision: number
 }
 
@@ -306,34 +320,34 @@ export interface KeyEntry {
   readonly term: number
   readonly kind: string
   readonly text: string
-  /** Above the db's consistent index: applied at the next start. */
+  /** Whether the entry is above the db's consistent index, so that the next start will apply it. */
   readonly pending: boolean
 }
 
-export interface SpaceView {
-  readonly prefixes: readonly SpaceRow[]
-  /** How many prefixes were left out, the smallest. */
+export interface SpaceUsageView {
+  readonly prefixes: readonly SpaceUsageRow[]
+  /** The number of smaller prefixes that were omitted. */
   readonly more: number
-  /** Keys with the most bytes, all their revisions together. */
+  /** The keys that use the most bytes, summed over all their revisions. */
   readonly largest: readonly { readonly key: string; readonly revisions: number; readonly bytes: number }[]
-  /** Keys and values as they are stored: all revisions, and the newest alone. */
+  /** Stored bytes of keys and values over all revisions; `liveBytes` counts only current revisions. */
   readonly bytes: number
-  readonly livingBytes: number
-  /** As `endpoint status` tells it and the quota counts it; the file itself is larger. */
+  readonly liveBytes: number
+  /** The db size that `endpoint status` reports and the quota applies to. The file itself is larger. */
   readonly size: number
-  /** Of it: pages that nothing uses. */
+  /** The part of the db size taken up by free pages, in bytes. */
   readonly freeBytes: number
-  /** What it would be after a compaction to the newest revision and a defragmentation, more or less. */
-  readonly leastSize: number
+  /** The estimated db size after compacting to the latest revision and defragmenting. */
+  readonly compactedSize: number
   readonly revision: number
 }
 
-/** Bytes of keys and values as they are stored. */
-export interface SpaceRow {
+/** The storage used by the keys and values under one prefix. */
+export interface SpaceUsageRow {
   readonly prefix: string
   readonly keys: number
   readonly revisions: number
   readonly bytes: number
-  /** Of the newest revision of each key that is there. */
-  readonly livingBytes: number
+  /** Bytes used by the current revision of each existing key. */
+  readonly liveBytes: number
 }

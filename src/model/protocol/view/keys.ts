@@ -4,87 +4,90 @@ import type { SimMicros } from '../../position.ts'
 import type { ReplyStatus } from '../../events/trace.ts'
 
 /**
- * A window of one member's key space: some of its keys, in order, and a stretch of its revisions in columns. A key is text
- * of one UTF-16 unit a byte, so that any bytes are a key and their order is the text's.
+ * A query for a window of one member's key space: a range of keys as rows, and a range of revisions as columns. Keys
+ * are binary strings (one UTF-16 code unit per byte), so they can hold any bytes and sort correctly.
  */
-export interface KeysQuestion {
+export interface KeysQuery {
   readonly about: 'keys'
   readonly member: Name
-  /** Only keys that begin so. */
+  /** Only keys with this prefix are included. */
   readonly prefix: string
-  /** Of the keys, the first one that is wanted, from 0, and how many. */
+  /** The 0-based index of the first key to return; `rows` is the number of keys. */
   readonly first: number
   readonly rows: number
-  /** Columns that there is room for. */
+  /** The number of columns that fit on screen. */
   readonly columns: number
-  /** Revisions a column; 0: as many as it takes to show all. */
+  /** Revisions per column, or 0 to fit all revisions. */
   readonly per: number
-  /** Revision of the first column; null: the newest is in the last one. */
+  /** The revision of the first column, or null to put the newest revision in the last column. */
   readonly from: number | null
-  /** The revision that every key is read at; 0: the present one. */
+  /** The revision at which to read every key, or 0 for the current one. */
   readonly read: number
-  /** The selected key: it is found even when it is not among `rows`. */
+  /** The selected key, which is returned even if it is outside the requested rows. */
   readonly key: string | null
 }
 
 export interface RevisionsView {
-  /** null: no process runs, so there is no index to look into. */
+  /** The key space, or null if the member is down and so has no in-memory index. */
   readonly space: KeySpaceView | null
 }
 
 export interface KeySpaceView {
   readonly revision: number
-  /** Reads below it are refused; -1 before the first compaction. */
+  /** The compact revision, below which reads fail. -1 before the first compaction. */
   readonly compactRevision: number
-  /** Keys with the prefix, deleted ones included as long as their history is kept. */
+  /** The number of keys with the prefix, including deleted keys whose history is not yet compacted. */
   readonly keys: number
-  /** Rank of the first of `rows`. */
+  /** The index of the first of `rows` among all matching keys. */
   readonly first: number
   readonly rows: readonly KeyLane[]
   readonly columns: RevisionColumns
-  /** The read of every key: at which revision, and why it is refused, in etcd's words. */
+  /** The revision at which keys were read, and etcd's error if that read fails. */
   readonly read: { readonly revision: number; readonly error: string | null }
   readonly selected: { readonly rank: number; readonly lane: KeyLane } | null
   readonly leases: readonly LeaseView[]
-  /** Leases beyond those that are shown. */
+  /** The number of leases that are not listed. */
   readonly moreLeases: number
-  /** Time runs for the leases on the leader alone. */
+  /** Whether this member tracks lease expiry, which only the leader does. */
   readonly countsLeases: boolean
-  /** Of all members: revisions are the same everywhere. */
+  /** The watchers on all members, since revisions are the same on each. */
   readonly watchers: readonly WatcherView[]
 }
 
-/** Columns of equal width; column c holds the revisions from `from + c * per` on, `per` of them. */
+/** Equal-width columns of revisions: column c covers `per` revisions starting at `from + c * per`. */
 export interface RevisionColumns {
   readonly from: number
   readonly per: number
   readonly count: number
-  /** Term of the entry that made the last revision of each column; 0 where it is not known. */
+  /** For each column, the term of the entry that created its last revision, or 0 if unknown. */
   readonly terms: readonly number[]
 }
 
 export interface KeyLane {
   readonly key: string
-  /** Lives that reach into the window, oldest first. */
+  /** The key's generations that overlap the window, oldest first. */
   readonly generations: readonly GenerationView[]
-  /** By column; at most one a column. */
+  /** The key's changes in column order, with at most one mark per column. */
   readonly marks: readonly KeyMark[]
-  /** At the read revision; null: it did not live then, or the read is refused. */
+  /** The key's value at the read revision. Null if it did not exist then or the read failed. */
   readonly read: KeyValueView | null
 }
 
-/** From its creation to its tombstone; null: it lives. Not clipped by the window. */
+/**
+ * One lifetime of a key, from its creation to its tombstone (`ended` is null while it exists). Not clipped to the
+ * window.
+ */
 export interface GenerationView {
   readonly created: number
   readonly ended: number | null
-  /** Versions that a compaction took from its beginning. */
+  /** The number of early versions removed by compaction. */
   readonly compacted: number
 }
 
 export type KeyMark =
   | ({ readonly kind: 'put'; readonly column: number } & ChangeView & KeyValueView)
   | ({ readonly kind: 'delete'; readonly column: number } & ChangeView)
-  /** Several changes that share a column. */
+  /** Several changes that share a column, merged into one mark. */
   | {
       readonly kind: 'fold'
       readonly column: number
@@ -98,30 +101,30 @@ export type KeyMark =
 export interface ChangeView {
   readonly revision: number
   readonly sub: number
-  /** The entry that made it; 0 where the run does not know it. */
+  /** The index of the log entry that made the change, or 0 if unknown. */
   readonly index: number
   readonly term: number
 }
 
 export interface KeyValueView {
-  /** At most 256 bytes of it. */
+  /** The first 256 bytes of the value, at most. */
   readonly value: Uint8Array
   readonly valueBytes: number
   readonly create: number
   readonly mod: number
   readonly version: number
-  /** `%x`; '0' for none. */
+  /** The attached lease's ID in hex, or '0' for none. */
   readonly lease: string
 }
 
 export interface LeaseView {
-  /** `%x`. */
+  /** The lease ID in hex. */
   readonly id: string
-  /** Seconds, as granted. */
+  /** The granted TTL in seconds. */
   readonly ttl: number
-  /** Virtual time at which it runs out; null where nobody counts. */
+  /** The simulated time at which the lease expires, or null on a member that does not track expiry. */
   readonly expiry: SimMicros | null
-  /** At most 8 of them. */
+  /** Up to 8 of the keys attached to the lease. */
   readonly keys: readonly string[]
   readonly keyCount: number
 }
@@ -131,15 +134,15 @@ export interface WatcherView {
   readonly client: Name
   readonly member: Name
   readonly what: WatchRequest
-  /** The next revision that it has not been told of; null: it is with no member. */
+  /** The next revision to send to the watcher, or null if it is not registered on any member. */
   readonly next: number | null
   readonly synced: boolean
-  /** Answers that its client has heard. */
-  readonly heard: number
-  /** The last changes that they told of, oldest first: `PUT color red`, `DELETE color`. */
+  /** The number of responses that the client has received. */
+  readonly responseCount: number
+  /** The most recent events received, oldest first, such as `PUT color red` or `DELETE color`. */
   readonly changes: readonly string[]
   readonly state: 'waiting' | ReplyStatus
-  /** It ended with this compact revision; 0: it did not. */
+  /** The compact revision that canceled the watch, or 0 if compaction did not cancel it. */
   readonly compactRevision: number
   readonly text: string
 }

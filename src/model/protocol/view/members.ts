@@ -1,20 +1,20 @@
 import type { Name } from '../../input/input.ts'
 
-/** Of all members. */
-export interface MembersQuestion {
+/** A query for the status of all members. */
+export interface MembersQuery {
   readonly about: 'members'
 }
 
-/** In member order. */
+/** The status of every member, in member order. */
 export interface MembersView {
   readonly members: readonly MemberStatusView[]
 }
 
 export interface MemberStatusView {
   readonly name: Name
-  /** As it published them; none before its first process. */
+  /** The client URLs that the member published. Empty before its first start. */
   readonly clientURLs: readonly string[]
-  /** What it answers to `endpoint status`; null when nobody answers. Sizes are bytes. */
+  /** The member's response to `endpoint status`, with sizes in bytes. Null if it does not respond. */
   readonly status: {
     readonly version: string
     readonly dbSize: number

@@ -3,20 +3,20 @@ import type { ChartData } from '../../metrics/charts.ts'
 import type { Name } from '../../name.ts'
 import type { SimMicros } from '../../position.ts'
 
-/** What a dashboard shows: of the run as far as it was seen, and the alerts of the moment. */
-export interface MetricsQuestion {
+/** A query for the metrics dashboard: charts of the run up to `until`, and the current alerts. */
+export interface MetricsQuery {
   readonly about: 'metrics'
   readonly until: SimMicros
 }
 
 export interface MetricsView {
   readonly charts: ChartData
-  /** Those whose condition holds; they ring from `firesAt` on. */
+  /** The alerts whose condition holds. Each is pending until `firesAt` and firing afterward. */
   readonly alerts: readonly Alert[]
 }
 
-/** What a member answers to `/metrics` at the moment; null: it does not answer. */
-export interface ScrapeQuestion {
+/** A query for a member's current `/metrics` text, which is null if it does not respond. */
+export interface ScrapeQuery {
   readonly about: 'scrape'
   readonly member: Name
 }

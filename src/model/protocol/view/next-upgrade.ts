@@ -1,38 +1,41 @@
 import type { Name } from '../../name.ts'
-import { type Minor, minorNameOf, MINORS, type Release } from '../../releases/releases.ts'
-import type { StandingView, World } from './world.ts'
+import { type MinorVersion, minorVersionOf, MINOR_VERSIONS, type Release } from '../../releases/releases.ts'
+import type { MembershipView, World } from './world.ts'
 
-/** One member after the other goes to the next etcd, as the book has it. */
-export interface NextUpgrade {
-  readonly to: Minor
-  /** Whoever leads comes last. */
-  readonly order: readonly StandingView[]
-  /** Who runs it already. */
+/** The plan and progress of a rolling upgrade to the next minor release, following etcd's documented procedure. */
+export interface RollingUpgrade {
+  readonly to: MinorVersion
+  /** The members in upgrade order, with the leader last. */
+  readonly order: readonly MembershipView[]
+  /** The members that are already upgraded. */
   readonly done: readonly Name[]
-  /** The cluster agreed on the release that it comes from. */
-  readonly isRaised: boolean
-  /** Another member may follow now. While somebody is away the next one waits: two of three would be none. */
-  readonly mayGoOn: boolean
+  /** Whether the cluster version has reached the release being upgraded from. */
+  readonly isClusterVersionReady: boolean
+  /**
+   * Whether the next member can be upgraded now. It must wait while another is down, since two of three down would lose
+   * quorum.
+   */
+  readonly canProceed: boolean
 }
 
-/** null where all run the newest. */
-export function nextUpgrade({ cluster, members }: World): NextUpgrade | null {
-  const { standings, leader, version } = cluster
-  const present = standings.filter(({ standing }) => standing !== 'removed')
-  const placeOf = (release: Release): number => MINORS.indexOf(minorNameOf(release))
-  const oldest = Math.min(...present.map(({ release }) => placeOf(release)))
-  const to = MINORS[oldest + 1]
+/** Returns the next rolling upgrade, or null if all members run the newest release. */
+export function planRollingUpgrade({ cluster, members }: World): RollingUpgrade | null {
+  const { memberships, leader, version } = cluster
+  const present = memberships.filter(({ membership }) => membership !== 'removed')
+  const minorIndex = (release: Release): number => MINOR_VERSIONS.indexOf(minorVersionOf(release))
+  const oldest = Math.min(...present.map(({ release }) => minorIndex(release)))
+  const to = MINOR_VERSIONS[oldest + 1]
   if (to === undefined || present.length === 0) return null
-  const isRaised = version?.startsWith(`${MINORS[oldest] ?? ''}.`) === true
-  const isWhole = present.every(
+  const isClusterVersionReady = version?.startsWith(`${MINOR_VERSIONS[oldest] ?? ''}.`) === true
+  const allRunning = present.every(
     ({ name, unstarted }) =>
       unstarted || members.some((one) => one.name === name && one.status === 'running'),
   )
   return {
     to,
     order: present.toSorted((a, b) => Number(a.name === leader) - Number(b.name === leader)),
-    done: present.filter(({ release }) => placeOf(release) > oldest).map(({ name }) => name),
-    isRaised,
-    mayGoOn: isWhole && isRaised,
+    done: present.filter(({ release }) => minorIndex(release) > oldest).map(({ name }) => name),
+    isClusterVersionReady,
+    canProceed: allRunning && isClusterVersionReady,
   }
 }

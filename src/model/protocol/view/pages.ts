@@ -1,93 +1,95 @@
 import type { Name } from '../../input/input.ts'
 
-/** A member's bbolt file, page by page, and the in-memory index that points into it. */
-export interface PagesQuestion {
+/** A query for the pages of a member's bbolt file and for the in-memory index that points into it. */
+export interface DbPagesQuery {
   readonly about: 'pages'
   readonly member: Name
-  /** Only keys that begin so are shown of the index. */
+  /** Only index keys with this prefix are returned. */
   readonly prefix: string
   readonly first: number
   readonly rows: number
-  /** The revision round which the tree is opened; 0: the newest. */
+  /** The revision around which the B+tree is expanded, or 0 for the newest. */
   readonly focus: number
-  /** The key whose revisions are wanted in full; null for none. */
+  /** The key whose revisions are all returned, or null for none. */
   readonly key: string | null
 }
 
 export interface DbPagesView {
-  /** null: there is no file yet, or a sentence of bbolt's about it. */
-  readonly file: PageFile | string | null
-  /** null: no process runs. */
-  readonly index: IndexView | null
+  /** The file's pages, bbolt's error message if it cannot be opened, or null if there is no file yet. */
+  readonly file: BoltFileView | string | null
+  /** The in-memory index, or null if the member is down. */
+  readonly index: TreeIndexView | null
 }
 
-export interface PageFile {
+export interface BoltFileView {
   readonly pageSize: number
-  /** Number of the commit that made it. */
+  /** The ID of the transaction that last committed to the file. */
   readonly txid: number
-  /** Bytes of the file; pages in use and free, up to the high-water mark. */
+  /** The file size in bytes. `used` and `free` count pages up to the high-water mark. */
   readonly bytes: number
   readonly used: number
   readonly free: number
-  /** Every page up to the high-water mark, in order, as runs of one kind. */
+  /** All pages up to the high-water mark, in order, grouped into runs of the same kind. */
   readonly runs: readonly PageRun[]
-  /** The bucket `key` as it lies in the file; null: it is empty. */
-  readonly tree: TreeView | null
+  /** The B+tree of the `key` bucket, or null if the bucket is empty. */
+  readonly tree: BoltTreeView | null
 }
 
 export type PageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
 
 export interface PageRun {
   readonly kind: PageKind
-  /** Of the bucket `key`; else of the root and the other buckets. */
-  readonly ofKeys: boolean
+  /** Whether the pages belong to the `key` bucket, rather than the root or another bucket. */
+  readonly inKeyBucket: boolean
   readonly from: number
   readonly count: number
 }
 
-export interface TreeView {
+export interface BoltTreeView {
   readonly rows: number
   readonly leaves: number
-  /** The bucket is so small that its one page lies within the root's leaf. */
+  /** Whether the bucket is small enough to be stored inline in the root's leaf page. */
   readonly inline: boolean
-  /** From the root down, without the leaves. */
-  readonly branches: readonly BranchView[]
-  /** Leaves beside one another, the one in focus among them. */
-  readonly shown: readonly LeafView[]
-  /** Leaves before the first that is shown. */
+  /** The branch pages from the root down. */
+  readonly branches: readonly BranchPageView[]
+  /** A range of adjacent leaves that includes the focused one. */
+  readonly shown: readonly LeafPageView[]
+  /** The number of leaves before the first one shown. */
   readonly before: number
 }
 
-export interface BranchView {
+export interface BranchPageView {
   readonly page: number
   readonly children: number
-  /** Some of them, in order, the one that leads to the focus among them. */
+  /** A range of the branch's children, in order, including the one that leads to the focused revision. */
   readonly shown: readonly { readonly page: number; readonly first: string; readonly opened: boolean }[]
   readonly before: number
 }
 
-export interface LeafView {
-  /** 0: inline. */
+export interface LeafPageView {
+  /** The page ID, or 0 for an inline bucket. */
   readonly page: number
   readonly count: number
-  /** Rows before the first of `rows`. */
+  /** The number of rows before the first of `rows`. */
   readonly before: number
   readonly rows: readonly PageRow[]
 }
 
-/** A row of the bucket `key`: `main_sub`, `t` for a tombstone, and the delta. */
+/**
+ * A row of the `key` bucket: its revision (`main_sub`, plus `t` for a tombstone) and the key and value that changed.
+ */
 export interface PageRow {
   readonly main: number
   readonly sub: number
   readonly tombstone: boolean
   readonly key: string
-  /** At most 64 bytes of it. */
+  /** The first 64 bytes of the value, at most. */
   readonly value: Uint8Array
   readonly term: number
 }
 
-/** etcd's treeIndex: key → generations of revisions. */
-export interface IndexView {
+/** A view of etcd's treeIndex, which maps each key to its generations of revisions. */
+export interface TreeIndexView {
   readonly keys: number
   readonly first: number
   readonly rows: readonly {
@@ -98,10 +100,10 @@ export interface IndexView {
 }
 
 export interface IndexGeneration {
-  /** The last of them. */
+  /** The generation's most recent revisions. */
   readonly revisions: readonly { readonly main: number; readonly sub: number }[]
-  /** Those before. */
+  /** The number of earlier revisions that are not listed. */
   readonly more: number
-  /** The last one is its tombstone. */
+  /** Whether the generation ends in a tombstone. */
   readonly closed: boolean
 }

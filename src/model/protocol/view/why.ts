@@ -1,7 +1,9 @@
 import type { Name } from '../../input/input.ts'
 
-/** What *why?* is asked about: an event by its trace id, how one entry stands, or how a leader sends to a member. */
-export type WhyQuestion =
+/**
+ * A query for a why-card about an event (by trace ID), an entry's commit status, or a leader's replication to a peer.
+ */
+export type WhyQuery =
   | { readonly about: 'why'; readonly event: number }
   | { readonly about: 'why'; readonly index: number; readonly term: number }
   | { readonly about: 'why'; readonly member: Name; readonly peer: Name }

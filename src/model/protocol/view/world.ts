@@ -1,15 +1,15 @@
 import type { LogPoint, ProgressState, Role } from '../../pb/raft-state.ts'
-import type { WriteCame } from '../../claims/claim.ts'
+import type { WriteOutcome } from '../../claims/claim.ts'
 import type { ClientRequest } from '../../input/client-request.ts'
 import type { Name } from '../../input/input.ts'
-import type { DropReason, FlightType } from '../../events/sent-facts.ts'
+import type { DropReason, FlightType } from '../../events/sent-event.ts'
 import type { Release, ReleaseName } from '../../releases/releases.ts'
 import type { Pos, SimMicros } from '../../position.ts'
-import type { EntryFacts, ReplyStatus } from '../../events/trace.ts'
+import type { EntrySummary, ReplyStatus } from '../../events/trace.ts'
 
 /**
- * The cluster at one position, as pictures need it. Immutable; consecutive worlds share every part that did not
- * change, so `===` tells whether a member must be drawn again.
+ * An immutable view of the cluster at one position, for rendering. Consecutive worlds share unchanged parts, so `===`
+ * shows whether a member needs to be redrawn.
  */
 export interface World {
   readonly members: readonly MemberView[]
@@ -21,87 +21,92 @@ export interface World {
 
 export interface MemberView {
   readonly name: Name
-  /** `%x` of the 64-bit member id. */
+  /** The 64-bit member ID in hex. */
   readonly id: string
-  /** `%x` of the cluster that it belongs to; members of two do not listen to each other. */
+  /** The ID of the member's cluster in hex. Members of different clusters reject each other's messages. */
   readonly clusterId: string
   readonly status: 'running' | 'paused' | 'down'
   readonly isLearner: boolean
-  /** It counts in quorums. Neither voter nor learner: it was removed. */
+  /** Whether the member counts toward quorums. A member that is neither voter nor learner was removed. */
   readonly isVoter: boolean
-  /** Added, and no process has run for it yet. */
+  /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
   readonly role: Role
   readonly term: number
   readonly vote: Name | null
   readonly lead: Name | null
-  /** As its server says of itself: a stuck one still does when raft below it has long stepped down. */
+  /**
+   * Whether the member's server reports being leader. A stalled server may still do so long after Raft has stepped
+   * down.
+   */
   readonly believesItLeads: boolean
-  /** Whose majorities decide, as it knows: others may have applied a later change already. Empty while it is down. */
-  readonly halves: readonly {
+  /** The voter sets in this member's configuration, which may lag behind other members'. Empty while it is down. */
+  readonly voterSets: readonly {
     readonly names: readonly Name[]
     readonly quorum: number
-    readonly isPart?: true
+    readonly isIncomplete?: true
   }[]
-  /** The log, complete, as runs of equal term: by log matching (index, term) names an entry. Ascending index. */
-  readonly runs: readonly TermRun[]
+  /**
+   * The whole log as ascending ranges of equal term. By the Log Matching Property, index and term identify an entry.
+   */
+  readonly runs: readonly TermRange[]
   readonly firstIndex: number
   readonly last: LogPoint
-  /** Highest index that a crash now would keep. */
+  /** The highest log index that would survive a crash now. */
   readonly durable: number
   readonly commit: number
   readonly applied: number
   readonly revision: number
-  readonly list: ListView
-  /** Followers and candidates: the election timer, in virtual time; null for a leader or a member that is down. */
+  readonly list: KeyListView
+  /** The election timer of a follower or candidate, in simulated time. Null for a leader or a member that is down. */
   readonly timer: TimerView | null
-  /** Leaders: the window after which check-quorum decides. */
+  /** For a leader, the current CheckQuorum window. */
   readonly quorumCheck: QuorumCheckView | null
   readonly ballots: BallotsView | null
-  /** Leaders: whom it waits for to take over, taking no proposal meanwhile; null else. */
+  /** For a leader, the target of a leadership transfer in progress, during which it drops proposals. Otherwise null. */
   readonly transferee: Name | null
-  /** Leaders: what it believes of every other member, in member order. */
+  /** For a leader, its replication progress for every other member, in member order. */
   readonly progress: readonly ProgressView[] | null
   readonly disk: DiskView
-  /** Between two ticks of its clock: as a leader it sends a heartbeat with each. */
+  /** The tick interval of the member's clock. A leader sends a heartbeat on every tick. */
   readonly tickMicros: SimMicros
 }
 
-/** What a member's key space holds, for whoever sees it as a list; of one that is down, what it held at its end. */
-export interface ListView {
-  /** At most `LISTED` of them, the one written last at the end. */
-  readonly words: readonly WordView[]
-  /** Older ones that are not told. */
+/** A member's key space shown as a short list. For a member that is down, the contents when it stopped. */
+export interface KeyListView {
+  /** The most recently written keys, newest last, at most `MAX_LISTED_KEYS`. */
+  readonly items: readonly KeyListItem[]
+  /** The number of older keys that are not listed. */
   readonly more: number
 }
 
-export const LISTED = 5
+export const MAX_LISTED_KEYS = 5
 
-/** A key with its value, both cut to what a picture has room for. */
-export interface WordView {
+/** A key and its value in a member's key list, both truncated to fit on the stage. */
+export interface KeyListItem {
   readonly key: string
   readonly value: string
-  /** Its last process had it; the one that runs now does not yet know that it stands. */
-  readonly pale: boolean
+  /** Whether the previous process had this key and the current one has not yet confirmed it. Drawn faded. */
+  readonly unconfirmed: boolean
 }
 
-/** Entries from `index` up to the next run (or the last index) have `term`. */
-export interface TermRun {
+/** A range of log entries with the same term, from `index` up to the next range or the end of the log. */
+export interface TermRange {
   readonly index: number
   readonly term: number
 }
 
 export interface TimerView {
-  /** When it last began to run. */
+  /** When the timer was last reset. */
   readonly startedAt: SimMicros
-  /** When it fires if nothing restarts it. */
+  /** When the timer fires, unless it is reset first. */
   readonly firesAt: SimMicros
 }
 
 export interface QuorumCheckView {
   readonly startedAt: SimMicros
   readonly checksAt: SimMicros
-  /** Members heard since `startedAt`, itself included. */
+  /** The members that the leader has heard from since `startedAt`, including itself. */
   readonly active: readonly Name[]
   readonly quorum: number
 }
@@ -111,9 +116,9 @@ export interface BallotsView {
   readonly term: number
   readonly quorum: number
   readonly voters: readonly Name[]
-  /** In a joint configuration the voters of its outgoing half, whose majority it needs as well; empty else. */
+  /** In a joint configuration, the outgoing voters, whose majority is also needed. Otherwise empty. */
   readonly outgoing: readonly Name[]
-  /** In order of arrival. */
+  /** The votes received so far, in order of arrival. */
   readonly votes: readonly { readonly voter: Name; readonly granted: boolean }[]
 }
 
@@ -129,25 +134,25 @@ export interface ProgressView {
 
 export interface DiskView {
   readonly fsyncMicros: number
-  /** An fsync under way. */
+  /** The fsync in progress, or null. */
   readonly sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null
   readonly walBytes: number
   readonly durableBytes: number
 }
 
 export interface LinksView {
-  /** The partition's groups, in the order they were given; null while the network is whole. */
+  /** The partition's groups in their original order, or null if the network is not partitioned. */
   readonly groups: readonly (readonly Name[])[] | null
-  /** Single one-way cuts, apart from the partition. */
+  /** Individual one-way link cuts, in addition to the partition. */
   readonly cuts: readonly { readonly from: Name; readonly to: Name }[]
   readonly lossPermille: number
 }
 
 export interface ClientView {
   readonly name: Name
-  /** Open requests and those of the last moments, oldest first; at most 6 beside the reader's own. */
+  /** Open and recently finished requests, oldest first. At most 6, not counting the user's own. */
   readonly requests: readonly RequestView[]
-  /** Its process stands still. */
+  /** Set while the client process is suspended. */
   readonly stalled?: true
 }
 
@@ -155,26 +160,29 @@ export interface RequestView {
   readonly request: number
   readonly what: ClientRequest
   readonly to: Name
-  /** The member that it names by its id, while there is such a one. */
+  /** The member that the request refers to by ID, if it still exists. */
   readonly about?: Name
-  readonly byReader: boolean
+  readonly byUser: boolean
   readonly sentAt: SimMicros
   readonly deadline: SimMicros
   readonly state: 'waiting' | ReplyStatus
   readonly doneAt: SimMicros | null
-  /** What etcdctl would have printed, stdout or stderr. */
+  /** The text that etcdctl would print for the response, on stdout or stderr. */
   readonly text: string
-  /** Of a read of one key: what it found; null for nothing. */
+  /** For a single-key read, the value found, or null if there was none. */
   readonly value: string | null
   readonly revision: number
-  /** Answers of a stream (a watch, a kept lease) so far; one that has an answer and waits on listens. */
-  readonly heard: number
-  /** Of a write whose client stopped waiting: what became of it since. */
-  readonly came: WriteCame | null
+  /**
+   * The number of responses so far on a stream (a watch or lease keep-alive). A waiting request with responses is
+   * listening.
+   */
+  readonly responseCount: number
+  /** For a write whose client stopped waiting, its outcome since then. */
+  readonly outcome: WriteOutcome | null
 }
 
 export interface ClusterView {
-  /** The running member that leads in the highest term, by name. */
+  /** The name of the running leader with the highest term, or null if there is none. */
   readonly leader: Name | null
   /** True when a quorum of voters follows `leader`. */
   readonly leaderHasQuorum: boolean
@@ -184,42 +192,45 @@ export interface ClusterView {
   readonly quorum: number
   readonly running: number
   readonly checkers: number | null
-  /** What was committed so far, by whichever leader: it stays so, whoever knows of it. */
+  /** Everything that any leader has committed so far, regardless of which members know it. */
   readonly committed: CommittedView
-  /** While a joint configuration stands; `voters`, `quorum` and `running` are those of its incoming half then. */
+  /** The joint configuration, if one is active. `voters`, `quorum` and `running` then describe its incoming half. */
   readonly joint: JointView | null
-  /** Whom a change of the members is asked of: the leader, or who runs while nobody leads. null: nobody runs. */
-  readonly asked: Name | null
-  /** Who belongs to the cluster and who did, in member order. */
-  readonly standings: readonly StandingView[]
-  /** `3.6.0`: that of its oldest member, once a leader has said so; null before. */
+  /** The member to send membership changes to: the leader, or else any running member. Null if none is running. */
+  readonly contactMember: Name | null
+  /** The membership status of all current and former members, in member order. */
+  readonly memberships: readonly MembershipView[]
+  /** The cluster version, such as `3.6.0`, which follows the oldest member. Null until a leader has set it. */
   readonly version: string | null
-  /** While its members run different releases of etcd; null else. */
-  readonly mixed: MixedView | null
+  /** The release of each member while they run different etcd releases, otherwise null. */
+  readonly mixed: MixedReleasesView | null
 }
 
-export interface MixedView {
-  readonly of: Readonly<Record<Name, ReleaseName>>
+export interface MixedReleasesView {
+  readonly byMember: Readonly<Record<Name, ReleaseName>>
   readonly newest: ReleaseName
 }
 
 export interface CommittedView {
   readonly last: number
-  readonly runs: readonly CommittedRun[]
-  /** What was committed once, until a leader without it committed something else: a promise was broken, or a disk damaged. */
-  readonly lost: readonly LostRun[]
+  readonly runs: readonly CommittedRange[]
+  /** Committed entries that a later leader overwrote, because of an invariant violation or a damaged disk. */
+  readonly lost: readonly LostRange[]
 }
 
-/** Entries `from` to `to` of a term. `by`: the term without them, and who led it. */
-export interface LostRun {
+/** A range of committed entries of one term that were lost. `by` is the leader and term that overwrote them. */
+export interface LostRange {
   readonly from: number
   readonly to: number
   readonly term: number
   readonly by: { readonly leader: Name | null; readonly term: number }
 }
 
-/** Entries from `index` on are of `term`; `leader` made them, null where it led before the run began. */
-export interface CommittedRun extends TermRun {
+/**
+ * A range of committed entries of one term, starting at `index`. `leader` appended them, or is null if they predate the
+ * run.
+ */
+export interface CommittedRange extends TermRange {
   readonly leader: Name | null
 }
 
@@ -227,22 +238,25 @@ export interface JointView {
   readonly incoming: readonly Name[]
   readonly outgoing: readonly Name[]
   readonly outgoingQuorum: number
-  /** Raft proposes its end by itself. */
+  /** Whether Raft leaves the joint configuration automatically. */
   readonly autoLeave: boolean
 }
 
-export interface StandingView {
+export interface MembershipView {
   readonly name: Name
-  readonly standing: 'voter' | 'learner' | 'removed'
-  /** Added, and no process has run for it yet. */
+  readonly membership: 'voter' | 'learner' | 'removed'
+  /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
-  /** The etcd that it runs, or that its next process will be. */
+  /** The etcd release that the member runs, or will run when it next starts. */
   readonly release: Release
-  /** Where its peers find it, as the leader's membership says, or that of any running member; none once it is removed. */
+  /** The member's peer URLs according to the leader, or else any running member. Empty once it is removed. */
   readonly peerURLs: readonly string[]
-  /** Since when it and `asked` are connected; null while they are not. */
+  /** Since when the member has been connected to the cluster's `contactMember`, or null if it is not. */
   readonly connectedSince: SimMicros | null
-  /** After this moment the connection is old enough for a change of the members, by the clock of `asked`; null without one. */
+  /**
+   * When the connection becomes old enough to count for a membership change, by `contactMember`'s clock. Null if not
+   * connected.
+   */
   readonly countsAfter: SimMicros | null
 }
 
@@ -253,9 +267,9 @@ export interface ViolationView {
   readonly detail: string
 }
 
-/** A message, from its sending to its arrival or death; times are settled as far as the worker has simulated. */
+/** A message's journey from send to arrival or drop. Its times are final as far as the worker has simulated. */
 export interface Flight {
-  /** Its number in the run, from 1. */
+  /** The message's number in the run, starting at 1. */
   readonly id: number
   readonly type: FlightType
   readonly from: Name
@@ -267,21 +281,21 @@ export interface Flight {
   readonly entries: number
   readonly entriesTerm: number
   readonly reject: boolean
-  /** A heartbeat, or its answer, that confirms the leader for a read. */
+  /** Whether this is a heartbeat or heartbeat response that confirms leadership for a ReadIndex request. */
   readonly reads: boolean
   readonly request: number
   readonly sent: Pos
   readonly arrivesAt: SimMicros
-  /** null while nothing kills it. */
-  readonly died: { readonly at: SimMicros; readonly why: DropReason } | null
-  /** A reader's delay pushed its arrival. */
+  /** When and why the message is dropped, or null if it is not. */
+  readonly dropped: { readonly at: SimMicros; readonly why: DropReason } | null
+  /** Whether the user delayed the message. */
   readonly delayed: boolean
 }
 
-/** Entry texts, told once each; keyed on the page by index and term. */
-export interface EntryView extends EntryFacts {
-  /** Who appended it: where a term had two leaders, index and term do not tell two entries apart. */
+/** A log entry's description. The worker sends each once, and the page looks them up by index and term. */
+export interface EntryView extends EntrySummary {
+  /** The member that appended the entry, which distinguishes entries when a term had two leaders. */
   readonly member?: Name
-  /** Trace id of the event by which it came into that log. */
-  readonly told?: number
+  /** The trace ID of the event that appended the entry to that member's log. */
+  readonly eventId?: number
 }

@@ -1,5 +1,8 @@
-/** The texts of `guide/en` by their paths, each a part of its own. The query keeps them apart from those of the whole guide. */
-export const EACH_PAGE = import.meta.glob<string>('../../../../guide/en/*.md', {
+/**
+ * Lazy loaders for the pages in `guide/en`, by path, one chunk each. The `alone` query keeps them out of the
+ * whole-guide chunk.
+ */
+export const PAGE_LOADERS = import.meta.glob<string>('../../../../guide/en/*.md', {
   query: '?raw&alone',
   import: 'default',
 })

@@ -1,5 +1,5 @@
-/** The texts of `guide/en` by their paths: the build makes one part of them. */
-export const PAGES = import.meta.glob<string>('../../../../guide/en/*.md', {
+/** The source of every page in `guide/en`, by path, bundled into one chunk. */
+export const PAGE_SOURCES = import.meta.glob<string>('../../../../guide/en/*.md', {
   query: '?raw',
   import: 'default',
   eager: true,

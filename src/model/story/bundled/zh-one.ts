@@ -1,5 +1,8 @@
-/** The texts of `guide/zh` by their paths, each a part of its own. The query keeps them apart from those of the whole guide. */
-export const EACH_PAGE = import.meta.glob<string>('../../../../guide/zh/*.md', {
+/**
+ * Lazy loaders for the pages in `guide/zh`, by path, one chunk each. The `alone` query keeps them out of the
+ * whole-guide chunk.
+ */
+export const PAGE_LOADERS = import.meta.glob<string>('../../../../guide/zh/*.md', {
   query: '?raw&alone',
   import: 'default',
 })

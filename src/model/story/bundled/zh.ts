@@ -1,5 +1,5 @@
-/** The texts of `guide/zh` by their paths: the build makes one part of them. */
-export const PAGES = import.meta.glob<string>('../../../../guide/zh/*.md', {
+/** The source of every page in `guide/zh`, by path, bundled into one chunk. */
+export const PAGE_SOURCES = import.meta.glob<string>('../../../../guide/zh/*.md', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,38 +1,42 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { Rng } from '../../../base/rng.ts'
 
-export type DrawQuestion = (rng: Rng) => DrawnQuestion
+export type QuestionGenerator = (rng: Rng) => GeneratedQuestion
 
-export interface DrawnQuestion {
-  /** Lines of lab script up to the question, and from there to what answers it. */
+export interface GeneratedQuestion {
+  /** The lab script lines that lead up to the question; `after` holds those that reveal the answer. */
   readonly before: readonly string[]
   readonly after: readonly string[]
-  /** Place of the right choice. */
-  readonly right: number
-  readonly words: Readonly<Record<Lang, QuestionWords>>
+  /** The index of the correct choice. */
+  readonly correctIndex: number
+  readonly text: Readonly<Record<Lang, QuestionText>>
 }
 
-/** Markdown. */
-interface QuestionWords {
+/** The text of a quiz question, in Markdown. */
+interface QuestionText {
   readonly given: string
-  readonly asked: string
+  readonly question: string
   readonly choices: readonly (string | number)[]
-  readonly told: string
+  readonly explanation: string
 }
 
-/** Two stops: the question, and what the run answers. */
-export function pageOf({ before, after, right, words }: DrawnQuestion, lang: Lang): string {
-  const { given, asked, choices, told } = words[lang]
+/** Renders a quiz question as a story page with two steps: the question, and the answer as shown by the run. */
+export function questionToPage({ before, after, correctIndex, text }: GeneratedQuestion, lang: Lang): string {
+  const { given, question, choices, explanation } = text[lang]
   const block = (lines: readonly string[]): string => ['```lab', ...lines, '```'].join('\n')
-  const list = choices.map((choice, place) => `- [${place === right ? 'x' : ' '}] ${choice}`).join('\n')
-  return [`# ${asked}`, block(before), given, `**${asked}**`, list, block(after), told].join('\n\n')
+  const list = choices
+    .map((choice, index) => `- [${index === correctIndex ? 'x' : ' '}] ${choice}`)
+    .join('\n')
+  return [`# ${question}`, block(before), given, `**${question}**`, list, block(after), explanation].join(
+    '\n\n',
+  )
 }
 
-/** A cluster of so many members that n1 leads. */
-export function ledCluster(members: number, ...sets: readonly string[]): readonly string[] {
+/** Returns lab script lines that set up a cluster of the given size with n1 as leader. */
+export function clusterWithLeaderLines(members: number, ...sets: readonly string[]): readonly string[] {
   return [`set members=${members}`, ...sets, 'campaign n1', 'wait until n1 leads and everybody is up']
 }
 
-export function times(n: number, line: string): readonly string[] {
+export function repeatLine(n: number, line: string): readonly string[] {
   return Array.from({ length: n }, () => line)
 }

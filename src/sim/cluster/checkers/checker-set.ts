@@ -1,24 +1,24 @@
 import type { TraceEvent, TraceKind } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
-import type { Checker, CheckerKind, Violation } from './checker.ts'
+import type { Checker, CheckerDefinition, Violation } from './checker.ts'
 
 const NONE: readonly Violation[] = []
 
-/** Several checkers that watch one run. Each is shown only the events that it hears. */
+/** A set of invariant checkers for one run. Each checker receives only the event kinds it subscribes to. */
 export class CheckerSet {
   private constructor(
     private readonly checkers: readonly Checker[],
-    /** The places of those who hear each kind. */
-    private readonly hearers: ReadonlyMap<TraceKind, readonly number[]>,
+    /** For each event kind, the indexes of the checkers that subscribe to it. */
+    private readonly subscribers: ReadonlyMap<TraceKind, readonly number[]>,
   ) {}
 
-  static of(kinds: readonly CheckerKind[]): CheckerSet {
-    const hearers = new Map<TraceKind, readonly number[]>()
-    for (const [place, { hears }] of kinds.entries())
-      for (const kind of hears) hearers.set(kind, [...(hearers.get(kind) ?? []), place])
+  static of(kinds: readonly CheckerDefinition[]): CheckerSet {
+    const subscribers = new Map<TraceKind, readonly number[]>()
+    for (const [index, { eventKinds }] of kinds.entries())
+      for (const kind of eventKinds) subscribers.set(kind, [...(subscribers.get(kind) ?? []), index])
     return new CheckerSet(
       kinds.map((kind) => kind.create()),
-      hearers,
+      subscribers,
     )
   }
 
@@ -26,23 +26,23 @@ export class CheckerSet {
     return this.checkers.length
   }
 
-  /** `events`: all since the last call. What they break, in the order of the checkers. */
+  /** Checks `events`, which must be all events since the last call. Returns the violations in checker order. */
   observe(events: readonly TraceEvent[], sim: Simulation): readonly Violation[] {
-    const heard = new Array<TraceEvent[] | undefined>(this.checkers.length)
+    const batches = new Array<TraceEvent[] | undefined>(this.checkers.length)
     for (const event of events) {
-      const places = this.hearers.get(event.kind)
-      if (places === undefined) continue
-      for (const place of places) {
-        const own = heard[place]
-        if (own === undefined) heard[place] = [event]
-        else own.push(event)
+      const indexes = this.subscribers.get(event.kind)
+      if (indexes === undefined) continue
+      for (const index of indexes) {
+        const batch = batches[index]
+        if (batch === undefined) batches[index] = [event]
+        else batch.push(event)
       }
     }
     let found = NONE
-    for (let place = 0; place < heard.length; place++) {
-      const own = heard[place]
-      const broken = own === undefined ? undefined : this.checkers[place]?.observe(own, sim)
-      if (broken !== undefined && broken.length > 0) found = [...found, ...broken]
+    for (let index = 0; index < batches.length; index++) {
+      const batch = batches[index]
+      const violations = batch === undefined ? undefined : this.checkers[index]?.observe(batch, sim)
+      if (violations !== undefined && violations.length > 0) found = [...found, ...violations]
     }
     return found
   }
@@ -50,7 +50,7 @@ export class CheckerSet {
   clone(): CheckerSet {
     return new CheckerSet(
       this.checkers.map((checker) => checker.clone()),
-      this.hearers,
+      this.subscribers,
     )
   }
 }

@@ -3,11 +3,11 @@ import type { SimMicros } from '../../../model/position.ts'
 import type { TraceEvent, TraceKind } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
 
-/** A promise was broken: by whom, where in the log, and how, in a sentence. */
+/** An invariant violation: the members involved, the log position and a one-sentence description. */
 export interface Violation {
   readonly claim: string
   readonly at: SimMicros
-  /** Trace id of the event that broke it. */
+  /** Trace ID of the event that violated the invariant. */
   readonly event: number
   readonly members: readonly Name[]
   readonly index: number
@@ -15,22 +15,29 @@ export interface Violation {
   readonly detail: string
 }
 
-/** Watches one promise. Called after each step (or several) with the events of the kinds `Heard`, if there are any; changes nothing. */
-export interface Checker<Heard extends TraceKind = TraceKind> {
-  observe(events: readonly (TraceEvent & { readonly kind: Heard })[], sim: Simulation): readonly Violation[]
-  clone(): Checker<Heard>
+/**
+ * Checks one invariant without modifying the simulation. Called after one or more steps with the new events of the
+ * subscribed kinds, if there are any.
+ */
+export interface Checker<ObservedKind extends TraceKind = TraceKind> {
+  observe(
+    events: readonly (TraceEvent & { readonly kind: ObservedKind })[],
+    sim: Simulation,
+  ): readonly Violation[]
+  clone(): Checker<ObservedKind>
 }
 
-export interface CheckerKind {
+/** An invariant and the factory for its checker. */
+export interface CheckerDefinition {
   readonly name: string
-  /** What it promises, in one sentence. */
+  /** The invariant, stated in one sentence. */
   readonly claim: string
-  /** The events that concern it. A step without one of them costs it nothing. */
-  readonly hears: readonly TraceKind[]
+  /** Trace event kinds that the checker subscribes to. It is not called for steps without any of them. */
+  readonly eventKinds: readonly TraceKind[]
   create(): Checker
 }
 
-export function violation(
+export function createViolation(
   claim: string,
   event: TraceEvent,
   facts: { members: readonly Name[]; index?: number; term?: number; detail: string },

@@ -1,56 +1,59 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { Simulation } from '../simulation.ts'
-import { isCovered, storedTerm } from './log-terms.ts'
+import { isCoveredBySnapshot, storedTerm } from './stored-log.ts'
 
-/** What leaders committed, as far as anybody saw it: term by index. Entries up to `known` are in. */
+/** The term of each entry that a leader was observed to commit, by index, up to `lastIndex`. */
 export class CommittedLog {
   private terms: number[] = [0]
-  /** Term of the leader that committed it first: later than the entry's own, for an older leader's entry. */
-  private committers: number[] = [0]
+  /**
+   * Term of the leader that first committed each entry. Higher than the entry's term if an earlier leader appended it.
+   */
+  private commitTerms: number[] = [0]
 
-  /** Highest index whose commitment was seen. */
-  get known(): number {
+  /** Highest index observed to be committed. */
+  get lastIndex(): number {
     return this.terms.length - 1
   }
 
-  /** Term of a committed entry; 0 for one that is not known (yet). */
+  /** Returns the term of a committed entry, or 0 if it is not known yet. */
   term(index: number): number {
     return this.terms[index] ?? 0
   }
 
-  /** Term in which an entry was committed; 0 for one that is not known. */
+  /** Returns the term in which an entry was committed, or 0 if it is not known. */
   committedIn(index: number): number {
-    return this.committers[index] ?? 0
+    return this.commitTerms[index] ?? 0
   }
 
   /**
-   * Takes in what `event` says is committed, from the log of the leader that says so. What that has compacted in the same step is
-   * learnt from whoever applies it; `compacted` knows the term of what it has compacted earlier, or says 0.
+   * Records the entries that `event` commits, reading their terms from the leader's log. Terms of entries compacted in
+   * the same step are filled in when a member applies them. `compacted` returns the term of an entry compacted earlier,
+   * or 0.
    */
-  learn(event: TraceEvent, sim: Simulation, compacted?: (member: Name, index: number) => number): void {
+  record(event: TraceEvent, sim: Simulation, compacted?: (member: Name, index: number) => number): void {
     if (event.kind === 'applied' && this.terms[event.index] === 0) this.terms[event.index] = event.term
     if (event.kind !== 'committed' || !event.leads) return
     const member = sim.member(event.member)
     for (let index = this.terms.length; index <= event.to; index++) {
-      // A leader may commit what the others have stored before its own disk has it.
+      // A leader can commit an entry that its followers have stored before it is on its own disk.
       const term = member.server?.node.term(index) ?? storedTerm(member, index)
-      if (term === 0 && !isCovered(member, index)) return
+      if (term === 0 && !isCoveredBySnapshot(member, index)) return
       this.terms.push(term || (compacted?.(event.member, index) ?? 0))
-      this.committers.push(event.term)
+      this.commitTerms.push(event.term)
     }
   }
 
-  /** Disks that lost what they were trusted with have agreed on something else from `index` on. */
-  forgetFrom(index: number): void {
+  /** Discards entries from `index` on, after data loss on disk has let the cluster commit different ones. */
+  truncateFrom(index: number): void {
     this.terms.length = Math.min(this.terms.length, index)
-    this.committers.length = this.terms.length
+    this.commitTerms.length = this.terms.length
   }
 
   clone(): CommittedLog {
     const copy = new CommittedLog()
     copy.terms = this.terms.slice()
-    copy.committers = this.committers.slice()
+    copy.commitTerms = this.commitTerms.slice()
     return copy
   }
 }

@@ -1,34 +1,37 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Simulation } from '../simulation.ts'
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
-import { holds } from './log-terms.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import { hasStoredEntry } from './stored-log.ts'
 
 const NAME = 'durability-of-acknowledged-writes'
-const HEARS = ['applied', 'client-done', 'crashed', 'truncated'] as const
-type Heard = (typeof HEARS)[number]
+const EVENT_KINDS = ['applied', 'client-done', 'crashed', 'truncated'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
- * What a client was told is done survives any crash: the entry is on the disks of a quorum, and stays there. Looked at
- * when an answer arrives, and again whenever a process dies or strikes entries.
+ * Durability invariant: an acknowledged write is on the disks of a quorum and stays there. Checked on every client
+ * response, crash and log truncation.
  */
-export const durability: CheckerKind = {
+export const durabilityChecker: CheckerDefinition = {
   name: NAME,
   claim: 'a write that was acknowledged is never lost',
-  hears: HEARS,
-  create: () => checker(new Map(), NOTHING),
+  eventKinds: EVENT_KINDS,
+  create: () => checker(new Map(), NO_ENTRY),
 }
 
-/** An entry of the log. */
-interface Written {
+/** Identifies a log entry. */
+interface EntryId {
   readonly index: number
   readonly term: number
 }
 
-const NOTHING: Written = { index: 0, term: 0 }
+const NO_ENTRY: EntryId = { index: 0, term: 0 }
 
-/** `applied`: the entry that made each revision; `acknowledged`: the last one that a client was told of. */
-function checker(applied: Map<number, Written>, acknowledged: Written): Checker<Heard> {
+/**
+ * Creates the checker. `applied` maps each revision to the entry that created it; `acknowledged` is the last entry
+ * acknowledged to a client.
+ */
+function checker(applied: Map<number, EntryId>, acknowledged: EntryId): Checker<ObservedKind> {
   let highest = acknowledged
   return {
     observe(events, sim) {
@@ -38,15 +41,15 @@ function checker(applied: Map<number, Written>, acknowledged: Written): Checker<
           const { revision, index, term } = event
           if (index < (applied.get(revision)?.index ?? Infinity)) applied.set(revision, { index, term })
         } else if (event.kind === 'client-done' && event.status === 'ok' && isWrite(event.what)) {
-          const written = applied.get(event.revision) ?? NOTHING
+          const written = applied.get(event.revision) ?? NO_ENTRY
           if (written.index > highest.index) highest = written
         }
         if (event.kind !== 'client-done' && event.kind !== 'crashed' && event.kind !== 'truncated') continue
-        if (isKept(sim, highest)) continue
+        if (isOnQuorum(sim, highest)) continue
         const { index, term } = highest
         const detail = `entry ${index} of term ${term} was acknowledged, and fewer than a quorum have it on disk`
-        found.push(violation(NAME, event, { members: [], index, term, detail }))
-        highest = NOTHING
+        found.push(createViolation(NAME, event, { members: [], index, term, detail }))
+        highest = NO_ENTRY
       }
       return found
     },
@@ -58,9 +61,14 @@ function isWrite({ verb }: ClientRequest): boolean {
   return verb === 'put' || verb === 'del'
 }
 
-/** Enough disks hold it. One that somebody emptied counts as one that held it: with its member gone, the others must have it. */
-function isKept(sim: Simulation, { index, term }: Written): boolean {
+/**
+ * Returns true if a quorum has the entry on disk. A disk that the user wiped counts as having it, so only the others
+ * are checked.
+ */
+function isOnQuorum(sim: Simulation, { index, term }: EntryId): boolean {
   if (index === 0) return true
-  const holders = sim.members.filter((member) => member.untrue || holds(member, index, term)).length
-  return holders >= quorumOf(sim.leastVoters)
+  const holders = sim.members.filter(
+    (member) => member.diskTampered || hasStoredEntry(member, index, term),
+  ).length
+  return holders >= quorumSize(sim.minVoters)
 }

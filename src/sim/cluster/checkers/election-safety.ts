@@ -1,20 +1,20 @@
 import type { Name } from '../../../model/input/input.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
 
 const NAME = 'election-safety'
-const HEARS = ['role'] as const
-type Heard = (typeof HEARS)[number]
+const EVENT_KINDS = ['role'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
 
-/** Raft figure 3: election safety. */
-export const electionSafety: CheckerKind = {
+/** Election Safety (Raft paper, figure 3): at most one leader is elected per term. */
+export const electionSafetyChecker: CheckerDefinition = {
   name: NAME,
   claim: 'at most one member is elected leader in a term',
-  hears: HEARS,
+  eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }
 
-function checker(winners: Map<number, Name>): Checker<Heard> {
+function checker(winners: Map<number, Name>): Checker<ObservedKind> {
   return {
     observe(events) {
       const found: Violation[] = []
@@ -32,5 +32,5 @@ function checker(winners: Map<number, Name>): Checker<Heard> {
 
 function twoLeaders(event: TraceEvent, member: Name, other: Name, term: number): Violation {
   const detail = `${other} and ${member} were both elected in term ${term}`
-  return violation(NAME, event, { members: [other, member], term, detail })
+  return createViolation(NAME, event, { members: [other, member], term, detail })
 }

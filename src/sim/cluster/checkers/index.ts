@@ -1,44 +1,44 @@
-import { checkQuorum } from './check-quorum.ts'
-import type { CheckerKind } from './checker.ts'
-import { durability } from './durability.ts'
-import { electionSafety } from './election-safety.ts'
-import { leaderAppendOnly } from './leader-append-only.ts'
-import { leaderCompleteness } from './leader-completeness.ts'
-import { leasesLast } from './leases-last.ts'
-import { linearizability } from './linearizability.ts'
-import { logMatching } from './log-matching.ts'
-import { membersAgree } from './members-agree.ts'
-import { neverDies } from './never-dies.ts'
-import { preVote } from './pre-vote.ts'
-import { promptCommit } from './prompt-commit.ts'
-import { revisionMonotonicity } from './revision-monotonicity.ts'
-import { stateMachineSafety } from './state-machine-safety.ts'
-import { strictReconfig } from './strict-reconfig.ts'
-import { whileDisksAreTrusted } from './trusted-disks.ts'
-import { watchesTellAll } from './watches-tell-all.ts'
+import { checkQuorumChecker } from './check-quorum.ts'
+import type { CheckerDefinition } from './checker.ts'
+import { durabilityChecker } from './durability.ts'
+import { electionSafetyChecker } from './election-safety.ts'
+import { leaderAppendOnlyChecker } from './leader-append-only.ts'
+import { leaderCompletenessChecker } from './leader-completeness.ts'
+import { leaseTtlChecker } from './lease-ttl.ts'
+import { linearizabilityChecker } from './linearizability.ts'
+import { logMatchingChecker } from './log-matching.ts'
+import { membersAgreeChecker } from './members-agree.ts'
+import { noFatalExitChecker } from './no-fatal-exit.ts'
+import { preVoteChecker } from './pre-vote.ts'
+import { promptCommitChecker } from './prompt-commit.ts'
+import { revisionMonotonicityChecker } from './revision-monotonicity.ts'
+import { stateMachineSafetyChecker } from './state-machine-safety.ts'
+import { strictReconfigChecker } from './strict-reconfig.ts'
+import { unlessDisksTampered } from './trusted-disks.ts'
+import { watchDeliveryChecker } from './watch-delivery.ts'
 
-export type { Checker, CheckerKind, Violation } from './checker.ts'
+export type { Checker, CheckerDefinition, Violation } from './checker.ts'
 
-const PROMISES: readonly CheckerKind[] = [
-  electionSafety,
-  leaderAppendOnly,
-  logMatching,
-  leaderCompleteness,
-  stateMachineSafety,
-  durability,
-  linearizability,
-  revisionMonotonicity,
-  membersAgree,
-  watchesTellAll,
-  leasesLast,
-  promptCommit,
-  checkQuorum,
-  preVote,
-  strictReconfig,
-  neverDies,
+const INVARIANTS: readonly CheckerDefinition[] = [
+  electionSafetyChecker,
+  leaderAppendOnlyChecker,
+  logMatchingChecker,
+  leaderCompletenessChecker,
+  stateMachineSafetyChecker,
+  durabilityChecker,
+  linearizabilityChecker,
+  revisionMonotonicityChecker,
+  membersAgreeChecker,
+  watchDeliveryChecker,
+  leaseTtlChecker,
+  promptCommitChecker,
+  checkQuorumChecker,
+  preVoteChecker,
+  strictReconfigChecker,
+  noFatalExitChecker,
 ]
 
-/** Every promise that is watched, each in its own file. */
-export const CHECKERS: readonly CheckerKind[] = PROMISES.map((kind) =>
-  kind === membersAgree ? kind : whileDisksAreTrusted(kind),
+/** All invariant checkers. Each is defined in its own file. */
+export const CHECKERS: readonly CheckerDefinition[] = INVARIANTS.map((kind) =>
+  kind === membersAgreeChecker ? kind : unlessDisksTampered(kind),
 )

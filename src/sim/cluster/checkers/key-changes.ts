@@ -2,11 +2,13 @@ import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { RevisionRow } from '../../../etcd/mvcc/row.ts'
 import type { Simulation } from '../simulation.ts'
 
-/** What one revision changed, in order. Never empty. */
-export type Change = readonly RevisionRow[]
+/** The key changes of one revision, in order. Never empty. */
+export type RevisionChanges = readonly RevisionRow[]
 
-/** What an entry that was just applied changed; null when nothing, or when its member has lost it since. */
-export function changeOf(event: TraceEvent, sim: Simulation, before: number): Change | null {
+/**
+ * Returns the key changes made by a just-applied entry, or null if there were none or the member has since lost them.
+ */
+export function appliedChanges(event: TraceEvent, sim: Simulation, before: number): RevisionChanges | null {
   if (event.kind !== 'applied' || event.revision <= before) return null
   const rows: RevisionRow[] = []
   const { server } = sim.member(event.member)
@@ -15,6 +17,6 @@ export function changeOf(event: TraceEvent, sim: Simulation, before: number): Ch
   return rows.length === 0 ? null : rows
 }
 
-export function keyOf(row: RevisionRow): Uint8Array {
+export function rowKey(row: RevisionRow): Uint8Array {
   return row.kind === 'put' ? row.kv.key : row.key
 }

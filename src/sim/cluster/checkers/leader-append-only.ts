@@ -1,31 +1,31 @@
 import type { Name } from '../../../model/input/input.ts'
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
 
 const NAME = 'leader-append-only'
-const HEARS = ['role', 'crashed', 'stopped', 'truncated'] as const
-type Heard = (typeof HEARS)[number]
+const EVENT_KINDS = ['role', 'crashed', 'stopped', 'truncated'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
 
-/** Raft figure 3: leader append-only. */
-export const leaderAppendOnly: CheckerKind = {
+/** Leader Append-Only (Raft paper, figure 3): a leader never overwrites or deletes entries in its log. */
+export const leaderAppendOnlyChecker: CheckerDefinition = {
   name: NAME,
   claim: 'a leader never overwrites or deletes entries in its log, it only appends',
-  hears: HEARS,
+  eventKinds: EVENT_KINDS,
   create: () => checker(new Set()),
 }
 
-function checker(leading: Set<Name>): Checker<Heard> {
+function checker(leaders: Set<Name>): Checker<ObservedKind> {
   return {
     observe(events) {
       const found: Violation[] = []
       for (const event of events) {
         if (event.kind === 'role') {
-          if (event.to === 'leader') leading.add(event.member)
-          else leading.delete(event.member)
-        } else if (event.kind === 'crashed' || event.kind === 'stopped') leading.delete(event.member)
-        else if (event.kind === 'truncated' && leading.has(event.member)) {
+          if (event.to === 'leader') leaders.add(event.member)
+          else leaders.delete(event.member)
+        } else if (event.kind === 'crashed' || event.kind === 'stopped') leaders.delete(event.member)
+        else if (event.kind === 'truncated' && leaders.has(event.member)) {
           const detail = `${event.member} leads and struck entries ${event.from} to ${event.last} from its own log`
           found.push(
-            violation(NAME, event, {
+            createViolation(NAME, event, {
               members: [event.member],
               index: event.from,
               term: event.oldTerm,
@@ -36,6 +36,6 @@ function checker(leading: Set<Name>): Checker<Heard> {
       }
       return found
     },
-    clone: () => checker(new Set(leading)),
+    clone: () => checker(new Set(leaders)),
   }
 }

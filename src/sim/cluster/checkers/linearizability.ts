@@ -1,48 +1,51 @@
 import { isKeyRequest } from '../../../model/input/client-request.ts'
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
 
 const NAME = 'linearizability'
-const HEARS = ['client-sent', 'client-done'] as const
-type Heard = (typeof HEARS)[number]
+const EVENT_KINDS = ['client-sent', 'client-done'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
- * Client history in real time, by revisions: they order all writes, so an answer may not be older than what any client
- * had been told before the request began. Serializable reads promise nothing. Requests without an answer say nothing.
- * A lone voter's reads are not judged, nor those of a cluster that once had only one: the library answers them at once from the commit index that its disk knew
- * (raft stepLeader, MsgReadIndex), which after a restart may lie before what was acknowledged.
+ * Checks linearizability using revisions, which order all writes: a response must not be older than any response that a
+ * client received before the request began. Serializable reads and failed requests are ignored.
+ * Reads are also ignored if the cluster has ever had a single voter. The Raft library serves those immediately from the
+ * commit index (raft stepLeader, MsgReadIndex), which after a restart can be behind acknowledged writes.
  */
-export const linearizability: CheckerKind = {
+export const linearizabilityChecker: CheckerDefinition = {
   name: NAME,
   claim: 'what a client is told is never older than what any client was told before it asked',
-  hears: HEARS,
+  eventKinds: EVENT_KINDS,
   create: () => checker(0, new Map()),
 }
 
-/** `told`: highest revision in an answer so far; `began`: `told` at each open request's start. */
-function checker(before: number, began: Map<number, number>): Checker<Heard> {
-  let told = before
+/**
+ * Creates the checker. `before` is the highest revision returned so far; `began` holds that value as of each pending
+ * request's start.
+ */
+function checker(before: number, began: Map<number, number>): Checker<ObservedKind> {
+  let highestRevision = before
   return {
     observe(events, sim) {
-      const lone = sim.leastVoters === 1
+      const singleVoter = sim.minVoters === 1
       const found: Violation[] = []
       for (const event of events) {
-        if (event.kind === 'client-sent') began.set(event.request, told)
+        if (event.kind === 'client-sent') began.set(event.request, highestRevision)
         if (event.kind !== 'client-done' || !isKeyRequest(event.what)) continue
-        const least = began.get(event.request) ?? 0
+        const minRevision = began.get(event.request) ?? 0
         began.delete(event.request)
         const serializable = event.what.verb === 'get' && event.what.serializable
-        if (event.status !== 'ok' || serializable || (lone && event.what.verb === 'get')) continue
+        if (event.status !== 'ok' || serializable || (singleVoter && event.what.verb === 'get')) continue
         const { revision } = event
-        // A delete of nothing changes nothing, so it may keep the revision, as a read does.
-        const tooOld = event.what.verb === 'put' ? revision <= least : revision < least
+        // A delete that matches no keys does not increase the revision, so it is treated like a read.
+        const tooOld = event.what.verb === 'put' ? revision <= minRevision : revision < minRevision
         if (tooOld) {
-          const detail = `${event.what.verb} ${event.what.key} was answered at revision ${revision}, though revision ${least} had been told before it began`
-          found.push(violation(NAME, event, { members: [], detail }))
+          const detail = `${event.what.verb} ${event.what.key} was answered at revision ${revision}, though revision ${minRevision} had been told before it began`
+          found.push(createViolation(NAME, event, { members: [], detail }))
         }
-        told = Math.max(told, revision)
+        highestRevision = Math.max(highestRevision, revision)
       }
       return found
     },
-    clone: () => checker(told, new Map(began)),
+    clone: () => checker(highestRevision, new Map(began)),
   }
 }

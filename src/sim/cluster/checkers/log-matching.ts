@@ -1,59 +1,59 @@
 import type { Name } from '../../../model/input/input.ts'
 import type { Simulation } from '../simulation.ts'
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
-import { storedEntries, storedLast } from './log-terms.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import { storedEntries, lastStoredIndex } from './stored-log.ts'
 
 const NAME = 'log-matching'
-const HEARS = ['truncated', 'synced', 'started'] as const
-type Heard = (typeof HEARS)[number]
+const EVENT_KINDS = ['truncated', 'synced', 'started'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
- * Raft figure 3: log matching. Every stored (index, term) is remembered with the term before it and its payload; a second
- * sight of it must show the same. By induction all entries before it are the same, too.
+ * Log Matching (Raft paper, figure 3). Records the payload and preceding term of every stored (index, term), and
+ * requires every other copy to match. By induction, all earlier entries then match too.
  */
-export const logMatching: CheckerKind = {
+export const logMatchingChecker: CheckerDefinition = {
   name: NAME,
   claim: 'if two logs hold an entry with the same index and term, they are identical up to it',
-  hears: HEARS,
+  eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }
 
-interface Seen {
+interface SeenEntry {
   readonly before: number
   readonly data: Uint8Array | null
   readonly by: Name
 }
 
-function checker(seen: Map<string, Seen>, looked: Map<Name, number>): Checker<Heard> {
+function checker(seen: Map<string, SeenEntry>, checkedUpTo: Map<Name, number>): Checker<ObservedKind> {
   return {
     observe(events, sim) {
       const found: Violation[] = []
       for (const event of events) {
         if (event.kind === 'truncated') {
-          looked.set(event.member, Math.min(looked.get(event.member) ?? 0, event.from - 1))
+          checkedUpTo.set(event.member, Math.min(checkedUpTo.get(event.member) ?? 0, event.from - 1))
           continue
         }
         if (event.kind !== 'synced' && event.kind !== 'started') continue
-        if (event.kind === 'started') looked.set(event.member, 0)
-        for (const wrong of look(event.member, sim, seen, looked)) {
+        if (event.kind === 'started') checkedUpTo.set(event.member, 0)
+        for (const wrong of findMismatches(event.member, sim, seen, checkedUpTo)) {
           const detail = `${wrong.other} and ${event.member} hold entry ${wrong.index} of term ${wrong.term}, but not the same log up to it`
-          found.push(violation(NAME, event, { ...wrong, members: [wrong.other, event.member], detail }))
+          found.push(createViolation(NAME, event, { ...wrong, members: [wrong.other, event.member], detail }))
         }
       }
       return found
     },
-    clone: () => checker(new Map(seen), new Map(looked)),
+    clone: () => checker(new Map(seen), new Map(checkedUpTo)),
   }
 }
 
-function look(
+function findMismatches(
   name: Name,
   sim: Simulation,
-  seen: Map<string, Seen>,
-  looked: Map<Name, number>,
+  seen: Map<string, SeenEntry>,
+  checkedUpTo: Map<Name, number>,
 ): { other: Name; index: number; term: number }[] {
   const member = sim.member(name)
-  const from = looked.get(name) ?? 0
+  const from = checkedUpTo.get(name) ?? 0
   const wrong: { other: Name; index: number; term: number }[] = []
   let before = -1
   for (const { index, term, data } of storedEntries(member, from)) {
@@ -67,7 +67,7 @@ function look(
     }
     before = term
   }
-  looked.set(name, storedLast(member))
+  checkedUpTo.set(name, lastStoredIndex(member))
   return wrong
 }
 

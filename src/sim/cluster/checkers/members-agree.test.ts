@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 
-import { play } from '../../../../tests/support/play.ts'
+import { playScript } from '../../../../tests/support/play.ts'
 
-const BEGUN = 'set release=3.7\ncampaign n1\nwait 1s'
+const SETUP = 'set release=3.7\ncampaign n1\nwait 1s'
 
-it('sees that a member holds other keys when it starts, after an old disk has cost a write', () => {
-  const { broken, rules } = play(`${BEGUN}
+it('detects a member that starts with different keys after a stale data dir lost a write', () => {
+  const { violations, rules } = playScript(`${SETUP}
 copy-dir n3 as A
 partition n1 n3 | n2
 etcdctl put color red
@@ -20,12 +20,12 @@ etcdctl put shape round --endpoints=127.0.0.1:22379
 wait 300ms
 restart n1`)
   expect(rules).toEqual(['members-agree'])
-  expect(broken).toEqual(['revision 2 is not the same on n2 and on n1'])
+  expect(violations).toEqual(['revision 2 is not the same on n2 and on n1'])
 })
 
-it('lets a cluster begin its revisions anew from a backup', () => {
+it('allows a cluster restored from a backup to reuse revisions', () => {
   const each = (line: string): string => ['n1', 'n2', 'n3'].map((name) => line.replace('*', name)).join('\n')
-  const { rules, out } = play(`${BEGUN}
+  const { rules, out } = playScript(`${SETUP}
 etcdctl snapshot save a.db
 etcdctl put color red
 ${each('stop *')}

@@ -4,48 +4,52 @@ import type { Name } from '../../../model/input/input.ts'
 import type { ServerState } from '../../../etcd/server/server-state.ts'
 import type { KvStore } from '../../../etcd/mvcc/kv-store.ts'
 import type { Simulation } from '../simulation.ts'
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
-import { type Change, changeOf, keyOf } from './key-changes.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import { type RevisionChanges, appliedChanges, rowKey } from './key-changes.ts'
 
 const NAME = 'members-agree'
-const HEARS = ['started', 'snapshot-restored', 'applied'] as const
-type Heard = (typeof HEARS)[number]
+const EVENT_KINDS = ['started', 'snapshot-restored', 'applied'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
- * What each revision changed is compared with what it changed on the first member that came to it. Older ones are forgotten. Keys that
- * come all at once, from a disk or with a snapshot, are compared with those of the other members. It is the one promise that is still
- * watched when disks were tampered with. A cluster may have begun its revisions anew then, so only members that run together are compared.
+ * Consistency invariant: each revision makes the same key changes on every member as on the first one to apply it. Only
+ * recent revisions are retained. A store loaded from disk or a snapshot is compared in full with the other members'.
+ * This is the only invariant still checked after disks were tampered with. Revisions may be reused then, so only
+ * members that are running at the same time are compared.
  */
-export const membersAgree: CheckerKind = {
+export const membersAgreeChecker: CheckerDefinition = {
   name: NAME,
   claim: 'members at the same revision hold the same keys and values',
-  hears: HEARS,
+  eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }
 
-/** Who is further behind gets a snapshot, or is judged by what comes later. */
+/**
+ * Number of revisions retained for comparison. A member further behind gets a snapshot or is checked on later
+ * revisions.
+ */
 const KEPT_REVISIONS = 5000
 
-interface First {
+interface FirstApplied {
   readonly by: Name
-  readonly change: Change
+  readonly change: RevisionChanges
 }
 
-function checker(firsts: Map<number, First>, reached: Map<Name, number>): Checker<Heard> {
+function checker(firsts: Map<number, FirstApplied>, reached: Map<Name, number>): Checker<ObservedKind> {
   return {
     observe(events, sim) {
       const found: Violation[] = []
       for (const event of events) {
         if (event.kind === 'started') reached.delete(event.member)
         if (event.kind === 'started' || event.kind === 'snapshot-restored')
-          found.push(...besidePeers(event, sim, keysDiffer))
+          found.push(...compareWithPeers(event, sim, keysDiffer))
         if (event.kind !== 'applied') continue
         const { member, revision, index, term } = event
-        const change = changeOf(event, sim, reached.get(member) ?? 0)
+        const change = appliedChanges(event, sim, reached.get(member) ?? 0)
         reached.set(member, revision)
         if (change === null) continue
         if (sim.tampered) {
-          found.push(...besidePeers(event, sim, (_, other) => changeDiffers(change, revision, other)))
+          found.push(...compareWithPeers(event, sim, (_, other) => changeDiffers(change, revision, other)))
           continue
         }
         const first = firsts.get(revision)
@@ -54,7 +58,7 @@ function checker(firsts: Map<number, First>, reached: Map<Name, number>): Checke
           firsts.delete(revision - KEPT_REVISIONS)
         } else if (!isSame(first.change, change)) {
           const detail = `revision ${revision} is not the same on ${first.by} and on ${member}`
-          found.push(violation(NAME, event, { members: [first.by, member], index, term, detail }))
+          found.push(createViolation(NAME, event, { members: [first.by, member], index, term, detail }))
         }
       }
       return found
@@ -63,8 +67,11 @@ function checker(firsts: Map<number, First>, reached: Map<Name, number>): Checke
   }
 }
 
-/** `differ`: the revision at which two stores are not the same; null when nothing says so. One peer that differs is told. */
-function besidePeers(
+/**
+ * Compares a member's store with its peers' and reports the first mismatch. `differ` returns a revision at which two
+ * stores differ, or null.
+ */
+function compareWithPeers(
   event: TraceEvent & { readonly member: Name },
   sim: Simulation,
   differ: (own: KvStore, other: KvStore) => number | null,
@@ -72,31 +79,33 @@ function besidePeers(
   const own = sim.member(event.member).server
   if (own === null) return []
   for (const { name, server } of sim.members) {
-    if (server === null || server === own || !knows(own, server) || !knows(server, own)) continue
+    if (server === null || server === own || !hasPeer(own, server) || !hasPeer(server, own)) continue
     const revision = differ(own.kv, server.kv)
     if (revision === null) continue
     const detail = `revision ${revision} is not the same on ${name} and on ${event.member}`
-    return [violation(NAME, event, { members: [name, event.member], detail })]
+    return [createViolation(NAME, event, { members: [name, event.member], detail })]
   }
   return []
 }
 
-function knows({ options, membership }: ServerState, other: ServerState): boolean {
+function hasPeer({ options, membership }: ServerState, other: ServerState): boolean {
   return options.clusterId === other.options.clusterId && membership.member(other.options.id) !== undefined
 }
 
 const ALL = Uint8Array.of(0)
 
-/** All keys, at the newest revision that both have. */
+/**
+ * Compares all keys at the newest revision that both stores have. Returns that revision if they differ, or else null.
+ */
 function keysDiffer(own: KvStore, other: KvStore): number | null {
   const revision = Math.min(own.rev, other.rev)
   if (revision < Math.max(own.compactRev, other.compactRev)) return null
-  const keysOf = (store: KvStore): Change =>
+  const keysOf = (store: KvStore): RevisionChanges =>
     store.range(ALL, ALL, revision).kvs.map((kv) => ({ kind: 'put', kv }))
   return isSame(keysOf(own), keysOf(other)) ? null : revision
 }
 
-function changeDiffers(change: Change, revision: number, other: KvStore): number | null {
+function changeDiffers(change: RevisionChanges, revision: number, other: KvStore): number | null {
   if (revision > other.rev || revision <= other.compactRev) return null
   return isSame(
     change,
@@ -106,15 +115,17 @@ function changeDiffers(change: Change, revision: number, other: KvStore): number
     : revision
 }
 
-function isSame(one: Change, other: Change): boolean {
+function isSame(one: RevisionChanges, other: RevisionChanges): boolean {
   return (
     one.length === other.length &&
     one.every((row, i) => {
-      const beside = other[i]
-      if (row === beside) return true
-      if (beside?.kind !== row.kind || compareBytes(keyOf(row), keyOf(beside)) !== 0) return false
+      const otherRow = other[i]
+      if (row === otherRow) return true
+      if (otherRow?.kind !== row.kind || compareBytes(rowKey(row), rowKey(otherRow)) !== 0) return false
       return (
-        row.kind === 'delete' || beside.kind === 'delete' || compareBytes(row.kv.value, beside.kv.value) === 0
+        row.kind === 'delete' ||
+        otherRow.kind === 'delete' ||
+        compareBytes(row.kv.value, otherRow.kv.value) === 0
       )
     })
   )

@@ -1,26 +1,28 @@
-import { quorumOf } from '../../../base/quorum.ts'
+import { quorumSize } from '../../../base/quorum.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SimMember } from '../member.ts'
 import type { Simulation } from '../simulation.ts'
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
-import { holds, storedLast, storedTerm } from './log-terms.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import { hasStoredEntry, lastStoredIndex, storedTerm } from './stored-log.ts'
 
 const NAME = 'prompt-commit'
-const HEARS = ['input', 'role', 'received'] as const
-type Heard = (typeof HEARS)[number]
-/** Disks and links that take more than this part of an election time-out excuse everything: 50 ms of etcd's second. */
-const PROMPT_PART = 1 / 20
+const EVENT_KINDS = ['input', 'role', 'received'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
+/**
+ * The check is skipped if a disk or link takes longer than this fraction of the election timeout (50 ms by default).
+ */
+const MAX_DELAY_FRACTION = 1 / 20
 
 /**
- * What a new leader's no-op is for: what a majority stores is committed within two election time-outs of an election,
- * without a new write. An availability promise, so it holds only while nothing is broken or slow.
+ * Liveness invariant provided by a new leader's no-op entry: entries stored on a majority are committed within two
+ * election timeouts of an election, without a new write. Checked only while the cluster is healthy and fast.
  */
-export const promptCommit: CheckerKind = {
+export const promptCommitChecker: CheckerDefinition = {
   name: NAME,
   claim:
     'what a majority stores is committed within two election time-outs of an election, without a new write',
-  hears: HEARS,
+  eventKinds: EVENT_KINDS,
   create: () => checker(null, 0),
 }
 
@@ -28,13 +30,13 @@ interface Election {
   readonly leader: string
   readonly term: number
   readonly at: SimMicros
-  /** The leader's last entry before its own first. */
+  /** Index of the leader's last entry from before its own term. */
   readonly last: number
-  /** How far a majority had got when last looked at: with small messages it takes a while. */
+  /** The quorum's match index at the last check. Catching up can take a while with small messages. */
   readonly reached: number
 }
 
-function checker(start: Election | null, disturbed: SimMicros): Checker<Heard> {
+function checker(start: Election | null, disturbed: SimMicros): Checker<ObservedKind> {
   let election = start
   let disturbedAt = disturbed
   return {
@@ -47,20 +49,20 @@ function checker(start: Election | null, disturbed: SimMicros): Checker<Heard> {
         const since = Math.max(election.at, disturbedAt)
         if (event.at < since + 2 * sim.config.electionMs * 1000) continue
         const voters = votersOf(election.leader, sim)
-        // A joint configuration asks for two majorities, and soon ends.
-        const whole = !isJoint(election.leader, sim) && isWhole(voters, sim)
-        const reached = reachedBy(election.leader, voters, sim)
+        // Skip joint configurations, which need two majorities and are short-lived.
+        const healthy = !isJoint(election.leader, sim) && isHealthy(voters, sim)
+        const reached = quorumMatchIndex(election.leader, voters, sim)
         if (reached > election.reached) {
           election = { ...election, at: event.at, reached }
           continue
         }
-        const index = whole ? uncommitted(election, voters, sim) : 0
+        const index = healthy ? highestUncommittedIndex(election, voters, sim) : 0
         if (index > 0) {
           const { leader, term } = election
           const detail = `entry ${index} is on a majority's disks, ${leader} has led term ${term} for two election time-outs, and has not committed it`
-          found.push(violation(NAME, event, { members: [leader], index, term, detail }))
+          found.push(createViolation(NAME, event, { members: [leader], index, term, detail }))
         }
-        if (whole) election = null
+        if (healthy) election = null
       }
       return found
     },
@@ -75,27 +77,30 @@ function electionAfter(
 ): Election | null {
   const { member, term, at } = event
   if (event.to === 'leader')
-    return { leader: member, term, at, last: storedLast(sim.member(member)), reached: 0 }
+    return { leader: member, term, at, last: lastStoredIndex(sim.member(member)), reached: 0 }
   return event.from === 'leader' && election?.leader === member ? null : election
 }
 
-/** A majority of the voters runs, nobody is paused, whoever runs reaches everybody who does, nothing is slow or lossy. */
-function isWhole(voters: readonly SimMember[], sim: Simulation): boolean {
+/**
+ * Returns true if a majority of voters is running and fully connected, no member is paused, and nothing is slow or
+ * lossy.
+ */
+function isHealthy(voters: readonly SimMember[], sim: Simulation): boolean {
   const { links } = sim
-  const prompt: SimMicros = sim.config.electionMs * 1000 * PROMPT_PART
-  if (links.lossPermille > 0 || links.jitterMicros > prompt) return false
+  const maxDelay: SimMicros = sim.config.electionMs * 1000 * MAX_DELAY_FRACTION
+  if (links.lossPermille > 0 || links.jitterMicros > maxDelay) return false
   if (sim.members.some(({ status }) => status === 'paused')) return false
   const running = voters.filter(({ status }) => status === 'running')
-  if (running.length < quorumOf(voters.length)) return false
-  if (running.some(({ fsyncMicros }) => fsyncMicros > prompt)) return false
+  if (running.length < quorumSize(voters.length)) return false
+  if (running.some(({ fsyncMicros }) => fsyncMicros > maxDelay)) return false
   return running.every(({ name: from }) =>
     running.every(({ name: to }) => {
-      return from === to || (!links.isCut(from, to) && links.latencyMicros(from, to) <= prompt)
+      return from === to || (!links.isCut(from, to) && links.latencyMicros(from, to) <= maxDelay)
     }),
   )
 }
 
-/** As the leader has them. */
+/** Returns the voters in the leader's configuration. */
 function votersOf(leader: Name, sim: Simulation): readonly SimMember[] {
   const voters = sim.member(leader).server?.node.status().voters ?? []
   return sim.members.filter(({ id }) => voters.includes(id))
@@ -105,17 +110,19 @@ function isJoint(leader: Name, sim: Simulation): boolean {
   return (sim.member(leader).server?.node.status().votersOutgoing.length ?? 0) > 0
 }
 
-/** What a majority is known to have. */
-function reachedBy(leader: Name, voters: readonly SimMember[], sim: Simulation): number {
+/** Returns the highest index that the leader knows a majority has replicated. */
+function quorumMatchIndex(leader: Name, voters: readonly SimMember[], sim: Simulation): number {
   const progress = sim.member(leader).server?.node.status().progress ?? []
   const matches = progress
     .filter(({ id }) => voters.some((voter) => voter.id === id))
     .map(({ match }) => match)
-  return matches.sort((a, b) => b - a)[quorumOf(matches.length) - 1] ?? 0
+  return matches.sort((a, b) => b - a)[quorumSize(matches.length) - 1] ?? 0
 }
 
-/** Highest entry from before the election that a majority stores as the leader does and that is not committed; 0: none. */
-function uncommitted(
+/**
+ * Returns the highest pre-election index that matches the leader's log on a majority but is uncommitted, or 0 if none.
+ */
+function highestUncommittedIndex(
   { leader, term, last }: Election,
   voters: readonly SimMember[],
   sim: Simulation,
@@ -127,12 +134,12 @@ function uncommitted(
   for (let index = last; index > status.committed; index--) {
     const own = storedTerm(sim.member(leader), index)
     const holders = voters.filter((member) => isHolder(member, index, own)).length
-    if (holders >= quorumOf(voters.length)) return index
+    if (holders >= quorumSize(voters.length)) return index
   }
   return 0
 }
 
-/** Runs, and stores the entry of that term. */
+/** Returns true if the member is running and stores the entry with this index and term. */
 function isHolder(member: SimMember, index: number, term: number): boolean {
-  return member.status === 'running' && term > 0 && holds(member, index, term)
+  return member.status === 'running' && term > 0 && hasStoredEntry(member, index, term)
 }

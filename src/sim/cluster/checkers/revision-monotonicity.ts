@@ -1,17 +1,17 @@
-import { violation, type Checker, type CheckerKind, type Violation } from './checker.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
 
 const NAME = 'revision-monotonicity'
-const HEARS = ['started', 'applied', 'snapshot-restored'] as const
-type Heard = (typeof HEARS)[number]
+const EVENT_KINDS = ['started', 'applied', 'snapshot-restored'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
- * A member's revision (etcd mvcc) only ever grows, by one a change, as long as its process lives; a snapshot takes it further, never
- * back.
+ * Invariant: within a process lifetime, a member's MVCC revision increases by at most one per entry and never
+ * decreases. A snapshot can only move it forward.
  */
-export const revisionMonotonicity: CheckerKind = {
+export const revisionMonotonicityChecker: CheckerDefinition = {
   name: NAME,
   claim: 'a member applies entries in order, and its revision never falls',
-  hears: HEARS,
+  eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }
 
@@ -20,7 +20,7 @@ interface Applied {
   readonly revision: number
 }
 
-function checker(last: Map<string, Applied>): Checker<Heard> {
+function checker(last: Map<string, Applied>): Checker<ObservedKind> {
   return {
     observe(events) {
       const found: Violation[] = []
@@ -29,7 +29,7 @@ function checker(last: Map<string, Applied>): Checker<Heard> {
         if (event.kind !== 'applied' && event.kind !== 'snapshot-restored') continue
         const { member, term, revision } = event
         const restored = event.kind === 'snapshot-restored'
-        const index = restored ? event.holds : event.index
+        const index = restored ? event.consistentIndex : event.index
         const before = last.get(member)
         last.set(member, { index, revision })
         if (before === undefined) continue
@@ -37,7 +37,7 @@ function checker(last: Map<string, Applied>): Checker<Heard> {
         const isNext = index === before.index + 1 && step >= 0 && step <= 1
         if (isNext || (restored && index > before.index && step >= 0)) continue
         const detail = `${member} ${restored ? 'restored' : 'applied'} entry ${index} at revision ${revision} after entry ${before.index} at revision ${before.revision}`
-        found.push(violation(NAME, event, { members: [member], index, term, detail }))
+        found.push(createViolation(NAME, event, { members: [member], index, term, detail }))
       }
       return found
     },

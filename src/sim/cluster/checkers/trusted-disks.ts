@@ -1,16 +1,16 @@
-import type { Checker, CheckerKind } from './checker.ts'
+import type { Checker, CheckerDefinition } from './checker.ts'
 
 /**
- * Raft's promises rest on disks that keep what they were told. Once a process has started on files that somebody has deleted,
- * damaged or set back, they are not judged any more.
+ * Wraps a checker so that it stops once a process has started on deleted, corrupted or rolled-back files. Raft's
+ * invariants assume that disks keep what was written to them.
  */
-export function whileDisksAreTrusted(kind: CheckerKind): CheckerKind {
-  return { ...kind, create: () => trusting(kind.create()) }
+export function unlessDisksTampered(kind: CheckerDefinition): CheckerDefinition {
+  return { ...kind, create: () => skipWhenTampered(kind.create()) }
 }
 
-function trusting(checker: Checker): Checker {
+function skipWhenTampered(checker: Checker): Checker {
   return {
     observe: (events, sim) => (sim.tampered ? [] : checker.observe(events, sim)),
-    clone: () => trusting(checker.clone()),
+    clone: () => skipWhenTampered(checker.clone()),
   }
 }

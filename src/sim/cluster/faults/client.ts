@@ -1,41 +1,46 @@
 import type { MemberRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
-import type { ActionRefusal } from '../../../model/recording/refusal.ts'
+import type { ActionError } from '../../../model/recording/user-error.ts'
 import { parseInitialCluster } from '../../../model/recording/initial-cluster.ts'
-import { factsOf } from '../../../model/releases/releases.ts'
-import { defragmentedDb, markedDb, splitHash, touchedDb } from '../../../etcd/server/offline/db-file.ts'
-import { restoredDir } from '../../../etcd/server/offline/restore.ts'
+import { getReleaseBehavior } from '../../../model/releases/releases.ts'
+import {
+  defragmentDbFile,
+  setStorageVersion,
+  splitBackupHash,
+  reopenDbFile,
+} from '../../../etcd/server/offline/db-file.ts'
+import { restoreDataDir } from '../../../etcd/server/offline/restore.ts'
 import { DB_PATH } from '../../../etcd/server/storage/backend.ts'
-import { beginRequest, interrupt as end, saveFile } from '../clients.ts'
+import { beginRequest, interruptRequest as end, saveClientFile } from '../client-requests.ts'
 import type { Cluster } from '../cluster.ts'
-import { readFile, userOf, writeFiles } from '../data-files.ts'
-import { isFree } from '../members.ts'
+import { readClientFile, findMemberUsingPath, writeDirFiles } from '../data-files.ts'
+import { isMachineReusable } from '../members.ts'
 import { newestRelease } from '../newest-release.ts'
 import { findRequest } from '../requests.ts'
 import { stallClient } from '../stalled-clients.ts'
-import { noMember, noMachine, notDown, type Faults } from './fault.ts'
+import { validateMember, validateMemberLimit, validateDown, type InputHandlers } from './fault.ts'
 
-/** What clients do. */
+/** Handlers for inputs that act on clients. */
 export const clientFaults = {
   /** A client sends one request. */
   client: {
-    refuses(cluster, { client: name, request, to }) {
+    validate(cluster, { client: name, request, to }) {
       if (name === '' || cluster.find(name) !== undefined) return { why: 'no-client-name', name }
       if (request.verb === 'member-add') {
-        const refusal = refusesNewMember(cluster, request)
-        if (refusal !== null) return refusal
+        const error = validateNewMember(cluster, request)
+        if (error !== null) return error
       }
       if (to.length === 0) return { why: 'no-target' }
-      return to.map((member) => noMember(cluster, member)).find((missing) => missing !== null) ?? null
+      return to.map((member) => validateMember(cluster, member)).find((missing) => missing !== null) ?? null
     },
     apply(cluster, { client: name, request, to, timeoutMicros, token }) {
       beginRequest(cluster, name, request, to, true, timeoutMicros, token)
     },
   },
 
-  /** A client's process stands still, as in a long garbage collection, or goes on. */
+  /** Stalls a client's process, as in a long GC pause, or resumes it. */
   stall: {
-    refuses(cluster, { client: name }) {
+    validate(cluster, { client: name }) {
       return cluster.clients.has(name) ? null : { why: 'no-client-name', name }
     },
     apply(cluster, { client, stalled }) {
@@ -43,9 +48,9 @@ export const clientFaults = {
     },
   },
 
-  /** Ctrl-C in a client's terminal. */
+  /** Cancels a request, like Ctrl-C in the client's terminal. */
   interrupt: {
-    refuses(cluster, { client, request }) {
+    validate(cluster, { client, request }) {
       const open = findRequest(cluster, request)
       if (open?.client !== client) return { why: 'no-request', client, request }
       return open.opened.state === 'waiting' ? null : { why: 'request-ended', request }
@@ -55,73 +60,73 @@ export const clientFaults = {
     },
   },
 
-  /** A client makes a data directory of a snapshot that it saved. Nobody is asked. */
+  /** Restores a saved snapshot into a data dir. Runs offline, without contacting a member. */
   'restore-files': {
-    refuses(cluster, { client, path, dir }) {
-      return noFile(cluster, client, path) ?? isUsed(cluster, dir)
+    validate(cluster, { client, path, dir }) {
+      return validateFileExists(cluster, client, path) ?? validateNotInUse(cluster, dir)
     },
-    apply(cluster, { client, path, dir, name, cluster: told, token, bump = 0 }) {
-      const bytes = readFile(cluster, client, path)
+    apply(cluster, { client, path, dir, name, cluster: initialCluster, token, bump = 0 }) {
+      const bytes = readClientFile(cluster, client, path)
       if (bytes === null) return
-      if (name === undefined || told === undefined || token === undefined)
-        return writeFiles(cluster, client, dir, [{ path: DB_PATH, bytes: splitHash(bytes).db }])
+      if (name === undefined || initialCluster === undefined || token === undefined)
+        return writeDirFiles(cluster, client, dir, [{ path: DB_PATH, bytes: splitBackupHash(bytes).db }])
       const options = {
         name,
-        members: parseInitialCluster(told),
+        members: parseInitialCluster(initialCluster),
         token,
         bump,
-        etcd: factsOf(newestRelease(cluster)),
+        etcd: getReleaseBehavior(newestRelease(cluster)),
         segmentBytes: cluster.config.walSegmentBytes,
       }
-      const restored = restoredDir(bytes, options)
-      if (restored.ok) writeFiles(cluster, client, dir, restored.value)
+      const restored = restoreDataDir(bytes, options)
+      if (restored.ok) writeDirFiles(cluster, client, dir, restored.value)
     },
   },
 
-  /** A client's tool opens a db that no server has. */
+  /** Runs an offline tool on a db file that no server has open. */
   'write-db': {
-    refuses(cluster, { client, path }) {
-      return noFile(cluster, client, path) ?? isUsed(cluster, path)
+    validate(cluster, { client, path }) {
+      return validateFileExists(cluster, client, path) ?? validateNotInUse(cluster, path)
     },
     apply(cluster, { client, path, does, version }) {
-      const bytes = readFile(cluster, client, path)
+      const bytes = readClientFile(cluster, client, path)
       if (bytes === null) return
       const change = {
-        open: () => touchedDb(bytes),
-        defragment: () => defragmentedDb(bytes),
-        mark: () => markedDb(bytes, version ?? null),
+        open: () => reopenDbFile(bytes),
+        defragment: () => defragmentDbFile(bytes),
+        mark: () => setStorageVersion(bytes, version ?? null),
       }
       const written = change[does]()
       const [, dir = '', below = path] = /^(.*?)\/(member\/.*)$/.exec(path) ?? []
       if (!written.ok) return
-      if (dir === '') saveFile(cluster, client, path, written.value)
-      else writeFiles(cluster, client, dir, [{ path: below, bytes: written.value }])
+      if (dir === '') saveClientFile(cluster, client, path, written.value)
+      else writeDirFiles(cluster, client, dir, [{ path: below, bytes: written.value }])
     },
   },
-} satisfies Partial<Faults>
+} satisfies Partial<InputHandlers>
 
-function noFile(cluster: Cluster, member: Name, file: string): ActionRefusal | null {
-  return readFile(cluster, member, file) === null ? { why: 'no-file', member, file } : null
+function validateFileExists(cluster: Cluster, member: Name, file: string): ActionError | null {
+  return readClientFile(cluster, member, file) === null ? { why: 'no-file', member, file } : null
 }
 
-/** A running process has locked its data dir. */
-function isUsed(cluster: Cluster, path: string): ActionRefusal | null {
-  const member = userOf(cluster, path)
-  return member === null ? null : notDown(cluster, member)
+/** Returns an error if the path is in a data dir that a running process has locked. */
+function validateNotInUse(cluster: Cluster, path: string): ActionError | null {
+  const member = findMemberUsingPath(cluster, path)
+  return member === null ? null : validateDown(cluster, member)
 }
 
-function refusesNewMember(
+function validateNewMember(
   cluster: Cluster,
   { name, peerURLs }: Extract<MemberRequest, { readonly verb: 'member-add' }>,
-): ActionRefusal | null {
+): ActionError | null {
   if (peerURLs.length === 0) return { why: 'etcd', text: 'member peer urls not provided' }
   const before = cluster.find(name)
-  // Its machine is wanted again, and the process that was removed has not ended yet.
+  // The new member would reuse the machine of a removed member whose process has not exited yet.
   if (
-    before?.standing === 'removed' &&
-    !isFree(before) &&
-    before.listens.some((url) => peerURLs.includes(url))
+    before?.membershipStatus === 'removed' &&
+    !isMachineReusable(before) &&
+    before.listenPeerUrls.some((url) => peerURLs.includes(url))
   )
     return { why: 'removed-runs', member: name }
-  return noMachine(cluster)
+  return validateMemberLimit(cluster)
 }

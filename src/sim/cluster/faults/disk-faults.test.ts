@@ -3,16 +3,16 @@ import { describe, expect, it } from 'vitest'
 import { Rng } from '../../../base/rng.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { CHECKERS } from '../checkers/index.ts'
-import { neverDies } from '../checkers/never-dies.ts'
-import { refusesInWords } from '../../script/refuses-in-words.ts'
+import { noFatalExitChecker } from '../checkers/no-fatal-exit.ts'
+import { inputErrorMessage } from '../../script/input-error-message.ts'
 import type { Simulation } from '../simulation.ts'
 import {
-  cluster,
+  createCluster,
   eventsOf,
-  followers,
+  followerNames,
   get,
-  judge,
-  leader,
+  checkEvents,
+  leaderOf,
   put,
   runFor,
   runUntil,
@@ -22,30 +22,30 @@ import { seeds } from '../../../../tests/support/seeds.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000 }
 
-function busy(members = 3, puts = 6, changes = {}): Simulation {
-  const sim = cluster(members, 1, changes)
+function clusterWithWrites(members = 3, puts = 6, changes = {}): Simulation {
+  const sim = createCluster(members, 1, changes)
   runUntilLeader(sim)
-  for (let i = 0; i < puts; i++) put(sim, leader(sim).name, `k${i}`, `v${i}`)
+  for (let i = 0; i < puts; i++) put(sim, leaderOf(sim).name, `k${i}`, `v${i}`)
   runFor(sim, 1)
   return sim
 }
 
 function follower(sim: Simulation): string {
-  const [name = ''] = followers(sim)
+  const [name = ''] = followerNames(sim)
   return name
 }
 
-const lastStop = (sim: Simulation, name: string): string =>
+const lastExitMessage = (sim: Simulation, name: string): string =>
   eventsOf(sim, 'stopped').findLast(({ member }) => member === name)?.text ?? 'it did not stop'
 
-describe('stop', () => {
-  it('of a leader waits until another member leads, then leaves everything written down', () => {
-    const sim = busy()
-    const { name } = leader(sim)
+describe('a graceful stop', () => {
+  it('of the leader transfers leadership first and leaves everything synced to disk', () => {
+    const sim = clusterWithWrites()
+    const { name } = leaderOf(sim)
     sim.apply({ kind: 'stop', member: name })
     runUntil(sim, () => eventsOf(sim, 'stopped').length > 0)
     expect(eventsOf(sim, 'stopped')).toMatchObject([{ member: name, why: 'clean', text: '' }])
-    expect(leader(sim).name).not.toBe(name)
+    expect(leaderOf(sim).name).not.toBe(name)
     expect(
       sim
         .member(name)
@@ -55,7 +55,7 @@ describe('stop', () => {
     expect(sim.member(name).disk.clone().crash()).toEqual({ lostBytes: 0, shrankBy: 0 })
     const { length } = sim.trace
     sim.apply({ kind: 'restart', member: name })
-    // Nothing was left to be applied to the key space.
+    // No puts had to be replayed into the key-value store.
     expect(eventsOf(sim, 'applied', length).filter(({ entry }) => entry === 'put')).toEqual([])
     runFor(sim, 2)
     expect(get(sim, name, 'k3').value).toBe('v3')
@@ -63,25 +63,25 @@ describe('stop', () => {
 })
 
 describe('a torn write', () => {
-  it('leaves whole sectors of it, and the next start cuts off the record that is not whole', () => {
-    const sim = busy()
+  it('leaves whole sectors on disk, and the next start truncates the partial record', () => {
+    const sim = clusterWithWrites()
     const name = follower(sim)
     sim.apply({ kind: 'torn-write', member: name })
-    put(sim, leader(sim).name, 'torn', 'x'.repeat(3000))
+    put(sim, leaderOf(sim).name, 'torn', 'x'.repeat(3000))
     runFor(sim, 1)
     expect(eventsOf(sim, 'crashed').map(({ member }) => member)).toEqual([name])
     sim.apply({ kind: 'restart', member: name })
     expect(eventsOf(sim, 'log-line').some(({ text }) => text === 'repaired WAL')).toBe(true)
     const { disk } = sim.member(name)
     const broken = disk.paths().filter((path) => path.endsWith('.wal.broken'))
-    expect(broken.map((path) => disk.bytesOf(path) % 512)).toEqual([0])
+    expect(broken.map((path) => disk.fileLength(path) % 512)).toEqual([0])
     runFor(sim, 2)
     expect(get(sim, name, 'torn').value).toBe('x'.repeat(3000))
   })
 
-  it('at random, and clean stops, break no promise', () => {
+  it('at random times, mixed with graceful stops, violates no invariant', () => {
     for (const seed of seeds(4)) {
-      const sim = cluster(3, seed, { ...SMALL, workload: 10, fsyncMs: 12 })
+      const sim = createCluster(3, seed, { ...SMALL, workload: 10, fsyncMs: 12 })
       const rng = Rng.fromSeed(seed)
       const checkers = CHECKERS.map((kind) => kind.create())
       const found: unknown[] = []
@@ -97,9 +97,9 @@ describe('a torn write', () => {
         const { name, status } = rng.pick(sim.members)
         const kind =
           status === 'down' ? 'restart' : rng.pick(['torn-write', 'torn-write', 'stop', 'crash'] as const)
-        if (sim.refuses({ kind, member: name }) === null) sim.apply({ kind, member: name })
+        if (sim.validate({ kind, member: name }) === null) sim.apply({ kind, member: name })
       }
-      // One that was asked to stop may still be handing over.
+      // A member that is stopping may still be transferring leadership.
       runFor(sim, 8)
       // Twice, because a torn write that is still armed crashes its member once writes resume.
       for (let round = 0; round < 2; round++) {
@@ -113,41 +113,41 @@ describe('a torn write', () => {
   })
 })
 
-describe('a damaged disk', () => {
-  it('with a wrong byte in the middle of the WAL stops the next start in etcd’s words', () => {
-    const sim = busy()
+describe('a corrupted disk', () => {
+  it('with a bad byte in the middle of the WAL fails the next start with etcd’s error', () => {
+    const sim = clusterWithWrites()
     const name = follower(sim)
     sim.apply({ kind: 'flip-byte', member: name, file: 'wal', offset: 300 })
     runFor(sim, 1)
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
-    expect(lastStop(sim, name)).toBe('discovery failed: walpb: crc mismatch')
+    expect(lastExitMessage(sim, name)).toBe('discovery failed: walpb: crc mismatch')
     expect(sim.member(name).status).toBe('down')
     expect(sim.member(name).server).toBeNull()
     runFor(sim, 3)
-    expect(put(sim, leader(sim).name, 'a', 'b').status).toBe('ok')
+    expect(put(sim, leaderOf(sim).name, 'a', 'b').status).toBe('ok')
   })
 
-  it('with an unreadable .snap 3.4 goes on from the one before, and keeps it as .broken', () => {
-    const sim = busy(1, 30, { ...SMALL, release: '3.4.23' })
+  it('with an unreadable .snap makes 3.4 fall back to the previous one and rename it to .broken', () => {
+    const sim = clusterWithWrites(1, 30, { ...SMALL, release: '3.4.23' })
     const paths = sim
       .member('n1')
       .disk.paths()
       .filter((path) => path.endsWith('.snap'))
     expect(paths.length).toBeGreaterThan(1)
-    const revision = leader(sim).server?.kv.rev
+    const revision = leaderOf(sim).server?.kv.rev
     sim.apply({ kind: 'flip-byte', member: 'n1', file: 'snap', offset: 60 })
     sim.apply({ kind: 'crash', member: 'n1' })
     sim.apply({ kind: 'restart', member: 'n1' })
     expect(eventsOf(sim, 'log-line').some(({ text }) => text.endsWith('snap: crc mismatch'))).toBe(true)
     expect(sim.member('n1').disk.has(`${paths.at(-1) ?? ''}.broken`)).toBe(true)
     runFor(sim, 3)
-    expect(leader(sim).server?.kv.rev).toBe(revision)
+    expect(leaderOf(sim).server?.kv.rev).toBe(revision)
   })
 
-  it('with a rotten db starts, dies, or reads something else, and never halts the show', () => {
+  it('with bit rot in the db may start, exit or return wrong data, but never crashes the simulator', () => {
     for (const seed of seeds(12)) {
-      const sim = busy(1, 8 + (seed % 64))
+      const sim = clusterWithWrites(1, 8 + (seed % 64))
       sim.apply({ kind: 'stop', member: 'n1' })
       sim.apply({ kind: 'bit-rot', member: 'n1', file: 'db' })
       sim.apply({ kind: 'restart', member: 'n1' })
@@ -156,8 +156,8 @@ describe('a damaged disk', () => {
     }
   })
 
-  it('with a bit turned over in any file starts or stops with a reason, and never halts the show', () => {
-    const base = busy(3, 40, SMALL)
+  it('with a flipped byte in any file starts or exits with an error, and never crashes the simulator', () => {
+    const base = clusterWithWrites(3, 40, SMALL)
     const name = follower(base)
     base.apply({ kind: 'stop', member: name })
     const rng = Rng.fromSeed(3)
@@ -166,20 +166,20 @@ describe('a damaged disk', () => {
       const sim = base.clone()
       const { disk } = sim.member(name)
       const file = rng.pick(disk.paths())
-      sim.apply({ kind: 'flip-byte', member: name, file, offset: rng.below(disk.bytesOf(file)) })
+      sim.apply({ kind: 'flip-byte', member: name, file, offset: rng.below(disk.fileLength(file)) })
       sim.apply({ kind: 'restart', member: name })
       runFor(sim, 2)
-      ends.add(sim.member(name).status === 'running' ? 'running' : lastStop(sim, name))
+      ends.add(sim.member(name).status === 'running' ? 'running' : lastExitMessage(sim, name))
     }
     expect(ends.has('running')).toBe(true)
     expect(ends.has('discovery failed: walpb: crc mismatch')).toBe(true)
     expect(ends.has('')).toBe(false)
   })
 
-  it('that was wiped is refused by the others: the member had promised things', () => {
-    const sim = busy()
+  it('that was wiped cannot rejoin, because the member has already been bootstrapped', () => {
+    const sim = clusterWithWrites()
     const name = follower(sim)
-    expect(refusesInWords(sim, { kind: 'wipe', member: name })).toBe(
+    expect(inputErrorMessage(sim, { kind: 'wipe', member: name })).toBe(
       `${name} is running: crash or stop it first`,
     )
     sim.apply({ kind: 'crash', member: name })
@@ -187,43 +187,43 @@ describe('a damaged disk', () => {
     sim.apply({ kind: 'restart', member: name })
     const { id } = sim.member(name)
     const hex = BigInt(`0x${id}`).toString(16)
-    expect(lastStop(sim, name)).toBe(`discovery failed: member ${hex} has already been bootstrapped`)
+    expect(lastExitMessage(sim, name)).toBe(`discovery failed: member ${hex} has already been bootstrapped`)
   })
 
-  it('that was wiped while nobody could be asked boots as if it were new', () => {
-    const sim = busy(1)
+  it('that was wiped boots as a new member when no peer is reachable', () => {
+    const sim = clusterWithWrites(1)
     sim.apply({ kind: 'crash', member: 'n1' })
     sim.apply({ kind: 'wipe', member: 'n1' })
     sim.apply({ kind: 'restart', member: 'n1' })
     runFor(sim, 3)
-    expect(leader(sim).server?.kv.rev).toBe(1)
+    expect(leaderOf(sim).server?.kv.rev).toBe(1)
   })
 
-  it('that was put back to an older state panics when the leader counts on what it forgot', () => {
-    const sim = busy()
+  it('that was rolled back panics when the leader commits entries it has lost', () => {
+    const sim = clusterWithWrites()
     const name = follower(sim)
     const copy: Input = { kind: 'copy-dir', member: name, as: 'A' }
     sim.apply(copy)
-    for (let i = 0; i < 4; i++) put(sim, leader(sim).name, 'more', String(i))
+    for (let i = 0; i < 4; i++) put(sim, leaderOf(sim).name, 'more', String(i))
     runFor(sim, 1)
-    expect(refusesInWords(sim, { kind: 'put-back', member: name, copy: 'B' })).toBe(
+    expect(inputErrorMessage(sim, { kind: 'put-back', member: name, copy: 'B' })).toBe(
       `${name} is running: crash or stop it first`,
     )
     sim.apply({ kind: 'crash', member: name })
-    expect(refusesInWords(sim, { kind: 'put-back', member: name, copy: 'B' })).toBe('there is no copy "B"')
+    expect(inputErrorMessage(sim, { kind: 'put-back', member: name, copy: 'B' })).toBe('there is no copy "B"')
     sim.apply({ kind: 'put-back', member: name, copy: 'A' })
     sim.apply({ kind: 'restart', member: name })
     runFor(sim, 3)
-    expect(lastStop(sim, name)).toMatch(
+    expect(lastExitMessage(sim, name)).toMatch(
       /^panic: tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]\. Was the raft log corrupted, truncated, or lost\?$/,
     )
-    expect(put(sim, leader(sim).name, 'a', 'b').status).toBe('ok')
+    expect(put(sim, leaderOf(sim).name, 'a', 'b').status).toBe('ok')
   })
 })
 
 describe('a full disk', () => {
-  it('kills the process that must write a new file, and another start works once there is room', () => {
-    const sim = busy(1, 5, SMALL)
+  it('kills the process when it needs a new file, and a restart succeeds once there is space', () => {
+    const sim = clusterWithWrites(1, 5, SMALL)
     sim.apply({ kind: 'disk-full', member: 'n1', full: true })
     for (let i = 0; i < 12 && sim.member('n1').status !== 'down'; i++) {
       sim.apply({
@@ -234,7 +234,7 @@ describe('a full disk', () => {
       })
       runFor(sim, 6)
     }
-    expect(lastStop(sim, 'n1')).toMatch(/: no space left on device$/)
+    expect(lastExitMessage(sim, 'n1')).toMatch(/: no space left on device$/)
     sim.apply({ kind: 'disk-full', member: 'n1', full: false })
     sim.apply({ kind: 'restart', member: 'n1' })
     runFor(sim, 3)
@@ -243,20 +243,20 @@ describe('a full disk', () => {
 })
 
 describe('the checkers', () => {
-  it('call a process that dies by itself a broken promise, but not for a full disk', () => {
-    const sim = busy(1)
-    const died = (text: string) =>
-      judge(neverDies.create(), sim, [
+  it('report a fatal exit as a violation, unless the disk is full', () => {
+    const sim = clusterWithWrites(1)
+    const checkExit = (text: string) =>
+      checkEvents(noFatalExitChecker.create(), sim, [
         { id: 0, at: 0, seq: 1, cause: -1, kind: 'stopped', member: 'n1', why: 'fatal', text },
       ])
-    expect(died('panic: tocommit(9) is out of range')).toEqual([
+    expect(checkExit('panic: tocommit(9) is out of range')).toEqual([
       'n1 died: panic: tocommit(9) is out of range',
     ])
-    expect(died('failed to commit tx: write member/snap/db: no space left on device')).toEqual([])
+    expect(checkExit('failed to commit tx: write member/snap/db: no space left on device')).toEqual([])
   })
 
-  it('judge no death any more once a process ran on a disk that was tampered with', () => {
-    const sim = busy()
+  it('ignore fatal exits once a process has run on a tampered disk', () => {
+    const sim = clusterWithWrites()
     const name = follower(sim)
     sim.apply({ kind: 'crash', member: name })
     expect(sim.tampered).toBe(false)
@@ -274,6 +274,6 @@ describe('the checkers', () => {
       why: 'fatal',
       text: '',
     } as const
-    for (const kind of CHECKERS) expect(judge(kind.create(), sim, [stopped])).toEqual([])
+    for (const kind of CHECKERS) expect(checkEvents(kind.create(), sim, [stopped])).toEqual([])
   })
 })

@@ -1,29 +1,35 @@
 import { Disk } from '../../../etcd/disk/disk.ts'
-import { readKept } from '../../../etcd/server/start/recover.ts'
+import { readPersistedRaftState } from '../../../etcd/server/start/recover.ts'
 import type { Cluster } from '../cluster.ts'
-import { filesBelow, madeDirs, writeFiles } from '../data-files.ts'
-import { diskFile } from '../disk-file-of.ts'
+import { listFilesUnder, clientDataDirs, writeDirFiles } from '../data-files.ts'
+import { resolveDiskFile } from '../resolve-disk-file.ts'
 import type { SimMember } from '../member.ts'
 import { tearNextWrite } from '../torn-write.ts'
-import { LONGEST_MICROS, noMember, noSpan, notDown, type Faults } from './fault.ts'
+import {
+  MAX_DELAY_MICROS,
+  validateMember,
+  validateDuration,
+  validateDown,
+  type InputHandlers,
+} from './fault.ts'
 
-/** What happens to disks. */
+/** Handlers for inputs that inject disk faults. */
 export const diskFaults = {
-  /** From its next fsync on, each takes that long. */
+  /** Sets the member's fsync duration, starting with its next fsync. */
   'slow-disk': {
-    refuses(cluster, { member, micros }) {
-      return noMember(cluster, member) ?? noSpan(micros, LONGEST_MICROS)
+    validate(cluster, { member, micros }) {
+      return validateMember(cluster, member) ?? validateDuration(micros, MAX_DELAY_MICROS)
     },
     apply(cluster, input) {
       cluster.member(input.member).fsyncMicros = input.micros
     },
   },
 
-  /** The power goes while this member writes: part of what is being written reaches the disk. */
+  /** Cuts the power during the member's next write, so that only part of it reaches the disk. */
   'torn-write': {
-    refuses(cluster, { member }) {
+    validate(cluster, { member }) {
       return (
-        noMember(cluster, member) ??
+        validateMember(cluster, member) ??
         (cluster.member(member).status === 'down' ? { why: 'nothing-written', member } : null)
       )
     },
@@ -32,83 +38,83 @@ export const diskFaults = {
     },
   },
 
-  /** From now on an fsync ends without having written anything, or does its work again. */
+  /** Makes fsync return without persisting anything, or restores normal behavior. */
   'fsync-lies': {
-    refuses(cluster, { member }) {
-      return noMember(cluster, member)
+    validate(cluster, { member }) {
+      return validateMember(cluster, member)
     },
     apply(cluster, { member, lies }) {
-      cluster.member(member).disk.lies = lies
-      cluster.member(member).untrue = true
+      cluster.member(member).disk.ignoresFsync = lies
+      cluster.member(member).diskTampered = true
     },
   },
 
-  /** No file can grow any more; what was set aside can still be written. Ends when it is switched off. */
+  /** While enabled, no file can grow. Preallocated space can still be written. */
   'disk-full': {
-    refuses(cluster, { member }) {
-      return noMember(cluster, member)
+    validate(cluster, { member }) {
+      return validateMember(cluster, member)
     },
     apply(cluster, { member, full }) {
       cluster.member(member).disk.full = full
     },
   },
 
-  /** One byte of a file is no longer what was written. Nobody notices before it is read. */
+  /** Inverts one byte of a file. The corruption goes unnoticed until the file is read. */
   'flip-byte': {
-    refuses(cluster, { member, file, offset }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member, file, offset }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
       const { disk } = cluster.member(member)
-      const path = diskFile(disk, file)
+      const path = resolveDiskFile(disk, file)
       if (path === null) return { why: 'no-file', member, file }
-      const bytes = disk.bytesOf(path)
+      const bytes = disk.fileLength(path)
       return offset < bytes ? null : { why: 'file-ends', file: path, bytes }
     },
     apply(cluster, { member, file, offset }) {
       const { disk } = cluster.member(member)
-      const path = diskFile(disk, file)
+      const path = resolveDiskFile(disk, file)
       if (path !== null) for (let bit = 0; bit < 8; bit++) disk.flipBit(path, offset, bit)
       cluster.tampered = true
     },
   },
 
-  /** One bit somewhere in a file turns over. */
+  /** Flips one random bit in a file. */
   'bit-rot': {
-    refuses(cluster, { member, file }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member, file }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
       const { disk } = cluster.member(member)
-      const path = diskFile(disk, file)
-      return path === null || disk.bytesOf(path) === 0 ? { why: 'no-file', member, file } : null
+      const path = resolveDiskFile(disk, file)
+      return path === null || disk.fileLength(path) === 0 ? { why: 'no-file', member, file } : null
     },
     apply(cluster, { member, file }) {
       const { disk } = cluster.member(member)
-      const path = diskFile(disk, file)
+      const path = resolveDiskFile(disk, file)
       if (path === null) return
-      const rng = cluster.chances.root.fork(`bit-rot/${cluster.steps}`)
-      disk.flipBit(path, rng.below(disk.bytesOf(path)), rng.below(8))
+      const rng = cluster.rngs.root.fork(`bit-rot/${cluster.steps}`)
+      disk.flipBit(path, rng.below(disk.fileLength(path)), rng.below(8))
       cluster.tampered = true
     },
   },
 
-  /** The data dir of a member that is down is gone. */
+  /** Deletes the data dir of a stopped member. */
   wipe: {
-    refuses(cluster, { member }) {
-      return noMember(cluster, member) ?? notDown(cluster, member)
+    validate(cluster, { member }) {
+      return validateMember(cluster, member) ?? validateDown(cluster, member)
     },
     apply(cluster, { member: name }) {
       const member = cluster.member(name)
       member.disk = new Disk()
-      member.kept = readKept(member.disk)
-      member.had = null
-      member.untrue = true
+      member.diskState = readPersistedRaftState(member.disk)
+      member.lastKvStore = null
+      member.diskTampered = true
     },
   },
 
-  /** Keeps a copy of a member's data dir under a name, as `cp -a` makes it, of a running process too. */
+  /** Saves a named copy of a member's data dir, like `cp -a`. Also works while the member is running. */
   'copy-dir': {
-    refuses(cluster, { member }) {
-      return noMember(cluster, member)
+    validate(cluster, { member }) {
+      return validateMember(cluster, member)
     },
     apply(cluster, { member, as }) {
       const disk = cluster.member(member).disk.clone()
@@ -118,31 +124,31 @@ export const diskFaults = {
     },
   },
 
-  /** The data dir of a member that is down is replaced by an older copy of it, or by one that `snapshot restore` made. */
+  /** Replaces a stopped member's data dir with an earlier copy or with the output of `snapshot restore`. */
   'put-back': {
-    refuses(cluster, { member, copy }) {
-      const missing = noMember(cluster, member) ?? notDown(cluster, member)
+    validate(cluster, { member, copy }) {
+      const missing = validateMember(cluster, member) ?? validateDown(cluster, member)
       if (missing !== null) return missing
       const kept = cluster.copies.get(copy)
-      if (kept === undefined) return madeDirs(cluster).has(copy) ? null : { why: 'no-copy', copy }
+      if (kept === undefined) return clientDataDirs(cluster).has(copy) ? null : { why: 'no-copy', copy }
       return kept.member === member ? null : { why: 'foreign-copy', copy, member: kept.member }
     },
     apply(cluster, { member: name, copy }) {
       const kept = cluster.copies.get(copy)
       const member = cluster.member(name)
-      if (kept === undefined) return putMadeDir(cluster, member, copy)
+      if (kept === undefined) return installClientDataDir(cluster, member, copy)
       member.disk = kept.disk.clone()
-      member.kept = readKept(member.disk)
-      member.had = null
-      member.untrue = true
+      member.diskState = readPersistedRaftState(member.disk)
+      member.lastKvStore = null
+      member.diskTampered = true
     },
   },
-} satisfies Partial<Faults>
+} satisfies Partial<InputHandlers>
 
-function putMadeDir(cluster: Cluster, member: SimMember, dir: string): void {
-  const client = madeDirs(cluster).get(dir)
+function installClientDataDir(cluster: Cluster, member: SimMember, dir: string): void {
+  const client = clientDataDirs(cluster).get(dir)
   if (client === undefined) return
-  const made = [...filesBelow(cluster, client, dir)].map(([path, bytes]) => ({ path, bytes }))
+  const made = [...listFilesUnder(cluster, client, dir)].map(([path, bytes]) => ({ path, bytes }))
   member.disk = new Disk()
-  writeFiles(cluster, client, member.dataDir, made)
+  writeDirFiles(cluster, client, member.dataDir, made)
 }

@@ -1,75 +1,78 @@
 import type { InputKind, InputOf, Name } from '../../../model/input/input.ts'
 import { isMachineName } from '../../../model/input/machine-name.ts'
-import type { ActionRefusal } from '../../../model/recording/refusal.ts'
+import type { ActionError } from '../../../model/recording/user-error.ts'
 import type { Cluster } from '../cluster.ts'
-import { isFree } from '../members.ts'
+import { isMachineReusable } from '../members.ts'
 
-/** One kind of Input: when it makes sense, and what it does. */
-export interface Fault<I> {
-  /** Why not, or null when it makes sense now. */
-  refuses(cluster: Cluster, input: I): ActionRefusal | null
+/** Validates and applies one kind of input. */
+export interface InputHandler<I> {
+  /** Returns the reason the input cannot be applied now, or null if it is valid. */
+  validate(cluster: Cluster, input: I): ActionError | null
   apply(cluster: Cluster, input: I): void
 }
 
-export type Faults = { readonly [K in InputKind]: Fault<InputOf<K>> }
+export type InputHandlers = { readonly [K in InputKind]: InputHandler<InputOf<K>> }
 
-/** The longest time that something can take in the network or on a disk. */
-export const LONGEST_MICROS = 60_000_000
+/** Maximum delay that can be configured for the network or a disk. */
+export const MAX_DELAY_MICROS = 60_000_000
 
-/** Why a name is no member; null when it is one. */
-export function noMember(cluster: Cluster, name: Name): ActionRefusal | null {
+/** Returns an error if no member has this name, or else null. */
+export function validateMember(cluster: Cluster, name: Name): ActionError | null {
   return cluster.find(name) === undefined ? { why: 'no-member', member: name } : null
 }
 
-/** Why a member's disk cannot be taken away; null when no process is there. */
-export function notDown(cluster: Cluster, name: Name): ActionRefusal | null {
-  return unlessDown(cluster, name, 'not-down')
+/** Returns an error unless the member is down, as it must be before its disk is replaced. */
+export function validateDown(cluster: Cluster, name: Name): ActionError | null {
+  return errorUnlessDown(cluster, name, 'not-down')
 }
 
-/** Why no process can be started; null when none is there. */
-export function runsAlready(cluster: Cluster, name: Name): ActionRefusal | null {
-  return unlessDown(cluster, name, 'running-already')
+/** Returns an error if the member already has a running or paused process, or else null. */
+export function validateNotRunning(cluster: Cluster, name: Name): ActionError | null {
+  return errorUnlessDown(cluster, name, 'running-already')
 }
 
-function unlessDown(
+function errorUnlessDown(
   cluster: Cluster,
   member: Name,
   why: 'not-down' | 'running-already',
-): ActionRefusal | null {
+): ActionError | null {
   const { status } = cluster.member(member)
   if (status === 'down') return null
   return { why: status === 'paused' ? 'paused' : why, member }
 }
 
-/** Why two names are no link; null when they are one. */
-export function noLink(cluster: Cluster, from: Name, to: Name): ActionRefusal | null {
+/** Returns an error unless the names are two different members. */
+export function validateLink(cluster: Cluster, from: Name, to: Name): ActionError | null {
   return (
-    noMember(cluster, from) ??
-    noMember(cluster, to) ??
+    validateMember(cluster, from) ??
+    validateMember(cluster, to) ??
     (from === to ? { why: 'no-link', member: from } : null)
   )
 }
 
-/** Why a number is not a span of time from 0 to `most` µs; null when it is. */
-export function noSpan(micros: number, most: number): ActionRefusal | null {
-  if (Number.isSafeInteger(micros) && micros >= 0 && micros <= most) return null
-  return { why: 'no-span', micros, most }
+/** Returns an error unless `micros` is an integer from 0 to `max`. */
+export function validateDuration(micros: number, max: number): ActionError | null {
+  if (Number.isSafeInteger(micros) && micros >= 0 && micros <= max) return null
+  return { why: 'no-span', micros, max }
 }
 
-const MEMBERS_MOST = 16
+const MAX_MEMBERS = 16
 
-/** A name stands for a machine: that of a member that was removed may be taken again once its process has ended. */
-export function refusesNewName(cluster: Cluster, name: Name): ActionRefusal | null {
+/**
+ * Returns an error if a new member cannot use this name. A removed member's name can be reused once its process has
+ * exited.
+ */
+export function validateNewName(cluster: Cluster, name: Name): ActionError | null {
   if (!isMachineName(name)) return { why: 'no-member-name', name }
   const known = cluster.find(name)
-  if (cluster.clients.has(name) || (known !== undefined && known.standing !== 'removed'))
+  if (cluster.clients.has(name) || (known !== undefined && known.membershipStatus !== 'removed'))
     return { why: 'name-taken', name }
-  if (known !== undefined && !isFree(known)) return { why: 'removed-runs', member: name }
-  return noMachine(cluster)
+  if (known !== undefined && !isMachineReusable(known)) return { why: 'removed-runs', member: name }
+  return validateMemberLimit(cluster)
 }
 
-/** null when one more member finds one. */
-export function noMachine(cluster: Cluster): ActionRefusal | null {
-  const present = cluster.members.filter(({ standing }) => standing !== 'removed').length
-  return present < MEMBERS_MOST ? null : { why: 'no-machine' }
+/** Returns an error if the cluster already has the maximum number of members. */
+export function validateMemberLimit(cluster: Cluster): ActionError | null {
+  const present = cluster.members.filter(({ membershipStatus }) => membershipStatus !== 'removed').length
+  return present < MAX_MEMBERS ? null : { why: 'no-machine' }
 }

@@ -4,41 +4,41 @@ import type { Input } from '../../../model/input/input.ts'
 import type { SimFlight } from '../flight.ts'
 import type { Simulation } from '../simulation.ts'
 import {
-  cluster,
+  createCluster,
   eventsOf,
-  followers,
-  leader,
+  followerNames,
+  leaderOf,
   put,
   runFor,
   runTo,
   runUntil,
   runUntilLeader,
 } from '../../../../tests/support/runs.ts'
-import { refusesInWords } from '../../script/refuses-in-words.ts'
+import { inputErrorMessage } from '../../script/input-error-message.ts'
 
-function led(members = 3): Simulation {
-  const sim = cluster(members)
+function clusterWithLeader(members = 3): Simulation {
+  const sim = createCluster(members)
   runUntilLeader(sim)
   runFor(sim, 1)
   return sim
 }
 
-/** Steps until a message is under way from one member to another, and hands it out. */
+/** Steps until a message is in flight from one member to another, and returns it. */
 function flightFrom(sim: Simulation, from: string, to: string): SimFlight {
   const find = (): SimFlight | undefined =>
     [...sim.flights.values()].find((flight) => flight.from === from && flight.to === to)
   runUntil(sim, () => find() !== undefined)
-  return defined(find(), 'a message is under way')
+  return defined(find(), 'a message is in flight')
 }
 
-// The page's advice to whoever looks for a refused vote and finds none.
+// The page suggests this to users who look for a rejected vote and find none.
 it.each([false, true])(
-  'a follower that stands while a leader lives is refused votes (pre-vote: %s)',
+  'a follower that campaigns while the leader is alive has its votes rejected (pre-vote: %s)',
   (preVote) => {
-    const sim = cluster(3, 1, { preVote })
+    const sim = createCluster(3, 1, { preVote })
     runUntilLeader(sim)
     runFor(sim, 1)
-    const [name = ''] = followers(sim)
+    const [name = ''] = followerNames(sim)
     const from = sim.trace.length
     sim.apply({ kind: 'campaign', member: name })
     runFor(sim, 1)
@@ -54,19 +54,19 @@ const endOfFlight = (sim: Simulation, id: number): string => {
   return end?.kind === 'dropped' ? `${end.why} at ${end.at}` : `received at ${end?.at}`
 }
 
-describe('an Input that makes no sense is refused with a sentence', () => {
-  const sim = led()
-  const boss = leader(sim).name
-  const [up = '', down = ''] = followers(sim)
+describe('an invalid input is rejected with an error message', () => {
+  const sim = clusterWithLeader()
+  const leaderName = leaderOf(sim).name
+  const [up = '', down = ''] = followerNames(sim)
   sim.apply({ kind: 'crash', member: down })
-  const flight = flightFrom(sim, boss, up)
+  const flight = flightFrom(sim, leaderName, up)
   it.each<[Input, string]>([
     [{ kind: 'crash', member: 'n9' }, 'there is no member n9'],
     [{ kind: 'crash', member: down }, `${down} is down already`],
     [{ kind: 'restart', member: up }, `${up} is running already`],
     [{ kind: 'pause', member: down }, `${down} is down`],
     [{ kind: 'resume', member: up }, `${up} is not paused`],
-    [{ kind: 'campaign', member: boss }, `${boss} leads already`],
+    [{ kind: 'campaign', member: leaderName }, `${leaderName} leads already`],
     [{ kind: 'heal' }, 'the network is whole'],
     [{ kind: 'cut', from: 'n1', to: 'n1' }, 'n1 has no link to itself'],
     [{ kind: 'mend', from: 'n1', to: 'n2' }, 'the link from n1 to n2 is not cut'],
@@ -93,14 +93,14 @@ describe('an Input that makes no sense is refused with a sentence', () => {
       { kind: 'client', client: 'n1', request: { verb: 'del', key: 'a' }, to: ['n1'] },
       '"n1" is not a client\'s name',
     ],
-  ])('%j', (input, sentence) => {
-    expect(refusesInWords(sim, input)).toBe(sentence)
+  ])('%j', (input, message) => {
+    expect(inputErrorMessage(sim, input)).toBe(message)
   })
 })
 
 describe('a message', () => {
-  it('on a link is never overtaken, whatever the jitter', () => {
-    const sim = cluster(3, 5, { jitterMs: 80, workload: 20 })
+  it('is never reordered on its link, regardless of jitter', () => {
+    const sim = createCluster(3, 5, { jitterMs: 80, workload: 20 })
     runTo(sim, 10)
     const last = new Map<string, number>()
     for (const { msg, from, to } of eventsOf(sim, 'received')) {
@@ -111,11 +111,11 @@ describe('a message', () => {
     expect(last.size).toBeGreaterThanOrEqual(4)
   })
 
-  it('that has not passed half way dies there when the link is cut, and one that has arrives', () => {
+  it('is dropped at the midpoint if its link is cut before then, and arrives otherwise', () => {
     for (const late of [false, true]) {
-      const sim = led()
-      const { name } = leader(sim)
-      const [other = ''] = followers(sim)
+      const sim = clusterWithLeader()
+      const { name } = leaderOf(sim)
+      const [other = ''] = followerNames(sim)
       const { id, sentAt, arrivesAt } = flightFrom(sim, name, other)
       const middle = sentAt + Math.floor((arrivesAt - sentAt) / 2)
       runTo(sim, (late ? middle + 1 : middle - 1) / 1_000_000)
@@ -124,10 +124,10 @@ describe('a message', () => {
     }
   })
 
-  it('dropped by hand dies at once; delayed by hand arrives that much later', () => {
-    const sim = led()
-    const { name } = leader(sim)
-    const [other = '', third = ''] = followers(sim)
+  it('is lost immediately when dropped manually, and arrives that much later when delayed manually', () => {
+    const sim = clusterWithLeader()
+    const { name } = leaderOf(sim)
+    const [other = '', third = ''] = followerNames(sim)
     const dropped = flightFrom(sim, name, other)
     sim.apply({ kind: 'drop', message: dropped.id })
     expect(endOfFlight(sim, dropped.id)).toBe(`reader at ${sim.pos.at}`)
@@ -136,10 +136,10 @@ describe('a message', () => {
     expect(endOfFlight(sim, delayed.id)).toBe(`received at ${delayed.arrivesAt + 30_000}`)
   })
 
-  it('of a type that is awaited to be dropped dies half way, and only the first of them', () => {
-    const sim = led()
-    const { name } = leader(sim)
-    const [other = ''] = followers(sim)
+  it('that matches drop-next is dropped at the midpoint, and only the first match is', () => {
+    const sim = clusterWithLeader()
+    const { name } = leaderOf(sim)
+    const [other = ''] = followerNames(sim)
     sim.apply({ kind: 'drop-next', type: 'MsgHeartbeat', from: name, to: other })
     const { length } = sim.trace
     runFor(sim, 1)
@@ -150,10 +150,10 @@ describe('a message', () => {
     expect(sim.links.dropNext).toEqual([])
   })
 
-  it('to a process that is down dies on arrival, and its sender hears of it at once', () => {
-    const sim = led()
-    const { name } = leader(sim)
-    const [other = ''] = followers(sim)
+  it('to a member that is down is dropped on arrival, and the sender is notified immediately', () => {
+    const sim = clusterWithLeader()
+    const { name } = leaderOf(sim)
+    const [other = ''] = followerNames(sim)
     const id = sim.member(other).id
     sim.apply({ kind: 'crash', member: other })
     runFor(sim, 0.2)
@@ -167,12 +167,12 @@ describe('a message', () => {
     expect(progress?.state).toBe('StateProbe')
   })
 
-  it('over a silent cut is missed by 3.4 after five seconds', () => {
-    const sim = cluster(3, 1, { release: '3.4.23' })
+  it('lost on a silently cut link is noticed by 3.4 after five seconds', () => {
+    const sim = createCluster(3, 1, { release: '3.4.23' })
     runUntilLeader(sim)
     runFor(sim, 1)
-    const { name } = leader(sim)
-    const [other = ''] = followers(sim)
+    const { name } = leaderOf(sim)
+    const [other = ''] = followerNames(sim)
     const id = sim.member(other).id
     const state = (): string | undefined =>
       sim
@@ -187,10 +187,10 @@ describe('a message', () => {
     expect(state()).toBe('StateProbe')
   })
 
-  it('that was sent to an earlier process of its receiver is not read by the next one', () => {
-    const sim = led()
-    const { name } = leader(sim)
-    const [other = ''] = followers(sim)
+  it('sent before its receiver restarted is not delivered to the new process', () => {
+    const sim = clusterWithLeader()
+    const { name } = leaderOf(sim)
+    const [other = ''] = followerNames(sim)
     const { id, arrivesAt } = flightFrom(sim, name, other)
     sim.apply({ kind: 'crash', member: other })
     sim.apply({ kind: 'restart', member: other })
@@ -198,10 +198,10 @@ describe('a message', () => {
   })
 })
 
-it('latency and jitter are what a message takes', () => {
-  const sim = led()
-  const { name } = leader(sim)
-  const [other = '', third = ''] = followers(sim)
+it("latency and jitter determine a message's travel time", () => {
+  const sim = clusterWithLeader()
+  const { name } = leaderOf(sim)
+  const [other = '', third = ''] = followerNames(sim)
   sim.apply({ kind: 'jitter', micros: 0 })
   sim.apply({ kind: 'latency', from: name, to: other, micros: 80_000 })
   runFor(sim, 0.5)
@@ -210,22 +210,22 @@ it('latency and jitter are what a message takes', () => {
   expect([slow.arrivesAt - slow.sentAt, plain.arrivesAt - plain.sentAt]).toEqual([80_000, 15_000])
 })
 
-it('a loss of everything lets nothing through, and the client still reaches its member', () => {
-  const sim = led()
+it('100% loss drops all peer messages, but client requests still arrive', () => {
+  const sim = clusterWithLeader()
   sim.apply({ kind: 'loss', permille: 1000 })
   const { length } = sim.trace
   runFor(sim, 0.5)
   const { at } = sim.pos
-  expect(put(sim, leader(sim).name, 'a', '1').status).toBe('timeout')
+  expect(put(sim, leaderOf(sim).name, 'a', '1').status).toBe('timeout')
   const arrived = eventsOf(sim, 'received', length).filter((event) => event.at > at)
   expect(new Set(arrived.map(({ type }) => type))).toEqual(new Set(['ClientRequest']))
 })
 
-it('a slow disk makes its member answer late, and misses ticks meanwhile', () => {
-  const sim = led()
-  const [other = ''] = followers(sim)
+it("a slow disk delays the member's response, and the member misses ticks meanwhile", () => {
+  const sim = clusterWithLeader()
+  const [other = ''] = followerNames(sim)
   sim.apply({ kind: 'slow-disk', member: other, micros: 450_000 })
-  put(sim, leader(sim).name, 'a', '1')
+  put(sim, leaderOf(sim).name, 'a', '1')
   const written = eventsOf(sim, 'written')
     .filter(({ member, first }) => member === other && first > 0)
     .at(-1)
@@ -237,75 +237,76 @@ it('a slow disk makes its member answer late, and misses ticks meanwhile', () =>
   expect(synced?.cause).toBe(written?.id)
 })
 
-it('the workload sends its puts from the first leader on, to a member that answers', () => {
-  const sim = cluster(3, 1, { workload: 5 })
+it('the workload starts with the first leader and sends its puts to a responsive member', () => {
+  const sim = createCluster(3, 1, { workload: 5 })
   const first = runUntilLeader(sim)
   const from = sim.pos.at
   runFor(sim, 4)
   const sent = eventsOf(sim, 'client-sent')
-  expect([sent.length, sent[0]?.at, sent[0]?.byReader]).toEqual([20, from + 200_000, false])
+  expect([sent.length, sent[0]?.at, sent[0]?.byUser]).toEqual([20, from + 200_000, false])
   expect(eventsOf(sim, 'client-done').every(({ status }) => status === 'ok')).toBe(true)
-  expect(first.name).toBe(leader(sim).name)
+  expect(first.name).toBe(leaderOf(sim).name)
   sim.apply({ kind: 'crash', member: 'n1' })
   runFor(sim, 8)
   expect(eventsOf(sim, 'client-sent').at(-1)?.to).not.toBe('n1')
 })
 
-describe('what else the world may do', () => {
-  it('a message that arrives twice changes nothing the second time', () => {
-    const sim = led()
-    const boss = leader(sim).name
-    const [other = ''] = followers(sim)
-    sim.apply({ kind: 'duplicate-next', type: 'MsgApp', from: boss, to: other })
+describe('other faults', () => {
+  it('a duplicated message has no effect the second time', () => {
+    const sim = clusterWithLeader()
+    const leaderName = leaderOf(sim).name
+    const [other = ''] = followerNames(sim)
+    sim.apply({ kind: 'duplicate-next', type: 'MsgApp', from: leaderName, to: other })
     const from = sim.trace.length
-    put(sim, leader(sim).name, 'a', '1')
+    put(sim, leaderOf(sim).name, 'a', '1')
     runFor(sim, 1)
     const arrived = eventsOf(sim, 'received', from).filter(
-      (event) => event.type === 'MsgApp' && event.from === boss && event.to === other,
+      (event) => event.type === 'MsgApp' && event.from === leaderName && event.to === other,
     )
     const sent = eventsOf(sim, 'sent', from).filter(
-      (event) => event.type === 'MsgApp' && event.from === boss && event.to === other && event.entries > 0,
+      (event) =>
+        event.type === 'MsgApp' && event.from === leaderName && event.to === other && event.entries > 0,
     )
     expect(sent).toHaveLength(2)
     expect(arrived.length).toBeGreaterThanOrEqual(2)
-    expect(sim.member(other).server?.applied).toBe(sim.member(boss).server?.applied)
+    expect(sim.member(other).server?.applied).toBe(sim.member(leaderName).server?.applied)
     expect(sim.links.duplicateNext).toEqual([])
   })
 
-  it('a message can be sent once more when nobody remembers that it was sent', () => {
-    const sim = led()
-    const [other = ''] = followers(sim)
+  it('a message can be duplicated after its sent event was evicted from the trace', () => {
+    const sim = clusterWithLeader()
+    const [other = ''] = followerNames(sim)
     sim.apply({ kind: 'pause', member: other })
     runFor(sim, 1)
     const message = [...sim.flights.values()].find(({ to }) => to === other)?.id ?? 0
     sim.trace.dropBefore(sim.trace.length)
     sim.apply({ kind: 'duplicate', message })
-    expect(eventsOf(sim, 'sent', sim.trace.firstHeld).at(-1)).toMatchObject({ to: other, at: sim.pos.at })
+    expect(eventsOf(sim, 'sent', sim.trace.firstRetainedId).at(-1)).toMatchObject({
+      to: other,
+      at: sim.pos.at,
+    })
   })
 
-  it('a member whose clock is ten times as fast stands for leader though it hears one', () => {
-    const sim = cluster(3, 1, { preVote: false, checkQuorum: false })
+  it('a member whose clock runs ten times as fast campaigns despite receiving heartbeats', () => {
+    const sim = createCluster(3, 1, { preVote: false, checkQuorum: false })
     runUntilLeader(sim)
     runFor(sim, 1)
-    const [other = ''] = followers(sim)
+    const [other = ''] = followerNames(sim)
     const from = sim.trace.length
     sim.apply({ kind: 'clock', member: other, percent: 1000 })
     runFor(sim, 2)
     expect(eventsOf(sim, 'campaign', from).some(({ member }) => member === other)).toBe(true)
   })
 
-  it.each([false, true])(
-    'after a power failure a disk has what it said that it has written (it lies: %s)',
-    (lies) => {
-      const sim = led()
-      const [other = ''] = followers(sim)
-      sim.apply({ kind: 'fsync-lies', member: other, lies })
-      put(sim, leader(sim).name, 'a', '1')
-      runFor(sim, 1)
-      const told = sim.member(other).server?.durable ?? 0
-      sim.apply({ kind: 'crash', member: other })
-      const kept = sim.member(other).kept?.entries.at(-1)?.index ?? 0
-      expect(kept >= told).toBe(!lies)
-    },
-  )
+  it.each([false, true])('synced entries survive a power failure unless fsync lies (lies: %s)', (lies) => {
+    const sim = clusterWithLeader()
+    const [other = ''] = followerNames(sim)
+    sim.apply({ kind: 'fsync-lies', member: other, lies })
+    put(sim, leaderOf(sim).name, 'a', '1')
+    runFor(sim, 1)
+    const durable = sim.member(other).server?.durableIndex ?? 0
+    sim.apply({ kind: 'crash', member: other })
+    const kept = sim.member(other).diskState?.entries.at(-1)?.index ?? 0
+    expect(kept >= durable).toBe(!lies)
+  })
 })

@@ -1,29 +1,32 @@
 import type { Input } from '../../../model/input/input.ts'
-import type { ActionRefusal } from '../../../model/recording/refusal.ts'
+import type { ActionError } from '../../../model/recording/user-error.ts'
 import type { Cluster } from '../cluster.ts'
 import { clientFaults } from './client.ts'
 import { diskFaults } from './disk.ts'
-import type { Fault, Faults } from './fault.ts'
+import type { InputHandler, InputHandlers } from './fault.ts'
 import { networkFaults } from './network.ts'
 import { processFaults } from './process.ts'
 import { raftFaults } from './raft.ts'
 
-/** The effect of every kind of Input is in one of these. The rarer ones come last: a page of documentation loads them only when it must. */
-const TOPICS = [clientFaults, processFaults, diskFaults, networkFaults, raftFaults] as const
+/**
+ * Handlers for every input kind, by group. Rarely used groups come last, so that a docs page loads them only when
+ * needed.
+ */
+const HANDLER_GROUPS = [clientFaults, processFaults, diskFaults, networkFaults, raftFaults] as const
 
-type KindsIn<Topic> = Topic extends unknown ? keyof Topic : never
+type KindsIn<Group> = Group extends unknown ? keyof Group : never
 
-export function refusesInput(cluster: Cluster, input: Input): ActionRefusal | null {
-  return faultOf(input).refuses(cluster, input)
+export function validateInput(cluster: Cluster, input: Input): ActionError | null {
+  return handlerFor(input).validate(cluster, input)
 }
 
-/** Tells the Input, then does it: what follows from it is caused by its event. */
+/** Emits an `input` event and then applies the input, so that its effects are caused by that event. */
 export function applyInput(cluster: Cluster, input: Input): void {
   cluster.emit({ kind: 'input', input })
-  faultOf(input).apply(cluster, input)
+  handlerFor(input).apply(cluster, input)
 }
 
-function faultOf({ kind }: Input): Fault<Input> {
-  const known: KindsIn<(typeof TOPICS)[number]> = kind
-  return (TOPICS.find((topic) => known in topic) as Faults)[known]
+function handlerFor({ kind }: Input): InputHandler<Input> {
+  const known: KindsIn<(typeof HANDLER_GROUPS)[number]> = kind
+  return (HANDLER_GROUPS.find((group) => known in group) as InputHandlers)[known]
 }

@@ -1,19 +1,21 @@
 import { defined } from '../../../base/assert.ts'
-import { dialEverybody } from '../dial.ts'
+import { dialAllPeers } from '../peer-dial.ts'
 import type { SimMember } from '../member.ts'
-import { dropFlight, duplicateFlight, killInFlight, unschedule } from '../network.ts'
-import { LONGEST_MICROS, noLink, noSpan, type Faults } from './fault.ts'
+import { dropFlight, duplicateFlight, dropFlightsOnLink, unscheduleFlight } from '../network.ts'
+import { MAX_DELAY_MICROS, validateLink, validateDuration, type InputHandlers } from './fault.ts'
 
-/** What happens to the network between members. */
+/** Handlers for inputs that inject faults into the network between members. */
 export const networkFaults = {
-  /** Splits the network into groups that do not reach each other; replaces an earlier partition. */
+  /** Splits the network into groups that cannot reach each other. Replaces any earlier partition. */
   partition: {
-    refuses(cluster, { groups }) {
+    validate(cluster, { groups }) {
       const named = groups.flat()
       const unknown = named.find((name) => cluster.find(name) === undefined)
       if (unknown !== undefined) return { why: 'no-member', member: unknown }
       if (new Set(named).size !== named.length) return { why: 'group-twice' }
-      const missing = cluster.members.find((member) => !named.includes(member.name) && hasPlace(member))
+      const missing = cluster.members.find(
+        (member) => !named.includes(member.name) && needsPartitionGroup(member),
+      )
       if (missing !== undefined) return { why: 'in-no-group', member: missing.name }
       if (groups.some((group) => group.length === 0)) return { why: 'group-empty' }
       return groups.length < 2 ? { why: 'one-group' } : null
@@ -22,33 +24,33 @@ export const networkFaults = {
       cluster.links.groups = groups
       const id = cluster.emit({ kind: 'partitioned', groups })
       const names = cluster.members.map(({ name }) => name)
-      for (const { from, to } of cluster.links.settleCuts(names, cluster.at))
-        killInFlight(cluster, from, to, id)
-      dialEverybody(cluster)
+      for (const { from, to } of cluster.links.updateCuts(names, cluster.at))
+        dropFlightsOnLink(cluster, from, to, id)
+      dialAllPeers(cluster)
     },
   },
 
-  /** Ends the partition and every single cut. */
+  /** Removes the partition and restores all cut links. */
   heal: {
-    refuses({ links }) {
+    validate({ links }) {
       return links.groups === null && links.cuts.length === 0 ? { why: 'network-whole' } : null
     },
     apply(cluster) {
       cluster.links.groups = null
       cluster.links.cuts = []
-      cluster.links.settleCuts(
+      cluster.links.updateCuts(
         cluster.members.map(({ name }) => name),
         cluster.at,
       )
       cluster.emit({ kind: 'healed' })
-      dialEverybody(cluster)
+      dialAllPeers(cluster)
     },
   },
 
-  /** One direction of one link dies, silently. */
+  /** Silently cuts one direction of a link. */
   cut: {
-    refuses(cluster, { from, to }) {
-      const missing = noLink(cluster, from, to)
+    validate(cluster, { from, to }) {
+      const missing = validateLink(cluster, from, to)
       if (missing !== null) return missing
       const known = cluster.links.cuts.some((other) => other.from === from && other.to === to)
       return known ? { why: 'cut-already', from, to } : null
@@ -57,47 +59,47 @@ export const networkFaults = {
       cluster.links.cuts = [...cluster.links.cuts, { from, to }]
       const id = cluster.emit({ kind: 'link-cut', from, to })
       const names = cluster.members.map(({ name }) => name)
-      for (const fresh of cluster.links.settleCuts(names, cluster.at))
-        killInFlight(cluster, fresh.from, fresh.to, id)
+      for (const fresh of cluster.links.updateCuts(names, cluster.at))
+        dropFlightsOnLink(cluster, fresh.from, fresh.to, id)
     },
   },
 
-  /** Ends one single cut; a partition stays. */
+  /** Restores one cut link. A partition stays in effect. */
   mend: {
-    refuses(cluster, { from, to }) {
-      const missing = noLink(cluster, from, to)
+    validate(cluster, { from, to }) {
+      const missing = validateLink(cluster, from, to)
       if (missing !== null) return missing
       const known = cluster.links.cuts.some((other) => other.from === from && other.to === to)
       return known ? null : { why: 'not-cut', from, to }
     },
     apply(cluster, { from, to }) {
       cluster.links.cuts = cluster.links.cuts.filter((other) => other.from !== from || other.to !== to)
-      cluster.links.settleCuts(
+      cluster.links.updateCuts(
         cluster.members.map(({ name }) => name),
         cluster.at,
       )
-      cluster.emit({ kind: 'link-mended', from, to, apart: cluster.links.isCut(from, to) })
-      dialEverybody(cluster)
+      cluster.emit({ kind: 'link-mended', from, to, stillPartitioned: cluster.links.isCut(from, to) })
+      dialAllPeers(cluster)
     },
   },
 
-  /** One message that is under way dies where it is. */
+  /** Drops a message that is in flight. */
   drop: {
-    refuses({ flights }, { message }) {
+    validate({ flights }, { message }) {
       const flight = flights.get(message)
       if (flight === undefined) return { why: 'no-message', message }
       return flight.message === null ? { why: 'client-message-dropped' } : null
     },
     apply(cluster, { message }) {
-      unschedule(cluster, message)
+      unscheduleFlight(cluster, message)
       dropFlight(cluster, message, 'reader')
     },
   },
 
-  /** The next message of that type on that link dies half way. */
+  /** Drops the next message of the given type on a link, at its midpoint. */
   'drop-next': {
-    refuses(cluster, { from, to }) {
-      return noLink(cluster, from, to)
+    validate(cluster, { from, to }) {
+      return validateLink(cluster, from, to)
     },
     apply(cluster, input) {
       const { type, from, to } = input
@@ -105,9 +107,9 @@ export const networkFaults = {
     },
   },
 
-  /** One message that is under way arrives a second time. */
+  /** Delivers an in-flight message a second time. */
   duplicate: {
-    refuses({ flights }, { message }) {
+    validate({ flights }, { message }) {
       const flight = flights.get(message)
       if (flight === undefined) return { why: 'no-message', message }
       if (flight.message === null) return { why: 'client-message-delayed' }
@@ -118,38 +120,38 @@ export const networkFaults = {
     },
   },
 
-  /** The next message of that type on that link arrives twice. */
+  /** Delivers the next message of the given type on a link twice. */
   'duplicate-next': {
-    refuses(cluster, { from, to }) {
-      return noLink(cluster, from, to)
+    validate(cluster, { from, to }) {
+      return validateLink(cluster, from, to)
     },
     apply(cluster, { type, from, to }) {
       cluster.links.duplicateNext = [...cluster.links.duplicateNext, { type, from, to }]
     },
   },
 
-  /** One message arrives later; those behind it may overtake it, which its stream alone never lets happen. */
+  /** Delays one message. Later messages may overtake it, which otherwise never happens on a stream. */
   delay: {
-    refuses({ flights, at }, { message, micros }) {
+    validate({ flights, at }, { message, micros }) {
       const flight = flights.get(message)
       if (flight === undefined) return { why: 'no-message', message }
       if (flight.message === null) return { why: 'client-message-delayed' }
       if (flight.diesAt >= 0) return { why: 'message-lost', message }
       if (flight.arrivesAt <= at) return { why: 'message-there', message }
-      return noSpan(micros, LONGEST_MICROS)
+      return validateDuration(micros, MAX_DELAY_MICROS)
     },
     apply(cluster, input) {
-      const flight = defined(cluster.flights.get(input.message), 'a delayed message is under way')
+      const flight = defined(cluster.flights.get(input.message), 'a delayed message is in flight')
       const arrivesAt = flight.arrivesAt + input.micros
-      unschedule(cluster, flight.id)
+      unscheduleFlight(cluster, flight.id)
       cluster.flights.set(flight.id, { ...flight, arrivesAt, delayed: true })
       cluster.schedule(arrivesAt, flight.sentId, { kind: 'arrive', flight: flight.id, to: flight.to })
     },
   },
 
-  /** From now on the network loses that share of the members' messages. */
+  /** Sets the fraction of peer messages that the network loses. */
   loss: {
-    refuses(_, { permille }) {
+    validate(_, { permille }) {
       return Number.isInteger(permille) && permille >= 0 && permille <= 1000 ? null : { why: 'bad-loss' }
     },
     apply(cluster, input) {
@@ -157,28 +159,28 @@ export const networkFaults = {
     },
   },
 
-  /** From now on one direction of one link takes that long. */
+  /** Sets the latency of one direction of a link. */
   latency: {
-    refuses(cluster, { from, to, micros }) {
-      return noLink(cluster, from, to) ?? noSpan(micros, LONGEST_MICROS)
+    validate(cluster, { from, to, micros }) {
+      return validateLink(cluster, from, to) ?? validateDuration(micros, MAX_DELAY_MICROS)
     },
     apply(cluster, input) {
       cluster.links.setLatency(input.from, input.to, input.micros)
     },
   },
 
-  /** From now on every message takes up to that much longer. */
+  /** Sets the maximum random delay added to every message. */
   jitter: {
-    refuses(_, { micros }) {
-      return noSpan(micros, LONGEST_MICROS)
+    validate(_, { micros }) {
+      return validateDuration(micros, MAX_DELAY_MICROS)
     },
     apply(cluster, input) {
       cluster.links.jitterMicros = input.micros
     },
   },
-} satisfies Partial<Faults>
+} satisfies Partial<InputHandlers>
 
-/** Belongs to the cluster, and has run or runs. Who was removed may be named, and need not be. */
-function hasPlace({ status, standing, unstarted }: SimMember): boolean {
-  return standing !== 'removed' && (status !== 'down' || !unstarted)
+/** Returns true if a partition must assign this member to a group: it has been started and not removed. */
+function needsPartitionGroup({ status, membershipStatus, unstarted }: SimMember): boolean {
+  return membershipStatus !== 'removed' && (status !== 'down' || !unstarted)
 }

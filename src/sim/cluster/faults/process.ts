@@ -1,20 +1,20 @@
 import { hasWal } from '../../../etcd/server/start/recover.ts'
-import { crashProcess } from '../process-end.ts'
-import { pauseProcess, resumeProcess, startProcess } from '../process-life.ts'
-import { beginStop } from '../stopping.ts'
-import { setClock } from '../set-clock.ts'
-import { noMember, runsAlready, type Faults } from './fault.ts'
-import { launch } from './launch.ts'
+import { crashProcess } from '../process-exit.ts'
+import { pauseProcess, resumeProcess, startProcess } from '../process-lifecycle.ts'
+import { beginGracefulStop } from '../graceful-stop.ts'
+import { setClockSpeed } from '../set-clock.ts'
+import { validateMember, validateNotRunning, type InputHandlers } from './fault.ts'
+import { launchHandler } from './launch.ts'
 
-/** What happens to processes. */
+/** Handlers for inputs that start, stop, pause or crash a member's process. */
 export const processFaults = {
-  launch,
+  launch: launchHandler,
 
-  /** The process dies at once, and what no fsync had covered is gone. */
+  /** Kills the process immediately. Writes that were not fsynced are lost. */
   crash: {
-    refuses(cluster, { member }) {
+    validate(cluster, { member }) {
       return (
-        noMember(cluster, member) ??
+        validateMember(cluster, member) ??
         (cluster.member(member).status === 'down' ? { why: 'down-already', member } : null)
       )
     },
@@ -23,14 +23,14 @@ export const processFaults = {
     },
   },
 
-  /** A new process on the disk of a member that is down. */
+  /** Restarts a stopped member on its existing data dir. */
   restart: {
-    refuses(cluster, { member: name, forceNewCluster }) {
-      const missing = noMember(cluster, name)
+    validate(cluster, { member: name, forceNewCluster }) {
+      const missing = validateMember(cluster, name)
       if (missing !== null) return missing
       const member = cluster.member(name)
       if (member.unstarted) return { why: 'never-started', member: name }
-      const runs = runsAlready(cluster, name)
+      const runs = validateNotRunning(cluster, name)
       if (runs !== null) return runs
       return forceNewCluster && !hasWal(member.disk) ? { why: 'no-wal', member: name } : null
     },
@@ -39,72 +39,78 @@ export const processFaults = {
       if (flags !== undefined) member.flags = flags
       if (release !== undefined) member.release = release
       if (quotaBytes !== undefined) member.quotaBytes = quotaBytes
-      // It drops what the others may have committed: nothing is promised any more.
+      // --force-new-cluster discards entries that others may have committed, so the invariants no longer apply.
       cluster.tampered ||= forceNewCluster === true
       startProcess(cluster, member, forceNewCluster)
     },
   },
 
-  /** A process on whatever lies on the disk. On an empty one a member that was added at run time joins the cluster that is there. */
+  /**
+   * Starts a member on whatever its disk holds. With an empty disk, a member added at runtime joins the existing
+   * cluster.
+   */
   start: {
-    refuses(cluster, { member }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
-      const { standing, disk } = cluster.member(member)
-      if (standing === 'removed' && !hasWal(disk)) return { why: 'was-removed', member }
-      return runsAlready(cluster, member)
+      const { membershipStatus, disk } = cluster.member(member)
+      if (membershipStatus === 'removed' && !hasWal(disk)) return { why: 'was-removed', member }
+      return validateNotRunning(cluster, member)
     },
     apply(cluster, { member }) {
       startProcess(cluster, cluster.member(member))
     },
   },
 
-  /** Its clock is faster or slower than everybody else's: its ticks from the next one on, and all that it waits for. */
+  /** Changes the speed of a member's clock, which affects its ticks (from the next one on) and all its timers. */
   clock: {
-    refuses(cluster, { member }) {
-      return noMember(cluster, member)
+    validate(cluster, { member }) {
+      return validateMember(cluster, member)
     },
     apply(cluster, { member, percent }) {
-      setClock(cluster, cluster.member(member), percent)
+      setClockSpeed(cluster, cluster.member(member), percent)
     },
   },
 
-  /** SIGTERM: a leader hands its office over first, then what is applied is written down and the process ends. */
+  /**
+   * Stops a member gracefully, like SIGTERM: a leader transfers leadership, then applied state is flushed and the
+   * process exits.
+   */
   stop: {
-    refuses(cluster, { member }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
       const { status } = cluster.member(member)
       return status === 'running' ? null : { why: status, member }
     },
     apply(cluster, { member }) {
-      beginStop(cluster, cluster.member(member))
+      beginGracefulStop(cluster, cluster.member(member))
     },
   },
 
-  /** What an operator does to one member after the other. */
+  /** Restarts a member on another release: one step of a rolling upgrade. */
   upgrade: {
-    refuses(cluster, { member: name }) {
-      const missing = noMember(cluster, name)
+    validate(cluster, { member: name }) {
+      const missing = validateMember(cluster, name)
       if (missing !== null) return missing
-      const { unstarted, status, standing } = cluster.member(name)
+      const { unstarted, status, membershipStatus } = cluster.member(name)
       if (unstarted) return { why: 'never-started', member: name }
-      if (standing === 'removed') return { why: 'was-removed', member: name }
+      if (membershipStatus === 'removed') return { why: 'was-removed', member: name }
       return status === 'paused' ? { why: 'paused', member: name } : null
     },
     apply(cluster, { member: name, release }) {
       const member = cluster.member(name)
       member.release = release
       if (member.status === 'down') return startProcess(cluster, member)
-      member.isReplaced = true
-      beginStop(cluster, member)
+      member.restartsAfterStop = true
+      beginGracefulStop(cluster, member)
     },
   },
 
-  /** As SIGSTOP: timers stop, messages wait in the kernel. */
+  /** Pauses the process, like SIGSTOP: timers stop and messages queue up in the kernel. */
   pause: {
-    refuses(cluster, { member }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
       const { status } = cluster.member(member)
       return status === 'running'
@@ -118,10 +124,10 @@ export const processFaults = {
     },
   },
 
-  /** As SIGCONT: what waited is seen now, in order. */
+  /** Resumes a paused process, like SIGCONT. Queued work is handled in order. */
   resume: {
-    refuses(cluster, { member }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
       const { status } = cluster.member(member)
       return status === 'paused' ? null : { why: status === 'down' ? 'down' : 'not-paused', member }
@@ -130,4 +136,4 @@ export const processFaults = {
       resumeProcess(cluster, cluster.member(member))
     },
   },
-} satisfies Partial<Faults>
+} satisfies Partial<InputHandlers>

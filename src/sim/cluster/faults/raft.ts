@@ -1,32 +1,35 @@
 import type { Name } from '../../../model/input/input.ts'
-import { LEAVE_JOINT, jointChange } from '../../../etcd/server/membership/joint.ts'
-import { askRaft, handOver } from '../../../etcd/server/server.ts'
+import { LEAVE_JOINT, buildJointChange } from '../../../etcd/server/membership/joint.ts'
+import { withRaftNode, transferLeadership } from '../../../etcd/server/server.ts'
 import type { Cluster } from '../cluster.ts'
-import { countsAsVoter, leaderAmong } from '../leader.ts'
-import { drive } from '../member-host.ts'
-import { noMember, refusesNewName, type Faults } from './fault.ts'
+import { countsAsVoter, findLeader } from '../leader.ts'
+import { driveServer } from '../member-host.ts'
+import { validateMember, validateNewName, type InputHandlers } from './fault.ts'
 
-/** What raft is asked for, past every client. */
+/** Handlers for inputs that call the Raft node directly, bypassing the client API. */
 export const raftFaults = {
-  /** The member's election timer is taken as fired. */
+  /** Starts an election, as if the member's election timer had fired. */
   campaign: {
-    refuses(cluster, { member }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
       const { status, server } = cluster.member(member)
       if (status !== 'running') return { why: status, member }
       return server?.node.status().role === 'leader' ? { why: 'leads-already', member } : null
     },
     apply(cluster, input) {
-      drive(cluster, cluster.member(input.member), (server, host) =>
-        askRaft(server, (node) => node.campaign(), host),
+      driveServer(cluster, cluster.member(input.member), (server, host) =>
+        withRaftNode(server, (node) => node.campaign(), host),
       )
     },
   },
 
-  /** A draw from the shorter half moves to its place in the longer one, so the timers stay as different as they were. */
+  /**
+   * Shifts each randomized election timeout from the lower half of its range to the upper half, so that the timers stay
+   * staggered.
+   */
   'long-timers': {
-    refuses: () => null,
+    validate: () => null,
     apply({ members }) {
       for (const { server } of members) {
         if (server === null) continue
@@ -37,52 +40,54 @@ export const raftFaults = {
     },
   },
 
-  /** The leader is asked to hand its office to a member, as by etcdctl's move-leader. */
+  /** Asks the leader to transfer leadership to a member, like `etcdctl move-leader`. */
   transfer: {
-    refuses(cluster, { member }) {
-      const missing = noMember(cluster, member)
+    validate(cluster, { member }) {
+      const missing = validateMember(cluster, member)
       if (missing !== null) return missing
-      const leader = leaderAmong(cluster.members)
+      const leader = findLeader(cluster.members)
       if (leader === null) return { why: 'no-leader' }
       if (leader.name === member) return { why: 'leads-already', member }
       return countsAsVoter(leader, cluster.member(member)) ? null : { why: 'no-vote', member }
     },
     apply(cluster, { member }) {
-      const leader = leaderAmong(cluster.members)
+      const leader = findLeader(cluster.members)
       if (leader === null) return
-      drive(cluster, leader, (server, host) => handOver(server, cluster.member(member).id, host))
+      driveServer(cluster, leader, (server, host) =>
+        transferLeadership(server, cluster.member(member).id, host),
+      )
     },
   },
 
-  /** The end of a joint configuration that does not end by itself. */
+  /** Leaves a joint configuration that was entered without auto-leave. */
   'leave-joint': {
-    refuses(cluster) {
-      const leader = leaderAmong(cluster.members)
+    validate(cluster) {
+      const leader = findLeader(cluster.members)
       if (leader === null) return { why: 'no-leader' }
       const joint = (leader.server?.node.status().votersOutgoing.length ?? 0) > 0
       return joint ? null : { why: 'not-joint' }
     },
     apply(cluster) {
-      const leader = leaderAmong(cluster.members)
+      const leader = findLeader(cluster.members)
       if (leader === null) return
-      drive(cluster, leader, (server, host) =>
-        askRaft(server, (node) => node.proposeConfChange(LEAVE_JOINT), host),
+      driveServer(cluster, leader, (server, host) =>
+        withRaftNode(server, (node) => node.proposeConfChange(LEAVE_JOINT), host),
       )
     },
   },
 
-  /** The leader's raft goes to other voters, several at once, through a joint configuration. */
+  /** Changes several voters at once through a joint configuration. */
   reconfigure: {
-    refuses(cluster, { voters }) {
-      const leader = leaderAmong(cluster.members)
+    validate(cluster, { voters }) {
+      const leader = findLeader(cluster.members)
       if (leader === null) return { why: 'no-leader' }
       if (voters.length === 0) return { why: 'no-voters' }
       if (new Set(voters).size < voters.length) return { why: 'voter-twice' }
       for (const name of voters) {
         const member = cluster.find(name)
-        const isNew = member === undefined || member.standing === 'removed'
-        const refusal = isNew ? refusesNewName(cluster, name) : null
-        if (refusal !== null) return refusal
+        const isNew = member === undefined || member.membershipStatus === 'removed'
+        const error = isNew ? validateNewName(cluster, name) : null
+        if (error !== null) return error
       }
       const { voters: now, votersOutgoing } = leader.server?.node.status() ?? {
         voters: [],
@@ -93,24 +98,26 @@ export const raftFaults = {
       return same && now.length === voters.length ? { why: 'same-voters' } : null
     },
     apply(cluster, { voters, explicit }) {
-      const leader = leaderAmong(cluster.members)
+      const leader = findLeader(cluster.members)
       if (leader === null) return
-      drive(cluster, leader, (server, host) => {
+      driveServer(cluster, leader, (server, host) => {
         const wanted = voters.map((name) => {
           const member = cluster.find(name)
-          return member === undefined || member.standing === 'removed'
-            ? { name, peerURLs: [peerUrlOf(cluster, name)] }
+          return member === undefined || member.membershipStatus === 'removed'
+            ? { name, peerURLs: [defaultPeerUrl(cluster, name)] }
             : member.id
         })
-        const change = jointChange(server, wanted, explicit, host)
-        if (change.ok) askRaft(server, (node) => node.proposeConfChange(change.value), host)
+        const change = buildJointChange(server, wanted, explicit, host)
+        if (change.ok) withRaftNode(server, (node) => node.proposeConfChange(change.value), host)
       })
     },
   },
-} satisfies Partial<Faults>
+} satisfies Partial<InputHandlers>
 
-/** `http://10.0.0.4:2380` for n4, and for a name without a number the next one that is free. */
-function peerUrlOf({ members }: Cluster, name: Name): string {
+/**
+ * Returns a peer URL for a new member: `http://10.0.0.4:2380` for n4, or an address above .100 for an unnumbered name.
+ */
+function defaultPeerUrl({ members }: Cluster, name: Name): string {
   const number = /^n([1-9]\d?)$/.exec(name)?.[1] ?? String(members.length + 101 + name.length)
   return `http://10.0.0.${number}:2380`
 }

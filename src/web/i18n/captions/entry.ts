@@ -1,17 +1,27 @@
-import type { EntryStands } from '../../../model/claims/claim.ts'
-import { b, count, member, members, p, term, type Carried, type Part, type SayFact } from '../part.ts'
+import type { EntryStatus } from '../../../model/claims/claim.ts'
+import {
+  b,
+  pluralize,
+  memberPart,
+  memberListParts,
+  p,
+  termPart,
+  type CaptionData,
+  type TextPart,
+  type FactTemplate,
+} from '../text-part.ts'
 
-/** How one entry stands: `On 3 disks of 5, yet not committed: n2 has counted 2.` */
-export const entry: SayFact<EntryStands> = { en: sentenceEn, zh: sentenceZh }
+/** Describes whether a log entry is committed, on how many disks it is stored and what it still needs. */
+export const entryStatusCaption: FactTemplate<EntryStatus> = { en: captionEn, zh: captionZh }
 
-function sentenceEn(s: Carried<EntryStands>): readonly Part[] {
+function captionEn(s: CaptionData<EntryStatus>): readonly TextPart[] {
   const disks = disksEn(s)
-  const leader = s.leader === null ? p`` : member(s.leader)
-  const other = s.other?.leader == null ? p`another leader` : member(s.other.leader)
-  const otherTerm = s.other === null ? p`` : term(s.other.term, 'en')
+  const leader = s.leader === null ? p`` : memberPart(s.leader)
+  const other = s.other?.leader == null ? p`another leader` : memberPart(s.other.leader)
+  const otherTerm = s.other === null ? p`` : termPart(s.other.term, 'en')
   switch (s.fate) {
     case 'committed':
-      return p`${b`Committed`}: ${disks}; ${s.applied.length === 0 ? 'nobody who runs has applied it' : p`applied on ${members(s.applied, 'en')}`}.`
+      return p`${b`Committed`}: ${disks}; ${s.applied.length === 0 ? 'nobody who runs has applied it' : p`applied on ${memberListParts(s.applied, 'en')}`}.`
     case 'struck':
       return p`${b`Struck out`}: ${otherTerm} has committed another entry here, made by ${other}. It is still ${disks}, until they hear of it.`
     case 'lost':
@@ -19,9 +29,9 @@ function sentenceEn(s: Carried<EntryStands>): readonly Part[] {
     case 'counting':
       if (s.joint !== null)
         return p`${b`Not committed`}: ${disks}; the majorities are ${s.joint.now.quorum} and ${s.joint.old.quorum}.`
-      return s.reach < s.quorum
-        ? p`${b`Not committed`}: ${disks}, and ${leader} reaches only ${s.reach} of the ${s.quorum} it needs, so here it cannot commit.`
-        : p`${b`Not committed`}: ${disks}, and ${s.lacks} more ${count(s.lacks, 'disk makes', 'disks make')} the quorum of ${s.quorum}.`
+      return s.reachable < s.quorum
+        ? p`${b`Not committed`}: ${disks}, and ${leader} reaches only ${s.reachable} of the ${s.quorum} it needs, so here it cannot commit.`
+        : p`${b`Not committed`}: ${disks}, and ${s.shortfall} more ${pluralize(s.shortfall, 'disk makes', 'disks make')} the quorum of ${s.quorum}.`
     case 'unheard':
       return s.joint === null
         ? p`${b`Not committed`}: ${disks}, but ${leader} has heard of ${s.counted.length}, and it needs ${s.quorum}.`
@@ -29,7 +39,7 @@ function sentenceEn(s: Carried<EntryStands>): readonly Part[] {
     case 'outrun':
       return p`${b`Not committed`}: ${disks}, but ${leader} gets confirmations of entries that its own log does not have.`
     case 'old-term':
-      return p`${b`Not committed`}: ${disks}, but ${leader} leads ${term(s.leaderTerm, 'en')} and may count only entries of its own term (§5.4.2).`
+      return p`${b`Not committed`}: ${disks}, but ${leader} leads ${termPart(s.leaderTerm, 'en')} and may count only entries of its own term (§5.4.2).`
     case 'rivalled':
       return p`${b`Not committed`}: ${disks}, and ${other} leads ${otherTerm} without it.`
     case 'leaderless':
@@ -37,26 +47,26 @@ function sentenceEn(s: Carried<EntryStands>): readonly Part[] {
   }
 }
 
-function disksEn({ holders, voters, joint }: Carried<EntryStands>): readonly Part[] {
+function disksEn({ holders, voters, joint }: CaptionData<EntryStatus>): readonly TextPart[] {
   return joint === null
-    ? p`on ${holders.length} ${count(holders.length, 'disk', 'disks')} of ${voters}`
+    ? p`on ${holders.length} ${pluralize(holders.length, 'disk', 'disks')} of ${voters}`
     : p`on ${joint.now.held} of ${joint.now.voters} incoming and ${joint.old.held} of ${joint.old.voters} outgoing disks`
 }
 
-function disksZh({ holders, voters, joint }: Carried<EntryStands>): readonly Part[] {
+function disksZh({ holders, voters, joint }: CaptionData<EntryStatus>): readonly TextPart[] {
   return joint === null
     ? p`${voters} 块磁盘里有 ${holders.length} 块存着它`
     : p`新配置 ${joint.now.voters} 块磁盘里有 ${joint.now.held} 块存着它，旧配置 ${joint.old.voters} 块里有 ${joint.old.held} 块`
 }
 
-function sentenceZh(s: Carried<EntryStands>): readonly Part[] {
+function captionZh(s: CaptionData<EntryStatus>): readonly TextPart[] {
   const disks = disksZh(s)
-  const leader = s.leader === null ? p`` : member(s.leader)
-  const other = s.other?.leader == null ? p`另一个领导者` : member(s.other.leader)
-  const otherTerm = s.other === null ? p`` : term(s.other.term, 'zh')
+  const leader = s.leader === null ? p`` : memberPart(s.leader)
+  const other = s.other?.leader == null ? p`另一个领导者` : memberPart(s.other.leader)
+  const otherTerm = s.other === null ? p`` : termPart(s.other.term, 'zh')
   switch (s.fate) {
     case 'committed':
-      return p`${b`已提交`}：${disks}；${s.applied.length === 0 ? '在运行的成员都还没有应用它' : p`${members(s.applied, 'zh')} 已经应用`}。`
+      return p`${b`已提交`}：${disks}；${s.applied.length === 0 ? '在运行的成员都还没有应用它' : p`${memberListParts(s.applied, 'zh')} 已经应用`}。`
     case 'struck':
       return p`${b`已作废`}：${otherTerm}在这个位置提交了别的条目，是 ${other} 写的。现在${disks}，收到消息就会截掉。`
     case 'lost':
@@ -64,9 +74,9 @@ function sentenceZh(s: Carried<EntryStands>): readonly Part[] {
     case 'counting':
       if (s.joint !== null)
         return p`${b`还没提交`}：${disks}；过半要 ${s.joint.now.quorum} 块和 ${s.joint.old.quorum} 块。`
-      return s.reach < s.quorum
-        ? p`${b`还没提交`}：${disks}；${leader} 只联系得上 ${s.reach} 个，需要 ${s.quorum} 个，所以在这边提交不了。`
-        : p`${b`还没提交`}：${disks}，再有 ${s.lacks} 块就够法定人数 ${s.quorum}。`
+      return s.reachable < s.quorum
+        ? p`${b`还没提交`}：${disks}；${leader} 只联系得上 ${s.reachable} 个，需要 ${s.quorum} 个，所以在这边提交不了。`
+        : p`${b`还没提交`}：${disks}，再有 ${s.shortfall} 块就够法定人数 ${s.quorum}。`
     case 'unheard':
       return s.joint === null
         ? p`${b`还没提交`}：${disks}，可 ${leader} 只收到 ${s.counted.length} 块的确认，需要 ${s.quorum} 块。`
@@ -74,7 +84,7 @@ function sentenceZh(s: Carried<EntryStands>): readonly Part[] {
     case 'outrun':
       return p`${b`还没提交`}：${disks}，可 ${leader} 收到的确认，说的是它自己日志里没有的条目。`
     case 'old-term':
-      return p`${b`还没提交`}：${disks}，可 ${leader} 领导的是${term(s.leaderTerm, 'zh')}，只能数自己任期的条目（§5.4.2）。`
+      return p`${b`还没提交`}：${disks}，可 ${leader} 领导的是${termPart(s.leaderTerm, 'zh')}，只能数自己任期的条目（§5.4.2）。`
     case 'rivalled':
       return p`${b`还没提交`}：${disks}，而领导${otherTerm}的是 ${other}，它没有这个条目。`
     case 'leaderless':

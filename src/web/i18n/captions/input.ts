@@ -1,36 +1,42 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { Input } from '../../../model/input/input.ts'
-import { carry, type Part, type Say } from '../part.ts'
-import { clientWords } from '../inputs/client.ts'
-import { diskWords } from '../inputs/disk.ts'
-import { networkWords } from '../inputs/network.ts'
-import { processWords } from '../inputs/process.ts'
-import { raftWords } from '../inputs/raft.ts'
-import type { AllInputWords, InputWords } from '../inputs/words.ts'
+import { asCaptionData, type TextPart, type EventCaptionTemplate } from '../text-part.ts'
+import { clientInputTexts } from '../inputs/client.ts'
+import { diskInputTexts } from '../inputs/disk.ts'
+import { networkInputTexts } from '../inputs/network.ts'
+import { processInputTexts } from '../inputs/process.ts'
+import { raftInputTexts } from '../inputs/raft.ts'
+import type { InputTextsByKind, InputTexts } from '../inputs/input-texts.ts'
 
-const WORDS: AllInputWords = { ...processWords, ...raftWords, ...networkWords, ...diskWords, ...clientWords }
-
-/** What the narration says of an action whose effect is no event of its own. */
-export const input: Say<'input'> = {
-  en: (e) => wordsOf(e.input).told?.en(e.input) ?? null,
-  zh: (e) => wordsOf(e.input).told?.zh(e.input) ?? null,
+const INPUT_TEXTS: InputTextsByKind = {
+  ...processInputTexts,
+  ...raftInputTexts,
+  ...networkInputTexts,
+  ...diskInputTexts,
+  ...clientInputTexts,
 }
 
-/** What the reader did, short, for the undo line: `n2 crashed`. */
-export function inputDone(made: Input, lang: Lang): readonly Part[] {
-  return wordsOf(made).done[lang](carry(made))
+/** Caption for a user action whose effect has no trace event of its own. */
+export const inputCaption: EventCaptionTemplate<'input'> = {
+  en: (e) => textsForInput(e.input).caption?.en(e.input) ?? null,
+  zh: (e) => textsForInput(e.input).caption?.zh(e.input) ?? null,
 }
 
-/** The same beside its sign on the tape: `crash n2`. */
-export function inputMark(made: Input, lang: Lang): string {
-  return wordsOf(made).mark[lang](carry(made))
+/** Describes a completed user action for the undo line, such as `n2 crashed`. */
+export function formatCompletedInput(input: Input, lang: Lang): readonly TextPart[] {
+  return textsForInput(input).done[lang](asCaptionData(input))
 }
 
-/** An SVG path around 0,0. */
-export function inputSign(made: Input): string {
-  return wordsOf(made).sign
+/** Returns the short timeline label of a user action, such as `crash n2`. */
+export function inputTimelineLabel(input: Input, lang: Lang): string {
+  return textsForInput(input).label[lang](asCaptionData(input))
 }
 
-function wordsOf({ kind }: Pick<Input, 'kind'>): InputWords<Input> {
-  return WORDS[kind] as unknown as InputWords<Input>
+/** Returns the timeline icon of a user action, as an SVG path centered on the origin. */
+export function inputIconPath(input: Input): string {
+  return textsForInput(input).icon
+}
+
+function textsForInput({ kind }: Pick<Input, 'kind'>): InputTexts<Input> {
+  return INPUT_TEXTS[kind] as unknown as InputTexts<Input>
 }

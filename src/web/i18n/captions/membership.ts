@@ -1,12 +1,21 @@
-import type { TraceOf } from '../../../model/events/trace.ts'
-import { b, count, member, members, p, type Carried, type Part, type SayTable } from '../part.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
+import {
+  b,
+  pluralize,
+  memberPart,
+  memberListParts,
+  p,
+  type CaptionData,
+  type TextPart,
+  type EventCaptionTable,
+} from '../text-part.ts'
 
-export const membershipSentences = {
-  /** Whoever is added counts at once, started or not. */
+export const membershipCaptions = {
+  /** An added voter counts toward the quorum immediately, even before it has started. */
   configured: {
     en: (e) => {
-      const after = p`${e.voters} ${count(e.voters, 'voter', 'voters')}, quorum ${e.quorum}`
-      const subject = member(e.subject)
+      const after = p`${e.voters} ${pluralize(e.voters, 'voter', 'voters')}, quorum ${e.quorum}`
+      const subject = memberPart(e.subject)
       switch (e.change) {
         case 'added':
           return p`${b`${subject} is a member now`}: ${after}. It counts at once, started or not.`
@@ -22,7 +31,7 @@ export const membershipSentences = {
     },
     zh: (e) => {
       const after = p`${e.voters} 个投票成员，法定人数 ${e.quorum}`
-      const subject = member(e.subject)
+      const subject = memberPart(e.subject)
       switch (e.change) {
         case 'added':
           return p`${b`${subject} 现在是成员了`}：${after}。一加进来就算数，还没启动也算。`
@@ -37,27 +46,27 @@ export const membershipSentences = {
       }
     },
   },
-  /** Two majorities decide until it ends. */
+  /** In a joint configuration, decisions need a majority of both voter sets. */
   joint: {
     en: (e) =>
       e.stage === 'entered'
-        ? p`${b`Two configurations at once:`} a majority of ${members(e.voters, 'en')} and one of ${members(e.outgoing, 'en')} must agree.`
-        : p`${b`One configuration again:`} ${members(e.voters, 'en')}.`,
+        ? p`${b`Two configurations at once:`} a majority of ${memberListParts(e.voters, 'en')} and one of ${memberListParts(e.outgoing, 'en')} must agree.`
+        : p`${b`One configuration again:`} ${memberListParts(e.voters, 'en')}.`,
     zh: (e) =>
       e.stage === 'entered'
-        ? p`${b`两个配置同时生效：`}${members(e.voters, 'zh')} 要过半同意，${members(e.outgoing, 'zh')} 也要。`
-        : p`${b`又只有一个配置：`}${members(e.voters, 'zh')}。`,
+        ? p`${b`两个配置同时生效：`}${memberListParts(e.voters, 'zh')} 要过半同意，${memberListParts(e.outgoing, 'zh')} 也要。`
+        : p`${b`又只有一个配置：`}${memberListParts(e.voters, 'zh')}。`,
   },
-  /** Who was asked, what it refuses, and the numbers that decided. */
+  /** Caption for a rejected membership change, with the numbers behind the rejection. */
   'member-refused': {
     en: (e) =>
-      p`${b`${member(e.member)} refuses to ${VERB_EN[e.what.verb]} ${member(e.subject)}:`} ${reasonEn(e)}.`,
+      p`${b`${memberPart(e.member)} refuses to ${MEMBER_CHANGE_VERBS_EN[e.what.verb]} ${memberPart(e.subject)}:`} ${reasonEn(e)}.`,
     zh: (e) =>
-      p`${b`${member(e.member)} 拒绝${VERB_ZH[e.what.verb]} ${member(e.subject)}：`}${reasonZh(e)}。`,
+      p`${b`${memberPart(e.member)} 拒绝${MEMBER_CHANGE_VERBS_ZH[e.what.verb]} ${memberPart(e.subject)}：`}${reasonZh(e)}。`,
   },
-} satisfies SayTable
+} satisfies EventCaptionTable
 
-export const VERB_EN = {
+export const MEMBER_CHANGE_VERBS_EN = {
   'member-add': 'add',
   'member-remove': 'remove',
   'member-update': 'update',
@@ -65,7 +74,7 @@ export const VERB_EN = {
   'member-list': 'list',
 } as const
 
-export const VERB_ZH = {
+export const MEMBER_CHANGE_VERBS_ZH = {
   'member-add': '添加',
   'member-remove': '移除',
   'member-update': '更新',
@@ -73,16 +82,16 @@ export const VERB_ZH = {
   'member-list': '列出',
 } as const
 
-function reasonEn(e: Carried<TraceOf<'member-refused'>>): readonly Part[] {
+function reasonEn(e: CaptionData<TraceEventOf<'member-refused'>>): readonly TextPart[] {
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0) return p`it has not heard of any voter yet`
       if (e.after === 0) return p`it is the last one`
-      return p`${e.after} voters need ${e.quorum} that have started, and ${e.started} ${count(e.started, 'has', 'have')}`
+      return p`${e.after} voters need ${e.quorum} that have started, and ${e.started} ${pluralize(e.started, 'has', 'have')}`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`${e.connected.length} of ${e.voters} voters are connected, one less is not the quorum of ${e.quorum}`
-        : p`${members(e.missing, 'en')} ${count(e.missing.length, 'has', 'have')} not been connected to it for 5 s, and ${e.needs === e.voters ? 'every voter' : p`${e.needs} of ${e.voters} voters`} must be`
+        : p`${memberListParts(e.missing, 'en')} ${pluralize(e.missing.length, 'has', 'have')} not been connected to it for 5 s, and ${e.needs === e.voters ? 'every voter' : p`${e.needs} of ${e.voters} voters`} must be`
     case 'learner-not-ready':
       return p`its log reaches ${e.match} of ${e.last}, ${e.percent} %, and 90 % are needed`
     case 'not-a-learner':
@@ -100,7 +109,7 @@ function reasonEn(e: Carried<TraceOf<'member-refused'>>): readonly Part[] {
   }
 }
 
-function reasonZh(e: Carried<TraceOf<'member-refused'>>): readonly Part[] {
+function reasonZh(e: CaptionData<TraceEventOf<'member-refused'>>): readonly TextPart[] {
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0) return p`它还不知道有哪些投票成员`
@@ -109,7 +118,7 @@ function reasonZh(e: Carried<TraceOf<'member-refused'>>): readonly Part[] {
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`${e.voters} 个投票成员里连着 ${e.connected.length} 个，再少一个就不到法定人数 ${e.quorum}`
-        : p`${members(e.missing, 'zh')} 连上它还不到 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
+        : p`${memberListParts(e.missing, 'zh')} 连上它还不到 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
     case 'learner-not-ready':
       return p`它的日志到 ${e.match}，领导者的到 ${e.last}，才 ${e.percent}%，要有 90%`
     case 'not-a-learner':

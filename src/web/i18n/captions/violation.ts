@@ -1,13 +1,25 @@
-import { b, members, p, type Carried, type Part, type Say } from '../part.ts'
-import { promise } from './promises.ts'
+import {
+  b,
+  memberListParts,
+  p,
+  type CaptionData,
+  type TextPart,
+  type EventCaptionTemplate,
+} from '../text-part.ts'
+import { describeInvariant } from './invariants.ts'
 
-export const violation: Say<'violation'> = {
-  en: (e) => p`${b`A promise is broken:`} ${promise(e.claim, 'en')}${on(e.members, 'en')}; ${e.detail}.`,
-  zh: (e) => p`${b`有个承诺没守住：`}${promise(e.claim, 'zh')}${on(e.members, 'zh')}。`,
+export const violationCaption: EventCaptionTemplate<'violation'> = {
+  en: (e) =>
+    p`${b`A promise is broken:`} ${describeInvariant(e.claim, 'en')}${involvedMembers(e.members, 'en')}; ${e.detail}.`,
+  zh: (e) =>
+    p`${b`有个承诺没守住：`}${describeInvariant(e.claim, 'zh')}${involvedMembers(e.members, 'zh')}。`,
 }
 
-/** Not every promise is some member's: what a client was told is everybody's. */
-function on(names: Carried<readonly string[]>, lang: 'en' | 'zh'): readonly Part[] {
+/**
+ * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
+ * linearizability.
+ */
+function involvedMembers(names: CaptionData<readonly string[]>, lang: 'en' | 'zh'): readonly TextPart[] {
   if (names.length === 0) return []
-  return lang === 'zh' ? p`（${members(names, lang)}）` : p` (${members(names, lang)})`
+  return lang === 'zh' ? p`（${memberListParts(names, lang)}）` : p` (${memberListParts(names, lang)})`
 }

@@ -1,5 +1,5 @@
-/** Pages that are read without the simulation: found by a search, printed, sent on. */
-export const guidePages = {
+/** Texts for the static guide pages, which can be indexed, printed and shared without running the simulation. */
+export const staticGuideTexts = {
   home: 'etcdscope, a whole etcd cluster in a browser tab',
   open: 'Open it in etcdscope',
   other: '中文',

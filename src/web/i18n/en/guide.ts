@@ -1,6 +1,6 @@
-import { listOf } from '../list-of.ts'
+import { formatList } from '../format-list.ts'
 
-export const guide = {
+export const guideTexts = {
   ask: 'What do you want to see?',
   search: 'Search questions, error messages, flags',
   nothing: 'Nothing on that yet. Try other words.',
@@ -19,7 +19,7 @@ export const guide = {
   back: 'Back',
   nextLesson: 'Next lesson',
   playedForReal: (p: { versions: readonly string[] }) =>
-    `Played on a real etcd ${listOf(p.versions)} too, with the same answers.`,
+    `Played on a real etcd ${formatList(p.versions)} too, with the same answers.`,
   nextScene: 'Next question',
   toShelf: 'Which releases?',
   toGuide: 'All questions',

@@ -1,4 +1,4 @@
-export const handout = {
+export const handoutTexts = {
   title: 'Handout',
   print: 'Print',
   close: 'Close',

@@ -1,4 +1,4 @@
-export const help = {
+export const helpTexts = {
   keysGroupTime: 'Time',
   keysGroupCluster: 'Cluster',
   keySpace: 'Space',

@@ -1,12 +1,12 @@
-import { exactBytes, humanBytes } from '../../../base/human-bytes.ts'
-import { listOf } from '../list-of.ts'
+import { formatExactBytes, humanBytes } from '../../../base/human-bytes.ts'
+import { formatList } from '../format-list.ts'
 
 const DEFRAG_BLOCKS = 'While a member is defragmented it answers nobody; --cluster takes one after the other.'
 
-const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`
+const countWithNoun = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`
 
-/** The Inspect lens. Log lines and file names stay as etcd writes them. */
-export const inspect = {
+/** Texts for the Inspect panel. etcd's log lines and file names are not translated. */
+export const inspectTexts = {
   inspect: 'Inspect',
   bytes: (p: { bytes: number }) => humanBytes(p.bytes),
 
@@ -40,7 +40,7 @@ export const inspect = {
   memberChoice: 'Member',
 
   startsOn: (p: { opens: readonly string[]; dies: readonly string[]; disks: number }) =>
-    `${listOf(p.opens)} ${p.opens.length === 1 ? 'starts' : 'start'} on ${p.disks === 1 ? 'this disk' : 'these disks'}.${p.dies.length === 0 ? '' : ` ${listOf(p.dies)} would die on ${p.disks === 1 ? 'it' : 'them'}.`}`,
+    `${formatList(p.opens)} ${p.opens.length === 1 ? 'starts' : 'start'} on ${p.disks === 1 ? 'this disk' : 'these disks'}.${p.dies.length === 0 ? '' : ` ${formatList(p.dies)} would die on ${p.disks === 1 ? 'it' : 'them'}.`}`,
   startsNowhere: (p: { disks: number; older: readonly string[] }) =>
     `${p.older.length === 0 ? 'No etcd starts' : 'Its own release does not start'} on ${p.disks === 1 ? 'this disk' : 'these disks'}.`,
   oneByOne: (p: { next: string }) => `Upgrade one release at a time: ${p.next} is next.`,
@@ -69,7 +69,7 @@ export const inspect = {
   upgradeWaits: (p: { to: string; done: number; of: number }) =>
     `${p.done} of ${p.of} on ${p.to}. Nobody leads at this moment.`,
   upgradeDone: (p: { to: string; n: number; leader: string }) =>
-    `The upgrade to ${p.to} has succeeded: ${count(p.n, 'member runs', 'members run')} it, and ${p.leader} leads.`,
+    `The upgrade to ${p.to} has succeeded: ${countWithNoun(p.n, 'member runs', 'members run')} it, and ${p.leader} leads.`,
   upgradeNext:
     'Next, on your own machines: save a backup (etcdctl snapshot save), then replace one member after the other, the leader last.',
   sameNext: 'Next, the same on your own machines, with the commands below.',
@@ -109,36 +109,36 @@ export const inspect = {
     `Its db is whole, with everything up to revision ${p.revision}. Begin anew with it.`,
   useAnother: 'Take the data dir of another member, or restore a backup.',
   someDie: (p: { dirs: readonly string[]; rest: boolean }) =>
-    `${listOf(p.dirs)} would die at the start.${p.rest ? ' The others go on.' : ''}`,
+    `${formatList(p.dirs)} would die at the start.${p.rest ? ' The others go on.' : ''}`,
   logCut: (p: { dirs: readonly string[] }) =>
-    `Do not start ${listOf(p.dirs)}: ${p.dirs.length === 1 ? 'its log has' : 'their logs have'} lost entries.`,
+    `Do not start ${formatList(p.dirs)}: ${p.dirs.length === 1 ? 'its log has' : 'their logs have'} lost entries.`,
   logCutHow:
     'With such a member the others can lose writes that were answered, or die. Let it join anew, on an empty disk:',
   joinAnew: 'Whoever dies can join anew, on an empty disk:',
   otherClusters: (p: {
     clusters: readonly { readonly cluster: string; readonly dirs: readonly string[] }[]
   }) =>
-    `These directories are of ${p.clusters.length} clusters: ${p.clusters.map(({ cluster, dirs }) => `${listOf(dirs)} of ${cluster}`).join('; ')}.`,
+    `These directories are of ${p.clusters.length} clusters: ${p.clusters.map(({ cluster, dirs }) => `${formatList(dirs)} of ${cluster}`).join('; ')}.`,
   otherClustersHow: 'They never talk to each other. Look at each cluster alone.',
-  sameMember: (p: { dirs: readonly string[] }) => `${listOf(p.dirs)} are of one and the same member.`,
+  sameMember: (p: { dirs: readonly string[] }) => `${formatList(p.dirs)} are of one and the same member.`,
   sameMemberHow: 'Only one of them may ever run: the newer one.',
   wasRemoved: (p: { dir: string }) => `The member of ${p.dir} was removed from its cluster.`,
   wasRemovedHow: 'The others will not let it in again. Add a new member, and start it on an empty disk.',
   votersDiffer: (p: { dir: string }) => `The db in ${p.dir} does not belong to its log.`,
   votersDifferHow: (p: { db: readonly string[]; log: readonly string[] }) =>
-    `Members are ${listOf(p.db)} by the db, and ${listOf(p.log)} by the log: it came from another cluster, or from another time. Put the right one back.`,
+    `Members are ${formatList(p.db)} by the db, and ${formatList(p.log)} by the log: it came from another cluster, or from another time. Put the right one back.`,
   oldMembers: (p: { dir: string }) => `Do not go to 3.6 yet: the db in ${p.dir} has old members.`,
   oldMembersHow: (p: { learners: readonly string[]; removed: readonly string[] }) =>
     `${[
       ...(p.learners.length === 0
         ? []
         : [
-            `${listOf(p.learners)} ${p.learners.length === 1 ? 'votes, and is' : 'vote, and are'} still called ${p.learners.length === 1 ? 'a learner' : 'learners'} there.`,
+            `${formatList(p.learners)} ${p.learners.length === 1 ? 'votes, and is' : 'vote, and are'} still called ${p.learners.length === 1 ? 'a learner' : 'learners'} there.`,
           ]),
       ...(p.removed.length === 0
         ? []
         : [
-            `${listOf(p.removed)} ${p.removed.length === 1 ? 'was removed, and still stands' : 'were removed, and still stand'} there.`,
+            `${formatList(p.removed)} ${p.removed.length === 1 ? 'was removed, and still stands' : 'were removed, and still stand'} there.`,
           ]),
     ].join(
       ' ',
@@ -147,15 +147,15 @@ export const inspect = {
   noSpaceHow: `A restart does not lift the alarm NOSPACE. Make room, then disarm it. ${DEFRAG_BLOCKS}`,
 
   backupIs: (p: { revision: number; keys: number }) =>
-    `This backup can be restored: revision ${p.revision}, ${count(p.keys, 'key', 'keys')}.`,
+    `This backup can be restored: revision ${p.revision}, ${countWithNoun(p.keys, 'key', 'keys')}.`,
   backupWhole: 'It is whole: its hash fits.',
   backupOpened:
     'Its data are whole, but its hash fits no more: somebody opened it, as etcdutl hashkv does. Restore it without the hash.',
   backupChanged: 'This backup is damaged: restore refuses it.',
   backupChangedHow: 'Take another backup. What can still be read of this one is under Space and Key history.',
   backupCut: 'This backup was cut short: restore refuses it.',
-  backupCutHow: (p: { bytes: number; told: number }) =>
-    `It has ${exactBytes(p.bytes)} bytes, and its db alone had ${exactBytes(p.told)}: copying it stopped half-way. Copy it again, or take another backup.`,
+  backupCutHow: (p: { bytes: number; declaredBytes: number }) =>
+    `It has ${formatExactBytes(p.bytes)} bytes, and its db alone had ${formatExactBytes(p.declaredBytes)}: copying it stopped half-way. Copy it again, or take another backup.`,
   backupNoHash: 'It has no hash: it was copied from a data dir, not saved. Restore it without the hash.',
 
   'way-start':
@@ -178,18 +178,18 @@ export const inspect = {
   tellsOfLoss:
     '--bump-revision and --mark-compacted are for clients that remember what is lost: their watches end, and they read everything anew.',
   planEnds: (p: { members: number; revision: number; keys: number }) =>
-    `Played here, it ends with ${count(p.members, 'member', 'members')}, revision ${p.revision} and ${count(p.keys, 'key', 'keys')}.`,
+    `Played here, it ends with ${countWithNoun(p.members, 'member', 'members')}, revision ${p.revision} and ${countWithNoun(p.keys, 'key', 'keys')}.`,
   planFails: (p: { problem: string }) => `Played here, it does not end well: ${p.problem}`,
   planComes: 'The commands that bring it back are tried on a simulated cluster first…',
   planPlay: 'Play it in the lab',
   planGoes: 'Your files run here now, and the commands below are played one after the other.',
   planDone: (p: { n: number; leader: string }) =>
-    `The cluster is back: ${count(p.n, 'member runs', 'members run')}, and ${p.leader} leads.`,
+    `The cluster is back: ${countWithNoun(p.n, 'member runs', 'members run')}, and ${p.leader} leads.`,
   planSteps: 'The way back, step by step',
 
   noVerdict: 'A file alone cannot be started. This is what it says.',
   after: (p: { revision: number; compact: number; keys: number; leases: number }) =>
-    `Then: revision ${p.revision}, ${p.compact === 0 ? 'never compacted' : `compacted at ${p.compact}`}, ${count(p.keys, 'key', 'keys')}, ${count(p.leases, 'lease', 'leases')}`,
+    `Then: revision ${p.revision}, ${p.compact === 0 ? 'never compacted' : `compacted at ${p.compact}`}, ${countWithNoun(p.keys, 'key', 'keys')}, ${countWithNoun(p.leases, 'lease', 'leases')}`,
   hash: (p: { hash: number }) => `hashkv ${p.hash}`,
 
   replay: 'Replay in the lab',
@@ -212,9 +212,9 @@ export const inspect = {
   lastEntry: 'last entry',
   entryAt: (p: { index: number; term: number }) => `${p.index} of term ${p.term}`,
   entriesIn: (p: { n: number; first: number }) =>
-    p.n === 0 ? 'no entries' : `${count(p.n, 'entry', 'entries')} from ${p.first}`,
+    p.n === 0 ? 'no entries' : `${countWithNoun(p.n, 'entry', 'entries')} from ${p.first}`,
   replacedRecords: (p: { n: number }) =>
-    `${count(p.n, 'record was', 'records were')} replaced by a later one`,
+    `${countWithNoun(p.n, 'record was', 'records were')} replaced by a later one`,
   state: 'HardState',
   stateOf: (p: { term: number; vote: string; commit: number }) =>
     `term ${p.term}, vote ${p.vote}, commit ${p.commit}`,
@@ -225,9 +225,9 @@ export const inspect = {
   applied: 'consistent_index',
   dbSize: 'db',
   dbSizeOf: (p: { size: number; used: number; free: number }) =>
-    `${humanBytes(p.size)}, ${humanBytes(p.used)} in use, ${count(p.free, 'free page', 'free pages')}`,
+    `${humanBytes(p.size)}, ${humanBytes(p.used)} in use, ${countWithNoun(p.free, 'free page', 'free pages')}`,
   dbKeys: (p: { keys: number; rows: number; leases: number }) =>
-    `${count(p.keys, 'key', 'keys')}, ${count(p.rows, 'revision', 'revisions')}, ${count(p.leases, 'lease', 'leases')}`,
+    `${countWithNoun(p.keys, 'key', 'keys')}, ${countWithNoun(p.rows, 'revision', 'revisions')}, ${countWithNoun(p.leases, 'lease', 'leases')}`,
   keysIn: 'keys',
   version: 'cluster version',
   alarms: 'alarms',
@@ -240,7 +240,7 @@ export const inspect = {
   fits: 'fits',
   doesNotFit: 'does not fit',
   crcChain: (p: { records: number; files: number }) =>
-    `The CRC chain holds over ${count(p.records, 'record', 'records')} in ${count(p.files, 'segment', 'segments')}.`,
+    `The CRC chain holds over ${countWithNoun(p.records, 'record', 'records')} in ${countWithNoun(p.files, 'segment', 'segments')}.`,
   broken: (p: { message: string; offset: number }) =>
     `${p.message} at offset ${p.offset}: etcd does not read past it.`,
   torn: (p: { offset: number }) =>
@@ -257,7 +257,7 @@ export const inspect = {
     `The WAL names a snapshot at index ${p.index}, term ${p.term}, and no readable .snap file holds it.`,
   snapshotBroken: (p: { message: string }) => `etcd renames it to .broken and passes over it: ${p.message}`,
   dbBehind: (p: { applied: number; last: number; again: number }) =>
-    `The db has applied up to ${p.applied} of ${p.last}: ${count(p.again, 'entry is', 'entries are')} applied again at the start.`,
+    `The db has applied up to ${p.applied} of ${p.last}: ${countWithNoun(p.again, 'entry is', 'entries are')} applied again at the start.`,
   dbAhead: (p: { applied: number; last: number }) =>
     `The db has applied up to ${p.applied}, and the log ends at ${p.last}: they are not of one moment.`,
   dbLevel: (p: { applied: number }) => `The db has applied all of the log, up to ${p.applied}.`,
@@ -277,7 +277,7 @@ export const inspect = {
   size: 'size',
   holds: 'holds',
   walHolds: (p: { records: number; used: number }) =>
-    `${count(p.records, 'record', 'records')} in ${humanBytes(p.used)}`,
+    `${countWithNoun(p.records, 'record', 'records')} in ${humanBytes(p.used)}`,
   snapHolds: (p: { index: number; term: number }) => `index ${p.index}, term ${p.term}`,
   snapUnnamed: 'no WAL record names it',
 
@@ -287,7 +287,7 @@ export const inspect = {
   filterTerm: 'Term',
   filterAnyTerm: 'any',
   found: (p: { n: number; of: number }) =>
-    p.n === p.of ? count(p.n, 'record', 'records') : `${p.n} of ${p.of} records`,
+    p.n === p.of ? countWithNoun(p.n, 'record', 'records') : `${p.n} of ${p.of} records`,
   recordsOf: (p: { dir: string }) => `Records of ${p.dir}`,
   index: 'index',
   term: 'term',
@@ -302,8 +302,8 @@ export const inspect = {
   historyShow: 'Show',
   historyHint: 'A key as it is stored; bytes that are no text as 0x…',
   revisionsOf: (p: { n: number; key: string }) =>
-    `${count(p.n, 'revision', 'revisions')} of ${p.key} in the db`,
-  entriesOf: (p: { n: number }) => `${count(p.n, 'entry', 'entries')} of the WAL name it`,
+    `${countWithNoun(p.n, 'revision', 'revisions')} of ${p.key} in the db`,
+  entriesOf: (p: { n: number }) => `${countWithNoun(p.n, 'entry', 'entries')} of the WAL name it`,
   compactedBelow: (p: { n: number }) =>
     `Older than revision ${p.n}, only the newest was kept: the key space was compacted there.`,
   near: 'Keys that begin so:',
@@ -355,6 +355,6 @@ export const inspect = {
     `Fewer than the quorum of ${p.quorum} are here, of ${p.voters} voters: what was committed cannot be told from these files.`,
   hashesDiffer: 'Two members have different keys at the same revision.',
   hashesDifferHow: (p: { dirs: readonly string[] }) =>
-    `${listOf(p.dirs)} do not agree: one of them is damaged. Ask endpoint hashkv who stands alone, remove it, and let it join anew.`,
+    `${formatList(p.dirs)} do not agree: one of them is damaged. Ask endpoint hashkv who stands alone, remove it, and let it join anew.`,
   sideBySide: 'Members side by side',
 } as const

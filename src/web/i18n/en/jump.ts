@@ -1,4 +1,4 @@
-export const jump = {
+export const jumpMenuTexts = {
   goOn: 'Go on until',
   'until leader': 'somebody leads',
   'until committed': 'every request has ended',

@@ -1,4 +1,4 @@
-export const legend = {
+export const legendTexts = {
   title: 'Signs',
   rim: 'The rim of a dial is the log, an entry a slot, the same slot on every member: filled is committed, outlined is on the disk, hatched is not yet. The needle is the commit index; the hue is the term. Those of term 1 say who the members are. A grey band is a snapshot, in the place of entries that were dropped. “last 2·5”: the last entry is of term 2 and has index 5.',
   ring: 'The ring outside it runs out: a follower’s until it stands for leader, a lonely leader’s until it steps down. A candidate’s fills with ballots toward the notch, the quorum.',

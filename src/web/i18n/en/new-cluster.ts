@@ -1,4 +1,4 @@
-export const newCluster = {
+export const newClusterTexts = {
   open: 'New cluster…',
   title: 'New cluster',
   members: 'Members',

@@ -1,6 +1,6 @@
-import type { RuleName } from '../../../model/recording/config.ts'
+import type { SafetyRule } from '../../../model/recording/config.ts'
 
-/** What each rule asks for, also behind *Rule off:*. */
+/** Short statement of each safety rule, also shown after "Rule off:". */
 const names = {
   'stale-log-vote-check': 'vote only for a log as new as your own',
   'persist-vote': 'a vote is on disk before it is given',
@@ -13,9 +13,9 @@ const names = {
   'pre-vote': 'ask whether you could win before you stand',
   'check-quorum': 'a leader that too few answer stops leading',
   'strict-reconfig-check': 'no change of members that could stop the cluster',
-} as const satisfies Readonly<Record<RuleName, string>>
+} as const satisfies Readonly<Record<SafetyRule, string>>
 
-export const rules = {
+export const safetyRuleTexts = {
   ...names,
   off: (p: { rules: string }) => `Rule off: “${p.rules}”`,
   severalOff: (p: { n: number }) => (p.n === 1 ? 'A rule is off' : `${p.n} rules are off`),

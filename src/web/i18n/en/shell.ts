@@ -1,7 +1,7 @@
-import type { Refusal } from '../../../model/recording/refusal.ts'
-import { count } from '../part.ts'
+import type { UserError } from '../../../model/recording/user-error.ts'
+import { pluralize } from '../text-part.ts'
 
-export const shell = {
+export const appShellTexts = {
   taglineShort: 'An etcd cluster in a tab',
   tagline: 'A whole etcd cluster that lives in a browser tab',
   cluster: 'The cluster now',
@@ -15,9 +15,9 @@ export const shell = {
   leaderAloneShort: (p: { name: string }) => `${p.name}, no majority`,
   noLeader: 'no leader',
   votersCanLose: (p: { voters: number; quorum: number; n: number }) =>
-    `${p.voters} ${count(p.voters, 'voter', 'voters')}, quorum ${p.quorum}, can lose ${p.n}`,
+    `${p.voters} ${pluralize(p.voters, 'voter', 'voters')}, quorum ${p.quorum}, can lose ${p.n}`,
   votersNoQuorum: (p: { voters: number; quorum: number }) =>
-    `${p.voters} ${count(p.voters, 'voter', 'voters')}, quorum ${p.quorum}, no majority`,
+    `${p.voters} ${pluralize(p.voters, 'voter', 'voters')}, quorum ${p.quorum}, no majority`,
   joint: (p: { now: number; old: number }) => `joint: majority of ${p.now} and of ${p.old}`,
   quorum: (p: { n: number }) => `quorum ${p.n}`,
   revision: (p: { n: number }) => `revision ${p.n}`,
@@ -92,8 +92,8 @@ export const shell = {
   partFailed: 'This part of the page could not be loaded.',
   tryAgain: 'Try again',
   crashedTitle: 'The page has stopped: a part of it failed to draw.',
-  /** `text` is English; another language makes its own of what it was made of. */
-  refusal: (p: { text: string; refusal: Refusal | null }) => p.text,
+  /** `text` is the English error message. Other languages format their own from the structured error. */
+  refusal: (p: { text: string; error: UserError | null }) => p.text,
   openRelease: (p: { version: string }) => `Open it in etcdscope ${p.version}`,
   dismiss: 'Dismiss',
   undo: 'Undo',

@@ -1,8 +1,8 @@
-import { count } from '../part.ts'
+import { pluralize } from '../text-part.ts'
 
-export const stage = {
+export const stageTexts = {
   picture: 'The cluster',
-  // roles and plates
+  // Roles and member labels
   leader: 'leader',
   follower: 'follower',
   candidate: 'candidate',
@@ -15,7 +15,7 @@ export const stage = {
   cutOff: (p: { role: string }) => `${p.role}, cut off`,
   termLong: (p: { n: number }) => `term ${p.n}`,
   termShort: (p: { n: number }) => `t${p.n}`,
-  /** Of a member that is down only its disk is known. */
+  /** Label for a member that is down, showing the last entry on its disk. */
   kept: (p: { term: number; index: number }) =>
     p.index === 0 ? 'empty disk' : `on disk ${p.term}·${p.index}`,
   last: (p: { term: number; index: number }) => (p.index === 0 ? 'empty log' : `last ${p.term}·${p.index}`),
@@ -24,10 +24,11 @@ export const stage = {
   handsOver: (p: { name: string }) => `handing over to ${p.name}`,
   jointVotes: (p: { n: number; quorum: number; m: number; old: number }) =>
     `${p.n} of ${p.quorum} and ${p.m} of ${p.old} votes`,
-  votes: (p: { n: number; quorum: number }) => `${p.n} of ${p.quorum} ${count(p.quorum, 'vote', 'votes')}`,
+  votes: (p: { n: number; quorum: number }) =>
+    `${p.n} of ${p.quorum} ${pluralize(p.quorum, 'vote', 'votes')}`,
   believesItLeads: 'believes that it leads',
   hears: (p: { n: number; voters: number }) => `in touch with ${p.n} of ${p.voters}`,
-  // messages
+  // Messages
   append: (p: { from: number; to: number }) =>
     p.to < p.from ? 'append' : p.from === p.to ? `append ${p.to}` : `append ${p.from}–${p.to}`,
   stored: (p: { index: number }) => `stored ${p.index}`,
@@ -51,7 +52,7 @@ export const stage = {
   dropped: 'dropped',
   cableBroken: 'cable broken',
   partitionLabel: 'partition',
-  // for whoever meets the signs one by one
+  // Simplified labels and callouts for beginners
   soMany: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
   yourVote: 'vote?',
   mayGoOn: 'go on',
@@ -77,7 +78,7 @@ export const stage = {
   ok: 'ok',
   waitsNow: 'waiting',
   noAnswer: 'no answer',
-  // client
+  // Client cards
   client: 'client',
   stalled: 'stalled',
   stall: 'Stall',
@@ -87,7 +88,7 @@ export const stage = {
   allThatIsKnown: 'All that the client knows',
   listens: (p: { spent: string }) => `listens, ${p.spent} s`,
   waiting: (p: { spent: string; limit: string }) => `waiting ${p.spent}${p.limit && ` / ${p.limit}`} s`,
-  /** What a member answered to a read; null: it has no such key. */
+  /** Result of a read. `value` is null if the key does not exist on that member. */
   readValue: (p: { from: string; value: string | null }) => `${p.from}: ${p.value ?? 'no such key'}`,
   ended: 'has ended',
   conditionFailed: 'condition not met',
@@ -114,7 +115,7 @@ export const stage = {
   send: 'Send',
   close: 'Close',
   requests: 'Requests',
-  // names for people who do not see the picture
+  // Accessible names for screen readers
   memberButton: (p: { name: string; role: string; term: number; last: number; commit: number }) =>
     `${p.name}, ${p.role}, term ${p.term}, log to ${p.last}, commit ${p.commit}`,
   memberDown: (p: { name: string; role: string; term: number; last: number; commit: number }) =>
@@ -128,13 +129,13 @@ export const stage = {
   members: 'Members',
   links: 'Links',
   messages: 'Messages in flight',
-  /** Of a server of which only its list is drawn. */
+  /** Accessible name of a member that is drawn only as a key list. */
   crashServer: (p: { name: string; words: readonly string[] }) =>
     `Crash ${p.name}, which has ${p.words.length === 0 ? 'an empty list' : p.words.join(', ')}`,
   startServer: (p: { name: string; words: readonly string[] }) =>
     `Start ${p.name}, which had ${p.words.length === 0 ? 'an empty list' : p.words.join(', ')}`,
   servers: 'Servers',
-  // tools and actions
+  // Tools and actions
   tools: 'Break it',
   toolsOpen: 'Tools',
   actionsOf: (p: { what: string }) => `Actions: ${p.what}`,

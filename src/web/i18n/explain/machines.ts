@@ -1,33 +1,43 @@
-import { deathOf } from '../../../model/events/death.ts'
-import { b, client, count, key, member, members, p, type Carried, type Part } from '../part.ts'
+import { classifyFatalError } from '../../../model/events/fatal-error.ts'
+import {
+  b,
+  clientPart,
+  pluralize,
+  codePart,
+  memberPart,
+  memberListParts,
+  p,
+  type CaptionData,
+  type TextPart,
+} from '../text-part.ts'
 import type { ClaimOf } from '../../../model/claims/claim.ts'
-import { READER } from '../../../model/input/client-name.ts'
-import { command } from '../captions/client.ts'
-import { VERB_EN, VERB_ZH } from '../captions/membership.ts'
-import type { AskTable } from './words.ts'
+import { USER_CLIENT } from '../../../model/input/client-name.ts'
+import { formatClientCommand } from '../captions/client.ts'
+import { MEMBER_CHANGE_VERBS_EN, MEMBER_CHANGE_VERBS_ZH } from '../captions/membership.ts'
+import type { ExplanationTable } from './explanation-template.ts'
 
-export const machineQuestions = {
+export const memberAndClientExplanations = {
   crashed: {
     en: {
-      asks: (e) =>
-        p`Why did ${member(e.member)} lose ${e.lostEntries} ${count(e.lostEntries, 'entry', 'entries')}?`,
-      because: (e) =>
-        p`No fsync had covered ${count(e.lostEntries, 'it', 'them')}: ${e.lostBytes} bytes were still the operating system’s, and ${member(e.member)} had acknowledged ${count(e.lostEntries, 'it', 'them')} to nobody.`,
+      question: (e) =>
+        p`Why did ${memberPart(e.member)} lose ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')}?`,
+      answer: (e) =>
+        p`No fsync had covered ${pluralize(e.lostEntries, 'it', 'them')}: ${e.lostBytes} bytes were still the operating system’s, and ${memberPart(e.member)} had acknowledged ${pluralize(e.lostEntries, 'it', 'them')} to nobody.`,
     },
     zh: {
-      asks: (e) => p`${member(e.member)} 为什么丢了 ${e.lostEntries} 个条目？`,
-      because: (e) =>
-        p`它们还没有 fsync（真正写到磁盘上）：有 ${e.lostBytes} 字节还在操作系统手里，而 ${member(e.member)} 也没有向谁确认过它们。`,
+      question: (e) => p`${memberPart(e.member)} 为什么丢了 ${e.lostEntries} 个条目？`,
+      answer: (e) =>
+        p`它们还没有 fsync（真正写到磁盘上）：有 ${e.lostBytes} 字节还在操作系统手里，而 ${memberPart(e.member)} 也没有向谁确认过它们。`,
     },
   },
   stopped: {
     en: {
-      asks: (e) => p`Why did ${member(e.member)} end by itself?`,
-      because: (e) => {
-        const it = member(e.member)
+      question: (e) => p`Why did ${memberPart(e.member)} end by itself?`,
+      answer: (e) => {
+        const it = memberPart(e.member)
         if (e.why === 'removed')
           return p`${it} has applied the entry that removed it, so it knows that it is no member any more.`
-        switch (deathOf(e.text)) {
+        switch (classifyFatalError(e.text)) {
           case 'kept-promise':
             return p`The leader knows that ${it} once had these entries on its disk, and says that they are committed. ${it}’s log no longer has them: its data dir is older than what it had vouched for.`
           case 'empty-dir':
@@ -45,11 +55,11 @@ export const machineQuestions = {
       },
     },
     zh: {
-      asks: (e) => p`${member(e.member)} 为什么自己停了？`,
-      because: (e) => {
-        const it = member(e.member)
+      question: (e) => p`${memberPart(e.member)} 为什么自己停了？`,
+      answer: (e) => {
+        const it = memberPart(e.member)
         if (e.why === 'removed') return p`${it} 应用了移除它的那个条目，知道自己不再是成员。`
-        switch (deathOf(e.text)) {
+        switch (classifyFatalError(e.text)) {
           case 'kept-promise':
             return p`领导者知道 ${it} 的磁盘上有过这些条目，告诉它已经提交。可 ${it} 的日志里没有了：它的数据目录比它确认过的要旧。`
           case 'empty-dir':
@@ -69,62 +79,62 @@ export const machineQuestions = {
   },
   proposed: {
     en: {
-      asks: () => p`Why does the write wait?`,
-      because: (e) =>
-        p`${member(e.member)} knows no leader to hand it to. The client’s own time-out ends the wait.`,
+      question: () => p`Why does the write wait?`,
+      answer: (e) =>
+        p`${memberPart(e.member)} knows no leader to hand it to. The client’s own time-out ends the wait.`,
     },
     zh: {
-      asks: () => p`写入为什么还没有回复？`,
-      because: (e) => p`${member(e.member)} 不知道谁在领导，不知道转给谁。客户端等到自己的时限为止。`,
+      question: () => p`写入为什么还没有回复？`,
+      answer: (e) => p`${memberPart(e.member)} 不知道谁在领导，不知道转给谁。客户端等到自己的时限为止。`,
     },
   },
   'client-done': {
     en: {
-      asks: (e) => {
-        const asked = key(command(e.what))
-        if (e.status === 'unavailable' || e.status === 'error') return p`Why does ${asked} fail?`
-        return p`Why is there no answer to ${asked}?`
+      question: (e) => {
+        const request = codePart(formatClientCommand(e.what))
+        if (e.status === 'unavailable' || e.status === 'error') return p`Why does ${request} fail?`
+        return p`Why is there no answer to ${request}?`
       },
-      because: (e) => {
+      answer: (e) => {
         switch (e.status) {
           case 'unavailable':
-            return p`No member that ${client(e.client, 'en')} ${e.client === READER ? 'know' : 'knows'} answers.`
+            return p`No member that ${clientPart(e.client, 'en')} ${e.client === USER_CLIENT ? 'know' : 'knows'} answers.`
           case 'error':
             return p`The answer was: ${e.text}.`
           case 'lost':
             return p`The connection to the member that had the request broke before an answer came.`
           case 'timeout':
           case 'ok':
-            return p`The time that ${client(e.client, 'en')} ${e.client === READER ? 'give' : 'gives'} a request was over.`
+            return p`The time that ${clientPart(e.client, 'en')} ${e.client === USER_CLIENT ? 'give' : 'gives'} a request was over.`
         }
       },
     },
     zh: {
-      asks: (e) => {
-        const asked = key(command(e.what))
+      question: (e) => {
+        const request = codePart(formatClientCommand(e.what))
         return e.status === 'unavailable' || e.status === 'error'
-          ? p`${asked} 为什么没成？`
-          : p`${asked} 为什么没有回复？`
+          ? p`${request} 为什么没成？`
+          : p`${request} 为什么没有回复？`
       },
-      because: (e) => {
+      answer: (e) => {
         switch (e.status) {
           case 'unavailable':
-            return p`${client(e.client, 'zh')}知道的成员，一个也没有响应。`
+            return p`${clientPart(e.client, 'zh')}知道的成员，一个也没有响应。`
           case 'error':
             return p`回复是：${e.text}。`
           case 'lost':
             return p`拿着请求的成员还没回复，连接就断了。`
           case 'timeout':
           case 'ok':
-            return p`${client(e.client, 'zh')}等到了时限。`
+            return p`${clientPart(e.client, 'zh')}等到了时限。`
         }
       },
     },
   },
   configured: {
     en: {
-      asks: (e) => {
-        const subject = member(e.subject)
+      question: (e) => {
+        const subject = memberPart(e.subject)
         switch (e.change) {
           case 'added':
             return p`Why does ${subject} count at once?`
@@ -138,12 +148,12 @@ export const machineQuestions = {
             return p`Why did ${subject}’s address go through the log?`
         }
       },
-      because: (e) =>
-        p`Entry ${e.index} took effect when ${member(e.member)} applied it: ${e.voters} ${count(e.voters, 'voter', 'voters')}, quorum ${e.quorum}.`,
+      answer: (e) =>
+        p`Entry ${e.index} took effect when ${memberPart(e.member)} applied it: ${e.voters} ${pluralize(e.voters, 'voter', 'voters')}, quorum ${e.quorum}.`,
     },
     zh: {
-      asks: (e) => {
-        const subject = member(e.subject)
+      question: (e) => {
+        const subject = memberPart(e.subject)
         switch (e.change) {
           case 'added':
             return p`${subject} 为什么一加进来就算数？`
@@ -157,56 +167,59 @@ export const machineQuestions = {
             return p`${subject} 改地址为什么要经过日志？`
         }
       },
-      because: (e) =>
-        p`${member(e.member)} 应用条目 ${e.index} 时，它就生效了：${e.voters} 个投票成员，法定人数 ${e.quorum}。`,
+      answer: (e) =>
+        p`${memberPart(e.member)} 应用条目 ${e.index} 时，它就生效了：${e.voters} 个投票成员，法定人数 ${e.quorum}。`,
     },
   },
   joint: {
     en: {
-      asks: (e) =>
+      question: (e) =>
         e.stage === 'entered' ? p`Why do two majorities decide now?` : p`Why does one majority decide again?`,
-      because: (e) =>
+      answer: (e) =>
         e.stage === 'entered'
-          ? p`Several voters change at once, and a majority of ${members(e.voters, 'en')} need not share a member with one of ${members(e.outgoing, 'en')}. Entry ${e.index} began it. ${e.auto ? 'The leader proposes the end by itself.' : 'It stands until the leader is told to leave it.'}`
-          : p`The end is an entry as well, ${e.index}. Whoever is outside ${members(e.voters, 'en')} counts no more.`,
+          ? p`Several voters change at once, and a majority of ${memberListParts(e.voters, 'en')} need not share a member with one of ${memberListParts(e.outgoing, 'en')}. Entry ${e.index} began it. ${e.auto ? 'The leader proposes the end by itself.' : 'It stands until the leader is told to leave it.'}`
+          : p`The end is an entry as well, ${e.index}. Whoever is outside ${memberListParts(e.voters, 'en')} counts no more.`,
     },
     zh: {
-      asks: (e) => (e.stage === 'entered' ? p`为什么现在要两边都过半？` : p`为什么又只要一边过半？`),
-      because: (e) =>
+      question: (e) => (e.stage === 'entered' ? p`为什么现在要两边都过半？` : p`为什么又只要一边过半？`),
+      answer: (e) =>
         e.stage === 'entered'
-          ? p`一次换了几个投票成员，${members(e.voters, 'zh')} 的过半和 ${members(e.outgoing, 'zh')} 的过半可能没有共同的成员。从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要叫领导者离开，它才结束。'}`
-          : p`结束也是一个条目：${e.index}。${members(e.voters, 'zh')} 以外的成员不再算数。`,
+          ? p`一次换了几个投票成员，${memberListParts(e.voters, 'zh')} 的过半和 ${memberListParts(e.outgoing, 'zh')} 的过半可能没有共同的成员。从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要叫领导者离开，它才结束。'}`
+          : p`结束也是一个条目：${e.index}。${memberListParts(e.voters, 'zh')} 以外的成员不再算数。`,
     },
   },
   'member-refused': {
     en: {
-      asks: (e) => p`Why does ${member(e.member)} refuse to ${VERB_EN[e.what.verb]} ${member(e.subject)}?`,
-      because: (e) =>
-        p`${refusalEn(e)} ${e.index === 0 ? 'Nothing was proposed, so nothing has changed.' : p`The change is in the log, as entry ${e.index}, and every member comes to the same no when it applies it.`}`,
+      question: (e) =>
+        p`Why does ${memberPart(e.member)} refuse to ${MEMBER_CHANGE_VERBS_EN[e.what.verb]} ${memberPart(e.subject)}?`,
+      answer: (e) =>
+        p`${rejectionReasonEn(e)} ${e.index === 0 ? 'Nothing was proposed, so nothing has changed.' : p`The change is in the log, as entry ${e.index}, and every member comes to the same no when it applies it.`}`,
     },
     zh: {
-      asks: (e) => p`${member(e.member)} 为什么拒绝${VERB_ZH[e.what.verb]} ${member(e.subject)}？`,
-      because: (e) =>
-        p`${refusalZh(e)}${e.index === 0 ? '什么也没提议，所以什么也没变。' : p`这次变更已经在日志里（条目 ${e.index}），每个成员应用到它，都一样会拒绝。`}`,
+      question: (e) =>
+        p`${memberPart(e.member)} 为什么拒绝${MEMBER_CHANGE_VERBS_ZH[e.what.verb]} ${memberPart(e.subject)}？`,
+      answer: (e) =>
+        p`${rejectionReasonZh(e)}${e.index === 0 ? '什么也没提议，所以什么也没变。' : p`这次变更已经在日志里（条目 ${e.index}），每个成员应用到它，都一样会拒绝。`}`,
     },
   },
-} satisfies AskTable
+} satisfies ExplanationTable
 
-type Refused = Carried<ClaimOf<'member-refused'>>
+type RejectedMemberChange = CaptionData<ClaimOf<'member-refused'>>
 
-function refusalEn(e: Refused): readonly Part[] {
-  const subject = member(e.subject)
+function rejectionReasonEn(e: RejectedMemberChange): readonly TextPart[] {
+  const subject = memberPart(e.subject)
   const learner = e.what.verb === 'member-add' && e.what.learner
   switch (e.reason) {
     case 'not-enough-started':
-      if (e.voters === 0) return p`${member(e.member)} has not heard of any voter yet, and removes nobody.`
+      if (e.voters === 0)
+        return p`${memberPart(e.member)} has not heard of any voter yet, and removes nobody.`
       return e.after === 0
         ? p`It is the last voter: without it there would be no cluster.`
-        : p`The change would leave ${e.after} voters, of which ${e.quorum} make a majority, and only ${e.started} ${count(e.started, 'has', 'have')} ever started: ${b`${e.started} < ${e.quorum}`}.`
+        : p`The change would leave ${e.after} voters, of which ${e.quorum} make a majority, and only ${e.started} ${pluralize(e.started, 'has', 'have')} ever started: ${b`${e.started} < ${e.quorum}`}.`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
-        ? p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${member(e.member)} included. One less is not the quorum of ${e.quorum} that ${e.after} voters need. Remove the one that is gone instead.`
-        : p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${member(e.member)} included, and ${e.needs === e.voters ? 'all' : e.needs} must be: ${members(e.missing, 'en')} ${count(e.missing.length, 'is', 'are')} missing.${learner ? '' : p` ${subject} would count at once: ${e.after} voters, quorum ${e.quorum}.`}`
+        ? p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberPart(e.member)} included. One less is not the quorum of ${e.quorum} that ${e.after} voters need. Remove the one that is gone instead.`
+        : p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberPart(e.member)} included, and ${e.needs === e.voters ? 'all' : e.needs} must be: ${memberListParts(e.missing, 'en')} ${pluralize(e.missing.length, 'is', 'are')} missing.${learner ? '' : p` ${subject} would count at once: ${e.after} voters, quorum ${e.quorum}.`}`
     case 'learner-not-ready':
       return p`Its log is known to reach ${e.match}, the leader’s ends at ${e.last}: ${b`${e.percent} % < 90 %`}.`
     case 'not-a-learner':
@@ -224,19 +237,19 @@ function refusalEn(e: Refused): readonly Part[] {
   }
 }
 
-function refusalZh(e: Refused): readonly Part[] {
-  const subject = member(e.subject)
+function rejectionReasonZh(e: RejectedMemberChange): readonly TextPart[] {
+  const subject = memberPart(e.subject)
   const learner = e.what.verb === 'member-add' && e.what.learner
   switch (e.reason) {
     case 'not-enough-started':
-      if (e.voters === 0) return p`${member(e.member)} 还不知道有哪些投票成员，谁也不移除。`
+      if (e.voters === 0) return p`${memberPart(e.member)} 还不知道有哪些投票成员，谁也不移除。`
       return e.after === 0
         ? p`它是最后一个投票成员：没有它就没有集群了。`
         : p`改完剩下 ${e.after} 个投票成员，法定人数 ${e.quorum}，启动过的却只有 ${e.started} 个：${b`${e.started} < ${e.quorum}`}。`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
-        ? p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${member(e.member)}）连满了 5 秒。再少一个，就不到 ${e.after} 个投票成员的法定人数 ${e.quorum}。该移除的是已经宕机的那个。`
-        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${member(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '必须全部都是' : p`至少要 ${e.needs} 个`}：没连满的是 ${members(e.missing, 'zh')}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
+        ? p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberPart(e.member)}）连满了 5 秒。再少一个，就不到 ${e.after} 个投票成员的法定人数 ${e.quorum}。该移除的是已经宕机的那个。`
+        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberPart(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '必须全部都是' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing, 'zh')}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
     case 'learner-not-ready':
       return p`已知它的日志到 ${e.match}，领导者的到 ${e.last}：${b`${e.percent}% < 90%`}。`
     case 'not-a-learner':

@@ -1,16 +1,16 @@
 import type { Lang } from '../../../base/lang.ts'
-import { RULES, type Rule } from '../../../model/claims/card.ts'
+import { CITED_RULES, type CitedRule } from '../../../model/claims/why-card.ts'
 
-interface RuleWords {
-  /** True of every run: `tests/support/claims/rules.ts` holds it. */
+interface RuleText {
+  /** Statement of the rule. It must hold in every run, which `tests/support/claims/rules.ts` verifies. */
   readonly rule: string
-  /** Where etcd departs from the paper. */
-  readonly departs?: string
+  /** How etcd differs from the Raft paper on this rule. */
+  readonly etcdDifference?: string
 }
 
-/** Where a rule is written: `Raft §5.2, thesis §9.6`. */
-export function sourceText(rule: Rule, lang: Lang): string {
-  const { raft, thesis, docs } = { raft: null, thesis: null, docs: null, ...RULES[rule] }
+/** Formats the sources of a rule, such as `Raft §5.2, thesis §9.6`. */
+export function formatRuleCitation(rule: CitedRule, lang: Lang): string {
+  const { raft, thesis, docs } = { raft: null, thesis: null, docs: null, ...CITED_RULES[rule] }
   const zh = lang === 'zh'
   return [
     raft === null ? null : `Raft${zh ? ' 论文' : ''} ${raft}`,
@@ -21,7 +21,7 @@ export function sourceText(rule: Rule, lang: Lang): string {
     .join(zh ? '，' : ', ')
 }
 
-export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>>> = {
+export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, Readonly<Record<Lang, RuleText>>>> = {
   'one-vote': {
     en: {
       rule: 'One vote a term, first come first served, and only for a log that is not behind the voter’s own. It is on disk before the answer leaves, so a restart cannot make anybody vote twice.',
@@ -47,11 +47,12 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   'known-leader': {
     en: {
       rule: 'Who knows the leader of a term votes for nobody else in it.',
-      departs: 'The paper looks only at the vote that was given; etcd also at the leader that is known.',
+      etcdDifference:
+        'The paper looks only at the vote that was given; etcd also at the leader that is known.',
     },
     zh: {
       rule: '这个任期已经有了领导者，就不再投给别人。',
-      departs: '论文只看有没有投过票；etcd 还看知不知道领导者。',
+      etcdDifference: '论文只看有没有投过票；etcd 还看知不知道领导者。',
     },
   },
   'old-term': {
@@ -61,42 +62,42 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   'leaders-lease': {
     en: {
       rule: 'Who leads, or heard a leader lately, disregards requests for a vote. So a member that was cut off cannot unseat a leader that works.',
-      departs: 'etcd does this only with check-quorum on, as here.',
+      etcdDifference: 'etcd does this only with check-quorum on, as here.',
     },
     zh: {
       rule: '领导者自己，还有刚收到过它消息的成员，都不理会投票请求。这样，断开过的成员推翻不了正常工作的领导者。',
-      departs: 'etcd 只在开启过半检查（check-quorum）时这样做，这里开着。',
+      etcdDifference: 'etcd 只在开启过半检查（check-quorum）时这样做，这里开着。',
     },
   },
   'majority-wins': {
     en: {
       rule: 'Whoever has the votes of a majority leads the term. Any two majorities share a member, and that one votes only once a term: nobody else can win it.',
-      departs: 'The candidate’s own vote counts only once it is on its own disk.',
+      etcdDifference: 'The candidate’s own vote counts only once it is on its own disk.',
     },
     zh: {
       rule: '得到过半的票就领导这个任期。随便两组过半的成员，总有一个两边都在，而它每个任期只投一票：不会有第二个赢家。',
-      departs: '候选人自己的一票，落盘以后才算。',
+      etcdDifference: '候选人自己的一票，落盘以后才算。',
     },
   },
   'cannot-win': {
     en: {
       rule: 'Who cannot reach a majority any more has lost, and follows again.',
-      departs: 'The paper’s candidate counts no refusals: it waits until its timer fires again.',
+      etcdDifference: 'The paper’s candidate counts no refusals: it waits until its timer fires again.',
     },
     zh: {
       rule: '再也凑不够过半的票，就是落选了，变回跟随者。',
-      departs: '论文里的候选人不数拒绝，只等定时器再次到期。',
+      etcdDifference: '论文里的候选人不数拒绝，只等定时器再次到期。',
     },
   },
   'log-matching': {
     en: {
       rule: 'Entries are taken only right behind an entry that both logs have, with the same index and term. Then everything before it is the same too.',
-      departs:
+      etcdDifference:
         'The paper goes back one entry at a time; etcd’s refusal carries an index and a term, so that whole terms are skipped.',
     },
     zh: {
       rule: '只有紧接在两边索引和任期都相同的条目后面，才收下新条目。那么之前的也全都相同。',
-      departs: '论文一次退一条；etcd 的拒绝带着索引和任期，可以跳过整个任期。',
+      etcdDifference: '论文一次退一条；etcd 的拒绝带着索引和任期，可以跳过整个任期。',
     },
   },
   'leaders-log': {
@@ -108,33 +109,34 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   commit: {
     en: {
       rule: 'A leader commits an entry of its own term once it knows that a majority has stored it, and with it all before. From then on nobody who lacks it is elected.',
-      departs:
+      etcdDifference:
         'A leader sends entries before they are on its own disk, and counts its own copy only after its fsync (thesis §10.2.1).',
     },
     zh: {
       rule: '自己任期的条目过半的成员都存下了，而且领导者知道了，才算提交，之前的也一起提交。从此，没有它的成员选不上。',
-      departs: '领导者自己还没落盘就把条目发出去，自己的那份要等 fsync 之后才算（博士论文 §10.2.1）。',
+      etcdDifference: '领导者自己还没落盘就把条目发出去，自己的那份要等 fsync 之后才算（博士论文 §10.2.1）。',
     },
   },
   'own-term': {
     en: {
       rule: 'Only entries of the leader’s own term are committed by counting copies; older ones come along with them.',
-      departs: 'This is why etcd’s leader appends an empty entry first.',
+      etcdDifference: 'This is why etcd’s leader appends an empty entry first.',
     },
     zh: {
       rule: '只有领导者自己任期的条目，才靠数副本提交；更早的跟着一起提交。',
-      departs: '所以 etcd 的领导者一上任就先追加一个空条目。',
+      etcdDifference: '所以 etcd 的领导者一上任就先追加一个空条目。',
     },
   },
   'check-quorum': {
     en: {
       rule: 'A leader that no majority answers stops leading: behind its back the others may have elected another.',
-      departs:
+      etcdDifference:
         'The paper’s leader leads on, alone, until it hears of a later term; etcd turns check-quorum on.',
     },
     zh: {
       rule: '响应它的没有过半，就不再领导：另一边可能已经选出了新的领导者。',
-      departs: '论文里的领导者会独自领导下去，直到得知有更高的任期；etcd 开启了过半检查（check-quorum）。',
+      etcdDifference:
+        '论文里的领导者会独自领导下去，直到得知有更高的任期；etcd 开启了过半检查（check-quorum）。',
     },
   },
   'later-term': {
@@ -152,12 +154,12 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   'no-answer': {
     en: {
       rule: 'An answer says that the write is committed. No answer says neither that it was done nor that it was not: read the key to find out.',
-      departs:
+      etcdDifference:
         'The paper numbers a client’s requests, so that a repeated one is done once. etcd does not: a put that is repeated is done again; a txn that compares is not.',
     },
     zh: {
       rule: '有回复，说明写入已经提交。没有回复，只说明不知道，不说明没写进去：读一下这个键就清楚了。',
-      departs:
+      etcdDifference:
         '论文给客户端的请求编号，重发的只做一次。etcd 不编号：重发的 put 会再做一次；带比较的 txn 不会。',
     },
   },
@@ -174,12 +176,12 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   'read-index': {
     en: {
       rule: 'A read sees at least everything that was committed when it arrived. It costs a round trip, and neither an entry nor an fsync.',
-      departs:
+      etcdDifference:
         'A serializable read (etcdctl --consistency=s) skips all of this and may be old. So may, right after a crash, one by a member that is alone in its cluster: it has nobody to ask.',
     },
     zh: {
       rule: '读请求到的时候已经提交的，都看得到。代价是多跑一个来回，不用写条目，也不用 fsync。',
-      departs:
+      etcdDifference:
         '就地读（etcdctl --consistency=s）跳过这一切，可能读到旧的。集群只有一个成员时，没有别的成员可问，刚宕机重启后也可能读到旧的。',
     },
   },
@@ -220,34 +222,34 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   'through-the-log': {
     en: {
       rule: 'A change of the members is an entry of the log, and counts once that is applied, whether the member’s process runs or not.',
-      departs:
+      etcdDifference:
         'In the thesis a server uses a configuration as soon as it is in its log; in etcd only when the entry is applied.',
     },
     zh: {
       rule: '成员变更是日志里的一个条目，应用了就算数，不管那个成员的进程有没有运行。',
-      departs: '博士论文里，配置一进日志就用；etcd 要等应用了那个条目。',
+      etcdDifference: '博士论文里，配置一进日志就用；etcd 要等应用了那个条目。',
     },
   },
   learner: {
     en: {
       rule: 'A learner gets every entry and counts in no majority, so it may start empty and be slow without harm.',
-      departs:
+      etcdDifference:
         'The thesis counts rounds of replication before a newcomer may vote; etcd compares the two logs: 90 %.',
     },
     zh: {
       rule: '学习者收到每个条目，但不算进过半，所以从零开始慢慢追，也不碍事。',
-      departs: '博士论文数的是复制了几轮，够了才让新成员投票；etcd 比的是两份日志：90%。',
+      etcdDifference: '博士论文数的是复制了几轮，够了才让新成员投票；etcd 比的是两份日志：90%。',
     },
   },
   removed: {
     en: {
       rule: 'An id that was removed never comes back: a machine that returns is added as a new member, with an empty data directory.',
-      departs:
+      etcdDifference:
         'In the thesis a leader that is removed steps down when that is committed; etcd’s goes on without a vote of its own until it stops itself.',
     },
     zh: {
       rule: '移除过的 ID 不会再用：回来的机器要清空数据目录，作为新成员添加。',
-      departs:
+      etcdDifference:
         '博士论文里，移除领导者的条目一提交，它就不再领导；etcd 的会接着领导，只是没有自己的一票，直到自己停下。',
     },
   },
@@ -272,12 +274,12 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   joint: {
     en: {
       rule: 'In a joint configuration a decision needs a majority of the incoming voters and one of the outgoing ones.',
-      departs:
+      etcdDifference:
         'The raft library can do this; etcd’s API offers only one member at a time, and its server stops at such an entry.',
     },
     zh: {
       rule: '用联合配置的时候，什么事都要新的过半，旧的也过半。',
-      departs: 'raft 库支持它；etcd 的接口一次只变更一个成员，它的服务器遇到这样的条目会停下。',
+      etcdDifference: 'raft 库支持它；etcd 的接口一次只变更一个成员，它的服务器遇到这样的条目会停下。',
     },
   },
   handover: {
@@ -299,22 +301,23 @@ export const RULE_WORDS: Readonly<Record<Rule, Readonly<Record<Lang, RuleWords>>
   probe: {
     en: {
       rule: 'Until a follower has accepted an append, it gets one at a time.',
-      departs:
+      etcdDifference:
         'The paper steps nextIndex back one by one; a refusal in etcd carries a hint and skips whole terms.',
     },
     zh: {
       rule: '跟随者收下一条追加之前，一次只发给它一条。',
-      departs: '论文里的 nextIndex 一条一条往回退；etcd 的拒绝带着提示，可以跳过整个任期。',
+      etcdDifference: '论文里的 nextIndex 一条一条往回退；etcd 的拒绝带着提示，可以跳过整个任期。',
     },
   },
   replicate: {
     en: {
       rule: 'Entries are sent ahead of their answers, as far as the window of unanswered appends goes. A refusal or a lost connection brings the leader back to probing.',
-      departs: 'The paper’s leader has no such states; pipelining is in the thesis, the window is etcd’s.',
+      etcdDifference:
+        'The paper’s leader has no such states; pipelining is in the thesis, the window is etcd’s.',
     },
     zh: {
       rule: '条目不等确认就接着发，直到等确认的追加到了上限。一被拒绝或者断开，领导者就回头探测。',
-      departs: '论文里的领导者没有这些状态；流水线见博士论文，上限是 etcd 的。',
+      etcdDifference: '论文里的领导者没有这些状态；流水线见博士论文，上限是 etcd 的。',
     },
   },
   snapshot: {

@@ -1,7 +1,7 @@
-import type { guide as en } from '../en/guide.ts'
-import type { Catalogue } from '../catalogue.ts'
+import type { guideTexts as en } from '../en/guide.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
 
-export const guide: Catalogue<typeof en> = {
+export const guideTexts: TranslatedCatalog<typeof en> = {
   ask: '想看什么？',
   search: '搜问题、报错、参数',
   nothing: '还没有这方面的内容，换个说法试试。',

@@ -1,7 +1,7 @@
-import type { Catalogue } from '../catalogue.ts'
-import type { handout as en } from '../en/handout.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+import type { handoutTexts as en } from '../en/handout.ts'
 
-export const handout: Catalogue<typeof en> = {
+export const handoutTexts: TranslatedCatalog<typeof en> = {
   title: '讲义',
   print: '打印',
   close: '关闭',

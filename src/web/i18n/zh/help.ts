@@ -1,7 +1,7 @@
-import type { Catalogue } from '../catalogue.ts'
-import type { help as en } from '../en/help.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+import type { helpTexts as en } from '../en/help.ts'
 
-export const help: Catalogue<typeof en> = {
+export const helpTexts: TranslatedCatalog<typeof en> = {
   keysGroupTime: '时间',
   keysGroupCluster: '集群',
   keySpace: '空格',

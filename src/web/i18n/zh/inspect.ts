@@ -1,13 +1,13 @@
-import { exactBytes } from '../../../base/human-bytes.ts'
-import type { Catalogue } from '../catalogue.ts'
-import { inspect as en } from '../en/inspect.ts'
+import { formatExactBytes } from '../../../base/human-bytes.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+import { inspectTexts as en } from '../en/inspect.ts'
 
 const listOf = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join('、')} 和 ${items.at(-1)}`
 
 const DEFRAG_BLOCKS = '整理碎片的时候，那个成员不响应任何请求；--cluster 会一个一个地来。'
 
-export const inspect: Catalogue<typeof en> = {
+export const inspectTexts: TranslatedCatalog<typeof en> = {
   inspect: '检查',
   bytes: en.bytes,
 
@@ -126,7 +126,7 @@ export const inspect: Catalogue<typeof en> = {
   backupChangedHow: '换一个备份。这里还读得出来的，在“空间”和“键的历史”里。',
   backupCut: '这个备份不完整：restore 不收。',
   backupCutHow: (p) =>
-    `文件只有 ${exactBytes(p.bytes)} 字节，光是里面的 db 就应该有 ${exactBytes(p.told)}：复制到一半断了。重新复制一份，或者换一个备份。`,
+    `文件只有 ${formatExactBytes(p.bytes)} 字节，光是里面的 db 就应该有 ${formatExactBytes(p.declaredBytes)}：复制到一半断了。重新复制一份，或者换一个备份。`,
   backupNoHash: '没有哈希：它是从数据目录里复制的，不是存下来的备份。恢复时跳过哈希检查。',
 
   'way-start': '这里的数据目录够选出领导者了。把它们启动起来，缺的由新成员顶上。',

@@ -1,7 +1,7 @@
-import type { Catalogue } from '../catalogue.ts'
-import type { jump as en } from '../en/jump.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+import type { jumpMenuTexts as en } from '../en/jump.ts'
 
-export const jump: Catalogue<typeof en> = {
+export const jumpMenuTexts: TranslatedCatalog<typeof en> = {
   goOn: '播放到',
   'until leader': '选出领导者',
   'until committed': '请求都有结果',

@@ -1,7 +1,7 @@
-import type { newCluster as en } from '../en/new-cluster.ts'
-import type { Catalogue } from '../catalogue.ts'
+import type { newClusterTexts as en } from '../en/new-cluster.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
 
-export const newCluster: Catalogue<typeof en> = {
+export const newClusterTexts: TranslatedCatalog<typeof en> = {
   open: '新建集群…',
   title: '新建集群',
   members: '成员',

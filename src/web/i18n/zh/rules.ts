@@ -1,7 +1,7 @@
-import type { Catalogue } from '../catalogue.ts'
-import type { rules as en } from '../en/rules.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+import type { safetyRuleTexts as en } from '../en/rules.ts'
 
-export const rules: Catalogue<typeof en> = {
+export const safetyRuleTexts: TranslatedCatalog<typeof en> = {
   'stale-log-vote-check': '日志不比自己旧，才投票',
   'persist-vote': '票先落盘，再投出去',
   'fsync-before-answer': '写入先落盘，再确认',

@@ -1,8 +1,8 @@
-import type { Catalogue } from '../catalogue.ts'
-import { refusalText } from '../refusal-zh.ts'
-import type { shell as en } from '../en/shell.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+import { formatUserErrorZh } from '../user-error-zh.ts'
+import type { appShellTexts as en } from '../en/shell.ts'
 
-export const shell: Catalogue<typeof en> = {
+export const appShellTexts: TranslatedCatalog<typeof en> = {
   taglineShort: '标签页里的 etcd 集群',
   tagline: '整个 etcd 集群，就在一个浏览器标签页里',
   cluster: '集群现在的样子',
@@ -88,7 +88,7 @@ export const shell: Catalogue<typeof en> = {
   partFailed: '页面的这一部分没能载入。',
   tryAgain: '重试',
   crashedTitle: '页面停了：有一部分画不出来。',
-  refusal: ({ text, refusal }) => (refusal === null ? text : refusalText(refusal)),
+  refusal: ({ text, error }) => (error === null ? text : formatUserErrorZh(error)),
   openRelease: ({ version }) => `用 etcdscope ${version} 打开`,
   dismiss: '关闭提示',
   undo: '撤销',

@@ -1,7 +1,7 @@
-import type { Catalogue } from '../catalogue.ts'
-import type { stage as en } from '../en/stage.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+import type { stageTexts as en } from '../en/stage.ts'
 
-export const stage: Catalogue<typeof en> = {
+export const stageTexts: TranslatedCatalog<typeof en> = {
   picture: '集群',
   leader: '领导者',
   follower: '跟随者',

@@ -2,44 +2,51 @@ import type { ScaleLinear } from 'd3'
 
 import type { SimMicros } from '../../../model/position.ts'
 
-/** How virtual time becomes the viewer's, by the director; both directions. */
-export interface ViewTime {
+/** Converts between simulated time and playback milliseconds under automatic pacing. */
+export interface PlaybackTimeScale {
   viewMs(at: SimMicros): number
   atViewMs(ms: number): SimMicros
 }
 
-/** Viewer's ms of the whole run to pixels of the overview. */
+/** Maps playback milliseconds to pixels on the timeline overview. */
 export type OverviewScale = ScaleLinear<number, number>
 
 /**
- * Length of the overview in viewer's ms. It grows in steps, so that what stands on it does not creep: always more
- * than was seen, at least 30 s, then a quarter more whenever the seen part comes near its end.
+ * Returns the length of the timeline overview in playback milliseconds. It starts at 30 s and grows by a quarter
+ * whenever the played part nears its end, so that marks do not drift continuously.
  */
-export function overviewMs(seenMs: number): number {
+export function overviewLengthMs(seenMs: number): number {
   let total = 30_000
   while (seenMs > total * 0.94) total *= 1.25
   return total
 }
 
-/** Length of the detail strip, and where in it the playhead stands once it has come so far. */
-export const DETAIL_MS = 30_000
-const HEAD = 0.78
+/**
+ * Length of the timeline's detail strip in playback milliseconds, and the fraction of it at which the playhead settles.
+ */
+export const DETAIL_STRIP_MS = 30_000
+const PLAYHEAD_FRACTION = 0.78
 
-/** Viewer's ms at the left edge of the detail strip. */
-export function detailFrom(headMs: number): number {
-  return Math.max(0, headMs - DETAIL_MS * HEAD)
+/** Returns the playback time in milliseconds at the left edge of the detail strip. */
+export function detailStripStartMs(headMs: number): number {
+  return Math.max(0, headMs - DETAIL_STRIP_MS * PLAYHEAD_FRACTION)
 }
 
-/** The strip's content is laid out from an anchor and only moved; the anchor steps on every half length. */
-export function detailAnchor(headMs: number): number {
-  return Math.floor(detailFrom(headMs) / (DETAIL_MS / 2)) * (DETAIL_MS / 2)
+/**
+ * Returns the playback time from which the detail strip's content is laid out. It advances every half strip; in
+ * between, the content is only translated.
+ */
+export function detailStripAnchorMs(headMs: number): number {
+  return Math.floor(detailStripStartMs(headMs) / (DETAIL_STRIP_MS / 2)) * (DETAIL_STRIP_MS / 2)
 }
 
-/** Where on the detail strip the playhead and the end of what was seen stand, as parts of its length; right of that is void. */
-export function detailEdges(
+/**
+ * Returns the positions of the playhead and of the end of the played part, as fractions of the detail strip's length.
+ */
+export function detailStripEdges(
   headMs: number,
   seenMs: number,
 ): { readonly head: number; readonly seen: number } {
-  const part = (ms: number): number => (ms - detailFrom(headMs)) / DETAIL_MS
+  const part = (ms: number): number => (ms - detailStripStartMs(headMs)) / DETAIL_STRIP_MS
   return { head: part(headMs), seen: Math.min(1, part(Math.max(headMs, seenMs))) }
 }

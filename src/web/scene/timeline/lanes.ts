@@ -1,9 +1,9 @@
 import type { Role } from '../../../model/pb/raft-state.ts'
-import type { TapeMark } from '../../../model/protocol/view/tape.ts'
+import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
-/** A member in one role, term and state from `from` to `to`. */
+/** An interval of a member's timeline lane during which its role, term and status are constant. */
 export interface LaneSpan {
   readonly member: Name
   readonly from: SimMicros
@@ -13,10 +13,10 @@ export interface LaneSpan {
   readonly status: 'running' | 'paused' | 'down'
 }
 
-type LaneMark = Extract<TapeMark, { readonly kind: 'lane' }>
+type LaneMark = Extract<TimelineMark, { readonly kind: 'lane' }>
 
-/** Every member's lane as spans up to `end`, spans without length left out. Marks are in trace order. */
-export function laneSpans(marks: readonly TapeMark[], end: SimMicros): readonly LaneSpan[] {
+/** Converts lane marks, which must be in trace order, into each member's non-empty spans up to `end`. */
+export function buildLaneSpans(marks: readonly TimelineMark[], end: SimMicros): readonly LaneSpan[] {
   const open = new Map<Name, LaneMark>()
   const spans: LaneSpan[] = []
   const close = (mark: LaneMark | undefined, at: SimMicros): void => {
@@ -39,16 +39,19 @@ function sameView(a: LaneMark, b: LaneMark): boolean {
   return a.role === b.role && a.term === b.term && a.status === b.status
 }
 
-/** Stretches in which a partition stood, with its groups. */
-export interface WallSpan {
+/** An interval during which the network was partitioned into the given groups. */
+export interface PartitionSpan {
   readonly from: SimMicros
   readonly to: SimMicros
   readonly groups: readonly (readonly Name[])[]
 }
 
-export function wallSpans(marks: readonly TapeMark[], end: SimMicros): readonly WallSpan[] {
-  const spans: WallSpan[] = []
-  let open: { readonly from: SimMicros; readonly groups: WallSpan['groups'] } | null = null
+export function buildPartitionSpans(
+  marks: readonly TimelineMark[],
+  end: SimMicros,
+): readonly PartitionSpan[] {
+  const spans: PartitionSpan[] = []
+  let open: { readonly from: SimMicros; readonly groups: PartitionSpan['groups'] } | null = null
   for (const mark of marks) {
     if (mark.kind !== 'action' || mark.at > end) continue
     const { input } = mark
@@ -60,7 +63,7 @@ export function wallSpans(marks: readonly TapeMark[], end: SimMicros): readonly 
   return spans
 }
 
-/** Whether a wall with these groups runs between two neighbouring lanes. */
-export function parts(groups: WallSpan['groups'], a: Name, b: Name): boolean {
+/** Returns whether a partition with these groups separates two members. */
+export function partitionSeparates(groups: PartitionSpan['groups'], a: Name, b: Name): boolean {
   return groups.find((group) => group.includes(a)) !== groups.find((group) => group.includes(b))
 }

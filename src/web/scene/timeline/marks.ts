@@ -1,76 +1,84 @@
-import type { TapeMark } from '../../../model/protocol/view/tape.ts'
-import { textWidth } from '../text-width.ts'
+import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
+import { estimateTextWidth } from '../text-width.ts'
 
-export type PointMark = Extract<
-  TapeMark,
+export type TimelinePointMark = Extract<
+  TimelineMark,
   { readonly kind: 'elected' | 'action' | 'news' | 'violation' | 'rules-off' }
 >
 
-/** A mark of the overview with its place; several that are nearer than 8 px to each other are one with a count. */
-export interface PlacedMark {
-  readonly mark: PointMark
+/** A mark positioned on the timeline overview. Marks less than 8 px apart are merged into one with a count. */
+export interface PlacedTimelineMark {
+  readonly mark: TimelinePointMark
   readonly x: number
   readonly count: number
-  /** The label stands only where the next mark leaves it room. */
+  /** Label text, or null if the next mark leaves no room for it. */
   readonly label: string | null
 }
 
-const FOLD = 8
-/** Its own sign before the words, half of the next one's after them, and air. */
-const GLYPHS = 10 + 6 + 6
+const MERGE_DISTANCE = 8
+/** Pixels needed besides the label: this mark's icon, half of the next icon, and padding. */
+const LABEL_MARGIN = 10 + 6 + 6
 
 /**
- * Places marks on the overview. `x` gives a mark's pixel, `label` its text. The most telling of a fold gives its sign:
- * a violation, then what happened by itself, then a fault, then an election.
+ * Positions marks on the timeline overview, merging those that are too close. A merged group shows its most important
+ * mark: a violation, then a notable event, a fault, an election.
  */
-export function placeMarks(
-  marks: readonly TapeMark[],
-  x: (mark: PointMark) => number,
-  label: (mark: PointMark) => string,
+export function placeTimelineMarks(
+  marks: readonly TimelineMark[],
+  x: (mark: TimelinePointMark) => number,
+  label: (mark: TimelinePointMark) => string,
   width: number,
-): readonly PlacedMark[] {
-  const folds: { readonly x: number; readonly marks: PointMark[] }[] = []
+): readonly PlacedTimelineMark[] {
+  const groups: { readonly x: number; readonly marks: TimelinePointMark[] }[] = []
   for (const mark of marks) {
     if (mark.kind === 'lane' || mark.kind === 'commit') continue
     const at = x(mark)
-    const last = folds.at(-1)
-    if (last !== undefined && at - last.x < FOLD) last.marks.push(mark)
-    else folds.push({ x: at, marks: [mark] })
+    const last = groups.at(-1)
+    if (last !== undefined && at - last.x < MERGE_DISTANCE) last.marks.push(mark)
+    else groups.push({ x: at, marks: [mark] })
   }
-  return folds.map((fold, i) => {
-    const mark = fold.marks.reduce((top, one) => (rank(one) > rank(top) ? one : top))
-    const text = fold.marks.length === 1 ? label(mark) : `${label(mark)} +${fold.marks.length - 1}`
-    const room = (folds[i + 1]?.x ?? width) - fold.x - GLYPHS
-    return { mark, x: fold.x, count: fold.marks.length, label: labelWidth(text) <= room ? text : null }
+  return groups.map((group, i) => {
+    const mark = group.marks.reduce((top, one) => (rank(one) > rank(top) ? one : top))
+    const text = group.marks.length === 1 ? label(mark) : `${label(mark)} +${group.marks.length - 1}`
+    const room = (groups[i + 1]?.x ?? width) - group.x - LABEL_MARGIN
+    return {
+      mark,
+      x: group.x,
+      count: group.marks.length,
+      label: timelineLabelWidth(text) <= room ? text : null,
+    }
   })
 }
 
-/** Of a mark's words, in px. */
-export function labelWidth(text: string): number {
-  return textWidth(text, 14, 600)
+/** Returns the width in pixels of a timeline mark's label. */
+export function timelineLabelWidth(text: string): number {
+  return estimateTextWidth(text, 14, 600)
 }
 
-function rank(mark: PointMark): number {
+function rank(mark: TimelinePointMark): number {
   if (mark.kind === 'violation') return 4
   if (mark.kind === 'news' || mark.kind === 'rules-off') return 3
   if (mark.kind === 'elected') return 1
   return mark.input.kind === 'client' ? 0 : 2
 }
 
-/** Commits as pixels by member, none nearer than `gap` to the one before on its lane. */
+/**
+ * Returns the x positions of commit notches, skipping those within `gap` pixels of the previous one in the lane. The
+ * user's own commits are always kept.
+ */
 export function commitNotches(
-  marks: readonly TapeMark[],
+  marks: readonly TimelineMark[],
   x: (at: number) => number,
   gap: number,
-): readonly { readonly member: string; readonly x: number; readonly byReader: boolean }[] {
+): readonly { readonly member: string; readonly x: number; readonly byUser: boolean }[] {
   const last = new Map<string, number>()
-  const notches: { member: string; x: number; byReader: boolean }[] = []
+  const notches: { member: string; x: number; byUser: boolean }[] = []
   for (const mark of marks) {
     if (mark.kind !== 'commit') continue
     const at = x(mark.at)
-    if (at - (last.get(mark.member) ?? -Infinity) < gap && !mark.byReader) continue
+    if (at - (last.get(mark.member) ?? -Infinity) < gap && !mark.byUser) continue
     last.set(mark.member, at)
-    notches.push({ member: mark.member, x: at, byReader: mark.byReader })
+    notches.push({ member: mark.member, x: at, byUser: mark.byUser })
   }
   return notches
 }

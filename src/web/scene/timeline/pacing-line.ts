@@ -1,16 +1,16 @@
 import { area, line, scaleLog } from 'd3'
 
-import type { ViewTime } from './axis.ts'
+import type { PlaybackTimeScale } from './axis.ts'
 
 const SLOWEST = 1 / 2000
 const FASTEST = 1
 
 /**
- * The director's speed over viewer's time, on a logarithmic scale, as an SVG outline from `top` (fast) to
- * `top + height`. Sampled every `every` pixels.
+ * Plots the automatic playback speed over playback time on a logarithmic scale, as SVG line and area paths from `top`
+ * (fastest) to `top + height`. Samples every `every` pixels.
  */
-export function pacingLine(
-  time: ViewTime,
+export function speedCurvePaths(
+  time: PlaybackTimeScale,
   fromMs: number,
   toMs: number,
   box: {

@@ -1,6 +1,6 @@
 import type { SimMicros } from '../../../model/position.ts'
 
-export interface Tick {
+export interface TimeTick {
   readonly at: SimMicros
   readonly x: number
   readonly text: string
@@ -12,15 +12,15 @@ const STEPS: readonly number[] = [
 ]
 
 /**
- * Ticks of virtual time on a warped axis: round moments, finer where the axis gives them room, none nearer than
- * `gap` pixels to its neighbour.
+ * Returns ticks at round simulated times on a nonlinear axis, finer where there is room and at least `gap` pixels
+ * apart.
  */
-export function timeTicks(
+export function buildTimeTicks(
   from: SimMicros,
   to: SimMicros,
   x: (at: SimMicros) => number,
   gap: number,
-): readonly Tick[] {
+): readonly TimeTick[] {
   const width = x(to) - x(from)
   const chosen: { at: SimMicros; step: number }[] = []
   const start = STEPS.findIndex((step) => (to - from) / step >= 1 && (to - from) / step <= 400)
@@ -41,10 +41,10 @@ export function timeTicks(
       for (let at = Math.ceil((a + 1) / step) * step; at < b; at += step) {
         const here = x(at)
         if (end - here < gap) break
-        if (here - last < gap) at = beyond(at, step, b, last + gap)
+        if (here - last < gap) at = lastStepLeftOf(at, step, b, last + gap)
         else if (step < 1_000_000 && x(at + step) - here < gap / 2) {
-          // Every step up to there is as squeezed.
-          at = Math.max(at, beyond(at, step, b, here + gap / 2) - step)
+          // Skip ahead: every step up to there is equally compressed.
+          at = Math.max(at, lastStepLeftOf(at, step, b, here + gap / 2) - step)
         } else {
           added.push({ at, step })
           last = here
@@ -55,8 +55,8 @@ export function timeTicks(
     chosen.sort((one, other) => one.at - other.at)
   }
 
-  /** The last of `at`, `at + step` … before `end` that lies left of `left`: a squeezed stretch is passed in leaps. */
-  function beyond(at: SimMicros, step: number, end: SimMicros, left: number): SimMicros {
+  /** Returns the last of `at`, `at + step`, … before `end` that lies left of pixel `left`, using exponential search. */
+  function lastStepLeftOf(at: SimMicros, step: number, end: SimMicros, left: number): SimMicros {
     let leap = step
     while (at + leap < end && x(at + leap) < left) leap *= 2
     let reached = at
@@ -65,7 +65,7 @@ export function timeTicks(
   }
 }
 
-/** `2 s`, `12.41`, `3 m`. */
+/** Formats a tick label: `2 s`, `12.41`, `3 m`. */
 function tickText(at: SimMicros, step: number): string {
   if (step >= 60_000_000) return `${at / 60_000_000} m`
   if (step >= 1_000_000) return `${at / 1_000_000} s`

@@ -2,62 +2,68 @@ import { assign, setup } from 'xstate'
 
 import type { Name } from '../../../model/input/input.ts'
 
-/** A stage tool that waits for its target. Partition holds the groups picked so far (members in `side` stand apart). */
+/**
+ * A stage tool that is waiting for the user to pick its target. For a partition, `side` holds the members picked so
+ * far.
+ */
 export type ArmedTool =
   | { readonly kind: 'crash' | 'restart' | 'pause' | 'slow-disk' }
   | { readonly kind: 'cut'; readonly from: Name | null }
   | { readonly kind: 'partition'; readonly side: readonly Name[] }
 
-/** What changes a mode. `docs/modes.md` has the picture. */
+/** Events of the modes state machine. See the diagram in `docs/modes.md`. */
 export type ModeEvent =
   | { readonly type: 'PLAY' | 'PAUSE' | 'TOGGLE' }
-  /** A hand takes the playhead, and lets go of it. */
+  /** The user starts or stops dragging the playhead. */
   | { readonly type: 'SCRUB_START' | 'SCRUB_END' }
-  /** The page went out of sight, or came back. */
+  /** The tab was hidden or became visible again. */
   | { readonly type: 'HIDE' | 'SHOW' }
-  /** The reader did something: the idle clock starts again. */
+  /** User activity, which resets the idle timer. */
   | { readonly type: 'SIGN' }
-  /** The worker died; a new one shows the same moment. */
+  /** The worker crashed, or a new worker has restored the same moment. */
   | { readonly type: 'HALT' | 'REVIVE' }
-  /** A phone shows the stage's tools, and puts them away. */
+  /** On a phone, the stage toolbar is opened or closed. */
   | { readonly type: 'OFFER' | 'FOLD' }
-  /** A tool waits for its target, with what was picked so far; it is put down. */
+  /** A tool is armed, or updated with the targets picked so far. `DISARM` cancels it. */
   | { readonly type: 'ARM'; readonly tool: ArmedTool }
   | { readonly type: 'DISARM' }
-  /** A form is being filled in; it was sent or left. */
+  /** The client form is opened, or was sent or dismissed. */
   | { readonly type: 'WRITE' | 'WRITTEN' }
-  /** The list of old branches is open; it was closed, by a choice or without one. */
+  /** The list of old branches is opened or closed. */
   | { readonly type: 'CHOOSE' | 'CHOSEN' }
-  /** Somebody reads what time must wait for: a why-card, the help. Each READ has its LEAVE. */
+  /**
+   * Content that holds playback, such as a why-card or the help, is opened or closed. Each `READ` needs a matching
+   * `LEAVE`.
+   */
   | { readonly type: 'READ' | 'LEAVE' }
-  /** Another run is being made of this one; each CHANGE has its CHANGED. */
+  /** A change to the run has started or finished. Each `CHANGE` needs a matching `CHANGED`. */
   | { readonly type: 'CHANGE' | 'CHANGED' }
 
 export interface ModeContext {
-  /** Not null while a tool is armed. */
+  /** The armed tool, or null. */
   readonly tool: ArmedTool | null
-  readonly readers: number
+  readonly holds: number
   readonly changes: number
 }
 
-/** Read by the compiler only. */
+/** Type-only placeholder for XState. */
 const TYPES = {} as { context: ModeContext; events: ModeEvent; tags: 'held' | 'changing' }
 
 /**
- * What the regions of the modes are written in. `held`: the reader is busy, and a playing page waits and says so.
- * `changing`: the playhead waits for another run, so that it sees nothing of the one that goes.
+ * Shared XState setup for the regions of the modes machine. The `held` tag suspends playback while the user is busy.
+ * The `changing` tag suspends it while the run is being replaced.
  */
-export const modes = setup({
+export const modesSetup = setup({
   types: TYPES,
   guards: {
-    isLastReader: ({ context }) => context.readers === 1,
+    isLastReader: ({ context }) => context.holds === 1,
     isLastChange: ({ context }) => context.changes === 1,
   },
   actions: {
     takeTool: assign({ tool: ({ context, event }) => (event.type === 'ARM' ? event.tool : context.tool) }),
     dropTool: assign({ tool: null }),
-    addReader: assign({ readers: ({ context }) => context.readers + 1 }),
-    dropReader: assign({ readers: ({ context }) => context.readers - 1 }),
+    addReader: assign({ holds: ({ context }) => context.holds + 1 }),
+    dropReader: assign({ holds: ({ context }) => context.holds - 1 }),
     addChange: assign({ changes: ({ context }) => context.changes + 1 }),
     dropChange: assign({ changes: ({ context }) => context.changes - 1 }),
   },

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { createActor, SimulatedClock, type AnyStateNode } from 'xstate'
 
 import type { ModeEvent } from './mode-events.ts'
-import { armedTool, modesMachine, moves, playbackOf } from './modes.ts'
+import { selectArmedTool, modesMachine, isPlayheadAdvancing, selectPlaybackMode } from './modes.ts'
 import { IDLE_AFTER_MS } from './playback.ts'
 import { storyMachine } from './story-machine.ts'
 
@@ -17,13 +17,13 @@ function started(...events: readonly ModeEvent['type'][]) {
     clock,
     send,
     actor,
-    mode: () => playbackOf(actor.getSnapshot()),
+    mode: () => selectPlaybackMode(actor.getSnapshot()),
     state: () => actor.getSnapshot().value.playback,
-    moves: () => moves(actor.getSnapshot()),
+    moves: () => isPlayheadAdvancing(actor.getSnapshot()),
   }
 }
 
-test('a page without a sign of its reader pauses after three minutes, not before, and says that nobody was there', () => {
+test('playback goes idle after exactly three minutes without user activity', () => {
   const { clock, mode, state } = started('PLAY')
   clock.increment(IDLE_AFTER_MS - 1)
   expect(mode()).toBe('playing')
@@ -32,7 +32,7 @@ test('a page without a sign of its reader pauses after three minutes, not before
   expect(state()).toBe('idle')
 })
 
-test('a sign of the reader starts the idle clock again; one who comes back finds a paused page', () => {
+test('user activity resets the idle timer, and after going idle leaves playback paused', () => {
   const { clock, send, mode, state } = started('PLAY')
   clock.increment(IDLE_AFTER_MS - 1)
   send('SIGN')
@@ -43,7 +43,7 @@ test('a sign of the reader starts the idle clock again; one who comes back finds
   expect(state()).toBe('paused')
 })
 
-test('a hidden page stands still and plays on when it is seen again; a paused one stays paused', () => {
+test('hiding the tab suspends playback until it is visible again, and a paused tab stays paused', () => {
   const playing = started('PLAY', 'HIDE')
   expect([playing.mode(), playing.moves()]).toEqual(['paused', false])
   playing.send('SHOW')
@@ -56,14 +56,14 @@ test.each([
   ['paused', ['SCRUB_START']],
   ['playing', ['SCRUB_START', 'PLAY']],
   ['paused', ['PLAY', 'SCRUB_START', 'PAUSE']],
-] as const)('a drag of the tape ends %s after %j', (end, events) => {
+] as const)('scrubbing ends in %s after %j', (end, events) => {
   const { send, mode } = started(...events)
   expect(mode()).toBe('scrubbing')
   send('SCRUB_END')
   expect(mode()).toBe(end)
 })
 
-test('only a new worker leads out of a halt', () => {
+test('only a worker restart leaves the halted state', () => {
   const { send, mode } = started('PLAY', 'HALT', 'PLAY', 'SCRUB_START')
   expect(mode()).toBe('halted')
   send('REVIVE')
@@ -75,40 +75,40 @@ test.each([
   ['CHOOSE', 'CHOSEN'],
   ['READ', 'LEAVE'],
   ['CHANGE', 'CHANGED'],
-] as const)('a playing page waits from %s to %s', (begins, ends) => {
-  const { send, mode, moves: goesOn } = started('PLAY', begins)
-  expect([mode(), goesOn()]).toEqual(['playing', false])
+] as const)('playback is suspended from %s to %s', (begins, ends) => {
+  const { send, mode, moves: isAdvancing } = started('PLAY', begins)
+  expect([mode(), isAdvancing()]).toEqual(['playing', false])
   send(ends)
-  expect(goesOn()).toBe(true)
+  expect(isAdvancing()).toBe(true)
 })
 
-test('time waits until the last reader has left', () => {
-  const { send, moves: goesOn } = started('PLAY', 'READ', 'READ', 'LEAVE')
-  expect(goesOn()).toBe(false)
+test('playback resumes only after the last hold is released', () => {
+  const { send, moves: isAdvancing } = started('PLAY', 'READ', 'READ', 'LEAVE')
+  expect(isAdvancing()).toBe(false)
   send('LEAVE')
-  expect(goesOn()).toBe(true)
+  expect(isAdvancing()).toBe(true)
 })
 
-test('an armed tool is kept with what was picked, and gone when it is put down', () => {
+test('an armed tool keeps the targets picked so far and is cleared when disarmed', () => {
   const { actor } = started('OFFER')
   actor.send({ type: 'ARM', tool: { kind: 'cut', from: null } })
   actor.send({ type: 'ARM', tool: { kind: 'cut', from: 'n1' } })
-  expect(armedTool(actor.getSnapshot())).toEqual({ kind: 'cut', from: 'n1' })
+  expect(selectArmedTool(actor.getSnapshot())).toEqual({ kind: 'cut', from: 'n1' })
   actor.send({ type: 'DISARM' })
-  expect(armedTool(actor.getSnapshot())).toBeNull()
+  expect(selectArmedTool(actor.getSnapshot())).toBeNull()
   expect(actor.getSnapshot().value.tool).toBe('away')
 })
 
 test.each([
   ['modes', Object.values(modesMachine.root.states)],
   ['story', [storyMachine.root]],
-] as const)('the picture in the docs is the machine: %s', (_, regions) => {
+] as const)('the diagram in the docs matches the %s machine', (_, regions) => {
   const doc = readFileSync(new URL('../../../../docs/modes.md', import.meta.url), 'utf8')
-  expect(doc).toContain(['```mermaid', 'stateDiagram-v2', ...drawn(regions), '```'].join('\n'))
+  expect(doc).toContain(['```mermaid', 'stateDiagram-v2', ...toMermaid(regions), '```'].join('\n'))
 })
 
-/** Regions of a machine, or a whole one, as composite states of a Mermaid state diagram. */
-function drawn(regions: readonly AnyStateNode[]): readonly string[] {
+/** Renders a machine or its regions as composite states of a Mermaid state diagram. */
+function toMermaid(regions: readonly AnyStateNode[]): readonly string[] {
   return regions.flatMap((region) => [
     `  state ${region.key} {`,
     `    [*] --> ${region.initial.target[0]?.key}`,
@@ -122,7 +122,7 @@ function drawn(regions: readonly AnyStateNode[]): readonly string[] {
   ])
 }
 
-/** Where events lead from a state to another one. */
+/** Returns the events that lead out of a state, grouped by target state. */
 function arrows(state: AnyStateNode): ReadonlyMap<string, readonly string[]> {
   const arrows = new Map<string, string[]>()
   for (const [event, transitions] of state.transitions)
@@ -130,14 +130,14 @@ function arrows(state: AnyStateNode): ReadonlyMap<string, readonly string[]> {
       const to = target?.[0]?.key
       if (to === undefined || to === state.key) continue
       const names = arrows.get(to) ?? []
-      const name = nameOf(event)
+      const name = shortEventName(event)
       if (!names.includes(name)) arrows.set(to, [...names, name])
     }
   return arrows
 }
 
-/** What xstate itself sends has long names. */
-function nameOf(event: string): string {
+/** Shortens the names of XState's built-in events. */
+function shortEventName(event: string): string {
   if (event.startsWith('xstate.after')) return event.includes('story') ? 'after 3 s' : 'three idle minutes'
   if (event.startsWith('xstate.done')) return 'done'
   return event.startsWith('xstate.error') ? 'failed' : event

@@ -1,28 +1,38 @@
 import type { ActorRefFrom, SnapshotFrom } from 'xstate'
 
-import { branch, form, reader, run, tool } from './side-modes.ts'
-import { modes, type ArmedTool } from './mode-events.ts'
-import { playback } from './playback.ts'
+import { branchListRegion, formRegion, holdRegion, runChangeRegion, toolRegion } from './side-modes.ts'
+import { modesSetup, type ArmedTool } from './mode-events.ts'
+import { playbackRegion } from './playback.ts'
 
-/** Every mode of the page, side by side: what time does, and what the reader is busy with. It knows no playhead and no worker. */
-export const modesMachine = modes.createMachine({
+/**
+ * Parallel state machine of the UI modes: playback, and what the user is busy with. It knows nothing of the playhead or
+ * the worker.
+ */
+export const modesMachine = modesSetup.createMachine({
   id: 'modes',
   type: 'parallel',
-  context: { tool: null, readers: 0, changes: 0 },
-  states: { playback, tool, form, branch, reader, run },
+  context: { tool: null, holds: 0, changes: 0 },
+  states: {
+    playback: playbackRegion,
+    tool: toolRegion,
+    form: formRegion,
+    branch: branchListRegion,
+    reader: holdRegion,
+    run: runChangeRegion,
+  },
 })
 
 export type ModesActor = ActorRefFrom<typeof modesMachine>
-export type Modes = SnapshotFrom<typeof modesMachine>
+export type ModesSnapshot = SnapshotFrom<typeof modesMachine>
 
 export type PlaybackMode = 'paused' | 'playing' | 'scrubbing' | 'halted'
 
-/** What time does as the page shows it: one that nobody sees, or that nobody watched, is paused. */
-export function playbackOf(now: Modes): PlaybackMode {
-  switch (now.value.playback) {
+/** Returns the playback mode as the UI shows it. The `idle` and `hidden` states count as paused. */
+export function selectPlaybackMode(snapshot: ModesSnapshot): PlaybackMode {
+  switch (snapshot.value.playback) {
     case 'playing':
     case 'halted':
-      return now.value.playback
+      return snapshot.value.playback
     case 'scrubbing':
     case 'scrubbingWhilePlaying':
       return 'scrubbing'
@@ -33,17 +43,17 @@ export function playbackOf(now: Modes): PlaybackMode {
   }
 }
 
-/** Whether the playhead moves by itself. */
-export function moves(now: Modes): boolean {
-  return now.value.playback === 'playing' && !now.hasTag('held') && !now.hasTag('changing')
+/** Returns whether the playhead is advancing: playing, and neither held nor waiting for a run change. */
+export function isPlayheadAdvancing(snapshot: ModesSnapshot): boolean {
+  return snapshot.value.playback === 'playing' && !snapshot.hasTag('held') && !snapshot.hasTag('changing')
 }
 
-/** The tool that waits for its target. */
-export function armedTool(now: Modes): ArmedTool | null {
-  return now.context.tool
+/** Returns the tool that is waiting for a target, or null. */
+export function selectArmedTool(snapshot: ModesSnapshot): ArmedTool | null {
+  return snapshot.context.tool
 }
 
-/** A phone shows the stage's tools. */
-export function areToolsOffered(now: Modes): boolean {
-  return now.value.tool === 'offered'
+/** Returns whether the stage toolbar is open on a phone. */
+export function isToolbarOpen(snapshot: ModesSnapshot): boolean {
+  return snapshot.value.tool === 'offered'
 }

@@ -1,13 +1,13 @@
-import { modes } from './mode-events.ts'
+import { modesSetup } from './mode-events.ts'
 
-/** Without a sign of the reader for so long, a playing page pauses. */
+/** Playback pauses after this many milliseconds without user activity. */
 export const IDLE_AFTER_MS = 180_000
 
 /**
- * Whether time goes on. A hidden page stands still and plays on when it is seen again; after three idle minutes it stays
- * paused. A drag of the tape ends in what it interrupted. `halted`: the worker died, only a new one leads on.
+ * Playback region of the modes machine. A hidden tab resumes when visible again, an idle one stays paused, and
+ * scrubbing returns to the state it interrupted. `halted` means the worker crashed and needs a restart.
  */
-export const playback = modes.createStateConfig({
+export const playbackRegion = modesSetup.createStateConfig({
   initial: 'paused',
   on: { HALT: '.halted' },
   states: {

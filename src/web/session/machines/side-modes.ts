@@ -1,7 +1,7 @@
-import { modes } from './mode-events.ts'
+import { modesSetup } from './mode-events.ts'
 
-/** The stage's tools: put away, shown by a phone, or one of them armed and waiting for its target. */
-export const tool = modes.createStateConfig({
+/** State of the stage tools: closed, open on a phone, or one tool armed and waiting for its target. */
+export const toolRegion = modesSetup.createStateConfig({
   initial: 'away',
   on: { ARM: { target: '.armed', actions: 'takeTool' } },
   states: {
@@ -11,8 +11,8 @@ export const tool = modes.createStateConfig({
   },
 })
 
-/** A request that is being written. */
-export const form = modes.createStateConfig({
+/** State of the client form. Playback is held while it is open. */
+export const formRegion = modesSetup.createStateConfig({
   initial: 'closed',
   states: {
     closed: { on: { WRITE: 'writing' } },
@@ -20,8 +20,8 @@ export const form = modes.createStateConfig({
   },
 })
 
-/** An old branch that is being chosen from the list. */
-export const branch = modes.createStateConfig({
+/** State of the list of old branches. Playback is held while it is open. */
+export const branchListRegion = modesSetup.createStateConfig({
   initial: 'chosen',
   states: {
     chosen: { on: { CHOOSE: 'choosing' } },
@@ -29,8 +29,8 @@ export const branch = modes.createStateConfig({
   },
 })
 
-/** Whoever reads an answer or the help has the time for it. */
-export const reader = modes.createStateConfig({
+/** Counts open why-cards and dialogs, and holds playback while there are any. */
+export const holdRegion = modesSetup.createStateConfig({
   initial: 'watching',
   states: {
     watching: { on: { READ: { target: 'reading', actions: 'addReader' } } },
@@ -47,8 +47,8 @@ export const reader = modes.createStateConfig({
   },
 })
 
-/** Whether the run that is shown stands, or another one is being made of it. */
-export const run = modes.createStateConfig({
+/** Counts pending changes to the run, and suspends playback while there are any. */
+export const runChangeRegion = modesSetup.createStateConfig({
   initial: 'standing',
   states: {
     standing: { on: { CHANGE: { target: 'changing', actions: 'addChange' } } },

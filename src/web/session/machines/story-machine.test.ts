@@ -1,20 +1,24 @@
 import { expect, test } from 'vitest'
 import { createActor, fromPromise, SimulatedClock, waitFor } from 'xstate'
 
-import { ourStory } from '../../../../tests/played.ts'
-import { storyMachine, type Order, type Walked } from './story-machine.ts'
-import type { Staged, Stop } from './story-state.ts'
+import { playBuiltInStory } from '../../../../tests/play-story.ts'
+import { storyMachine, type StoryLoadRequest, type AdvanceResult } from './story-machine.ts'
+import type { LoadedStory, StoryMoment } from './story-state.ts'
 
-const SCENE: Staged = { source: { kind: 'scene', id: 'one-server' }, text: '', story: ourStory('one-server') }
+const SCENE: LoadedStory = {
+  source: { kind: 'scene', id: 'one-server' },
+  text: '',
+  story: playBuiltInStory('one-server'),
+}
 
-/** At the second stop, to which time has played, or which was shown at once. */
-async function come(how: Walked) {
+/** Starts a story and advances to its second step, either played to or shown at once. */
+async function startAtSecondStep(how: AdvanceResult) {
   const clock = new SimulatedClock()
   const story = createActor(
     storyMachine.provide({
       actors: {
-        stage: fromPromise<Staged, Order>(() => Promise.resolve(SCENE)),
-        walk: fromPromise<Walked, Stop>(() => Promise.resolve(how)),
+        stage: fromPromise<LoadedStory, StoryLoadRequest>(() => Promise.resolve(SCENE)),
+        walk: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve(how)),
       },
     }),
     { clock },
@@ -26,21 +30,21 @@ async function come(how: Walked) {
   return { story, clock, step: () => story.getSnapshot().context.step }
 }
 
-test('a press that meets a sentence just as it comes was meant for the wait, and skips nothing', async () => {
-  const { story, step } = await come('played')
+test('a Next press just as a caption appears is ignored instead of skipping it', async () => {
+  const { story, step } = await startAtSecondStep('played')
   story.send({ type: 'NEXT' })
   expect(step()).toBe(1)
   story.send({ type: 'NEXT' })
   expect(step()).toBe(2)
 })
 
-test('whoever has seen the sentence, or called it, goes on with the first press', async () => {
-  const seen = await come('played')
+test('Next advances at once if the caption has been visible for a while or was jumped to', async () => {
+  const seen = await startAtSecondStep('played')
   seen.clock.increment(1000)
   seen.story.send({ type: 'NEXT' })
   expect(seen.step()).toBe(2)
 
-  const called = await come('shown')
-  called.story.send({ type: 'NEXT' })
-  expect(called.step()).toBe(2)
+  const jumped = await startAtSecondStep('shown')
+  jumped.story.send({ type: 'NEXT' })
+  expect(jumped.step()).toBe(2)
 })

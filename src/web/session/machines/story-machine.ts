@@ -10,80 +10,91 @@ import {
 } from 'xstate'
 
 import type { Pos } from '../../../model/position.ts'
-import type { Beside } from '../../../model/story/beside.ts'
+import type { SideBySideRun } from '../../../model/story/side-by-side.ts'
 import type { StorySource } from '../../../model/story/source.ts'
 import {
-  anotherOf,
-  answered,
-  at,
-  branchOf,
-  CLOSED,
-  mannerOf,
-  nextOf,
-  saidAt,
-  stepOf,
-  stopOf,
-  UNJUDGED,
-  type Judged,
-  type Staged,
-  type Stop,
+  getRandomQuestionId,
+  applyQuizAnswer,
+  moveToStep,
+  getQuizBranch,
+  CLOSED_STORY_CONTEXT,
+  getStoryMode,
+  computeNextPosition,
+  getCaptionAt,
+  getCurrentStep,
+  getStoryMoment,
+  INITIAL_GOAL_STATUS,
+  type GoalStatus,
+  type LoadedStory,
+  type StoryMoment,
   type StoryContext,
 } from './story-state.ts'
 
-/** What the reader asks of a story. `docs/modes.md` has the picture. */
+/** Events of the story state machine. See the diagram in `docs/modes.md`. */
 export type StoryEvent =
   | {
       readonly type: 'OPEN'
       readonly source: StorySource
-      /** One beyond the last means the last. */
+      /** Zero-based step to open. Values past the end select the last step. */
       readonly step?: number
-      /** The run that is shown is the reader's own attempt at this exercise, and stays. */
+      /** Whether to keep the current run as the user's attempt at this exercise. */
       readonly resumes?: boolean
     }
-  /** Plays on to the next sentence, or to the right answer of an open question; while that plays, goes to its end. */
+  /**
+   * Plays to the next caption, or to the correct answer of an open quiz question. During playback, skips to the end of
+   * it.
+   */
   | { readonly type: 'NEXT' }
-  /** The moment that answered a question, once more. */
+  /** Replays the playback that led to the current step or quiz answer. */
   | { readonly type: 'REPLAY' }
   | { readonly type: 'BACK' }
   | { readonly type: 'GO'; readonly step: number }
-  /** An answer by its place; behind the answers stand what people ask next. */
+  /** Picks a quiz answer by index. Follow-up questions are numbered after the answers. */
   | { readonly type: 'ANSWER'; readonly answer: number }
-  /** The reader moved the playhead, or did something to the cluster: what the stop says is no longer what is seen. */
+  /** The user moved the playhead or changed the cluster, so the caption no longer matches the stage. */
   | { readonly type: 'STRAY' }
-  /** A question that is drawn by lot; back to the story that asked it. */
+  /** `ANOTHER` draws a random quiz question, and `LESSON` returns to the story that offered it. */
   | { readonly type: 'ANOTHER'; readonly seed: number }
   | { readonly type: 'LESSON' }
-  /** The same story in another language. */
-  | { readonly type: 'REWORD'; readonly staged: Staged }
-  /** Of an exercise: the next hint; its start once more; its start with a free setting changed. */
+  /** Replaces the story with its translation into another language. */
+  | { readonly type: 'REWORD'; readonly staged: LoadedStory }
+  /** Exercise events: reveal the next hint, restart, or restart with an adjustable setting changed. */
   | { readonly type: 'HINT' }
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
-  | { readonly type: 'JUDGED'; readonly judged: Judged }
-  /** Of a drill: the reader gives up, or has seen enough. */
+  | { readonly type: 'JUDGED'; readonly judged: GoalStatus }
+  /** Ends a drill and reveals the cluster, whether or not the user has solved it. */
   | { readonly type: 'LIFT'; readonly at: Pos }
   | { readonly type: 'LEAVE' }
 
-/** How a walk to a moment ended: time played up to it, it was shown at once, or the reader went elsewhere. */
-export type Walked = 'played' | 'shown' | 'left'
+/**
+ * Result of advancing to a story moment: playback reached it, it was shown at once, or the user moved elsewhere first.
+ */
+export type AdvanceResult = 'played' | 'shown' | 'left'
 
-/** What is to be staged, and how. */
-export interface Order extends Pick<StoryContext, 'settings' | 'resumes' | 'drawn' | 'step'> {
+/** Request to load and simulate a story, with its options. */
+export interface StoryLoadRequest extends Pick<
+  StoryContext,
+  'settings' | 'resumes' | 'randomQuestion' | 'step'
+> {
   readonly source: StorySource
-  /** The reader is at its task already. */
-  readonly isTask: boolean
+  /** Whether the user is already working on the story's assignment. */
+  readonly isAssignment: boolean
 }
 
-/** Read by the compiler only. */
+/** Type-only placeholder for XState. */
 const TYPES = {} as { context: StoryContext; events: StoryEvent; tags: 'told' | 'tried' }
 
-/** So long after a sentence has come by itself, in ms, a press is still meant for the wait before it. */
+/**
+ * For this many milliseconds after a caption appears, a Next press is taken as a late attempt to skip the playback
+ * before it.
+ */
 const FRESH_MS = 1000
-/** Somebody on call has to see that it is over before the cover goes. */
-const SEEN_MS = 3000
+/** Delay in milliseconds between solving a drill and revealing the cluster, so that the user can see the recovery. */
+const REVEAL_DELAY_MS = 3000
 
-/** Ways that are open wherever a story is told. */
-const BACK_AND_ELSEWHERE = {
+/** Navigation transitions shared by the states in which a story is being narrated. */
+const NAVIGATION_TRANSITIONS = {
   BACK: [
     { guard: 'wasAnswered', target: 'arriving', actions: 'ask' },
     { guard: 'hasBefore', target: 'arriving', actions: 'back' },
@@ -93,75 +104,85 @@ const BACK_AND_ELSEWHERE = {
   LESSON: { guard: 'isBehind', target: 'arriving', actions: 'resumeLesson' },
 } as const
 
-/** And wherever the reader works on a task. */
-const AT_A_TASK = {
+/** Transitions shared by the states in which the user works on an assignment. */
+const ASSIGNMENT_TRANSITIONS = {
   AGAIN: { target: 'arriving', actions: 'begin' },
   SET: { guard: 'isFree', target: 'staging', actions: 'set' },
   LIFT: { guard: 'isDrill', target: 'lifted', actions: 'lift' },
 } as const
 
 /**
- * Where a reader is in a story. `told`: what the stop says is true of the moment that is shown. `tried`: the reader works on a task. What
- * it does to the run is given to it (`story-player.ts`): `stage` plays the page, `arrive` shows a moment, `walk` plays on to one, `watch`
- * tells when the reader goes elsewhere, `judge` whether he has reached the goal; `play` lets time go on.
+ * State machine for the user's progress through a story. The `told` tag means the caption matches the displayed moment,
+ * and `tried` that the user is working on an assignment.
+ *
+ * `story-player.ts` provides the side effects: `stage` simulates the page, `arrive` seeks to a moment, `walk` plays to
+ * one, `watch` reports when the user moves away, `judge` checks the goal, and `play` starts playback.
  */
 export const storyMachine = setup({
   types: TYPES,
   actors: {
-    stage: fromPromise<Staged, Order>(() => Promise.reject(new Error('given by whoever tells'))),
-    arrive: fromPromise<unknown, Stop>(() => Promise.resolve()),
-    walk: fromPromise<Walked, Stop>(() => Promise.resolve('shown')),
-    watch: fromCallback<StoryEvent, Stop>(() => undefined),
-    judge: fromCallback<StoryEvent, Staged>(() => undefined),
+    stage: fromPromise<LoadedStory, StoryLoadRequest>(() =>
+      Promise.reject(new Error('the story player must provide this actor')),
+    ),
+    arrive: fromPromise<unknown, StoryMoment>(() => Promise.resolve()),
+    walk: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve('shown')),
+    watch: fromCallback<StoryEvent, StoryMoment>(() => undefined),
+    judge: fromCallback<StoryEvent, LoadedStory>(() => undefined),
   },
   guards: {
-    hasNext: ({ context }) => nextOf(context) !== null,
+    hasNext: ({ context }) => computeNextPosition(context) !== null,
     hasBefore: ({ context }) => context.step > 0,
     isFresh: ({ context }) => context.fresh,
     wasAnswered: ({ context }) => context.answer !== null,
-    canReplay: ({ context }) => stopOf(context).from !== null,
+    canReplay: ({ context }) => getStoryMoment(context).from !== null,
     hasAnswer: ({ context, event }) =>
-      event.type === 'ANSWER' && branchOf(stepOf(context), event.answer) !== null,
+      event.type === 'ANSWER' && getQuizBranch(getCurrentStep(context), event.answer) !== null,
     isTask: ({ context }) => context.story?.task != null,
-    isDrill: ({ context }) => mannerOf(context) === 'drill',
-    hasAnother: ({ context }) => anotherOf(context) !== null,
-    isBehind: ({ context }) => context.behind !== null,
+    isDrill: ({ context }) => getStoryMode(context) === 'drill',
+    hasAnother: ({ context }) => getRandomQuestionId(context) !== null,
+    isBehind: ({ context }) => context.suspended !== null,
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
     isSolved: ({ event }) => event.type === 'JUDGED' && event.judged.solved !== null,
     isUnsolved: ({ event }) => event.type === 'JUDGED' && event.judged.solved === null,
-    isStop: ({ context, event }) => event.type === 'GO' && context.story?.stops[event.step] !== undefined,
+    isStop: ({ context, event }) => event.type === 'GO' && context.story?.steps[event.step] !== undefined,
     hasStep: ({ context, event }) =>
       event.type === 'GO' &&
-      context.story?.stops[event.step] !== undefined &&
+      context.story?.steps[event.step] !== undefined &&
       (event.step !== context.step || context.answer !== null),
   },
   actions: {
     take: assign(({ event }) => {
       assertEvent(event, 'OPEN')
       const step = event.step ?? 0
-      return { ...CLOSED, source: event.source, step, furthest: step, resumes: event.resumes ?? false }
+      return {
+        ...CLOSED_STORY_CONTEXT,
+        source: event.source,
+        step,
+        furthest: step,
+        resumes: event.resumes ?? false,
+      }
     }),
-    forget: assign(CLOSED),
+    forget: assign(CLOSED_STORY_CONTEXT),
     play: () => undefined,
-    say: assign({ said: ({ context: { step, answer, part } }) => ({ step, answer, part }) }),
+    say: assign({ captionAt: ({ context: { step, answer, part } }) => ({ step, answer, part }) }),
     settle: assign({ fresh: false }),
-    on: assign(({ context }) => nextOf(context) ?? {}),
-    back: assign(({ context }) => at(context, context.step - 1)),
+    on: assign(({ context }) => computeNextPosition(context) ?? {}),
+    back: assign(({ context }) => moveToStep(context, context.step - 1)),
     ask: assign(({ context: { answer, part } }) =>
       part > 0 ? { answer, part: part - 1 } : { answer: null },
     ),
-    go: assign(({ context, event }) => (event.type === 'GO' ? at(context, event.step) : {})),
+    go: assign(({ context, event }) => (event.type === 'GO' ? moveToStep(context, event.step) : {})),
     reword: assign(({ event }) => (event.type === 'REWORD' ? event.staged : {})),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
     judged: assign(({ event }) => (event.type === 'JUDGED' ? event.judged : {})),
-    begin: assign({ ...UNJUDGED, lifted: null }),
-    lift: assign({ lifted: ({ context, event }) => (event.type === 'LIFT' ? event.at : context.solved) }),
+    begin: assign({ ...INITIAL_GOAL_STATUS, revealedAt: null }),
+    lift: assign({ revealedAt: ({ context, event }) => (event.type === 'LIFT' ? event.at : context.solved) }),
     set: assign(({ context, event }) => {
       assertEvent(event, 'SET')
       return {
-        ...UNJUDGED,
+        ...INITIAL_GOAL_STATUS,
         settings: { ...context.settings, [event.key]: event.value },
         resumes: false,
         problem: null,
@@ -169,28 +190,34 @@ export const storyMachine = setup({
     }),
     choose: assign(({ context, event }) => {
       assertEvent(event, 'ANSWER')
-      const right = branchOf(stepOf(context), event.answer)?.right === true
-      return { ...answered(context, event.answer, true), streak: right ? context.streak + 1 : 0 }
+      const right = getQuizBranch(getCurrentStep(context), event.answer)?.right === true
+      return { ...applyQuizAnswer(context, event.answer, true), streak: right ? context.streak + 1 : 0 }
     }),
     askAnother: assign(({ context, event }) => {
       assertEvent(event, 'ANOTHER')
-      const { story, text, step, furthest, behind } = context
-      const id = anotherOf(context)
-      const first = { behind: { story, text, step, furthest }, streak: 0 }
-      const drawn = id === null ? null : { id, seed: event.seed }
-      return { ...(behind === null ? first : {}), ...at(context, 0), drawn, story: null, said: null }
+      const { story, text, step, furthest, suspended } = context
+      const id = getRandomQuestionId(context)
+      const first = { suspended: { story, text, step, furthest }, streak: 0 }
+      const randomQuestion = id === null ? null : { id, seed: event.seed }
+      return {
+        ...(suspended === null ? first : {}),
+        ...moveToStep(context, 0),
+        randomQuestion,
+        story: null,
+        captionAt: null,
+      }
     }),
     resumeLesson: assign(({ context }) => ({
-      ...at(context, 0),
-      ...context.behind,
-      behind: null,
-      drawn: null,
-      said: null,
+      ...moveToStep(context, 0),
+      ...context.suspended,
+      suspended: null,
+      randomQuestion: null,
+      captionAt: null,
     })),
   },
 }).createMachine({
   id: 'story',
-  context: CLOSED,
+  context: CLOSED_STORY_CONTEXT,
   initial: 'closed',
   on: {
     OPEN: { target: '.staging', actions: 'take' },
@@ -199,11 +226,11 @@ export const storyMachine = setup({
   },
   states: {
     closed: {},
-    /** Its page is played, in the worker. */
+    /** The worker is simulating the story's page. */
     staging: {
       invoke: {
         src: 'stage',
-        input: ({ context }) => orderOf(context),
+        input: ({ context }) => toStoryLoadRequest(context),
         onDone: [
           {
             guard: ({ context, event }) => context.resumes && event.output.story.task !== null,
@@ -213,21 +240,26 @@ export const storyMachine = setup({
           {
             target: 'arriving',
             actions: assign(({ context: { step, furthest }, event: { output } }) => {
-              const last = output.story.task === null ? output.story.stops.length - 1 : 0
-              return { ...output, said: null, step: Math.min(step, last), furthest: Math.min(furthest, last) }
+              const last = output.story.task === null ? output.story.steps.length - 1 : 0
+              return {
+                ...output,
+                captionAt: null,
+                step: Math.min(step, last),
+                furthest: Math.min(furthest, last),
+              }
             }),
           },
         ],
         onError: { target: 'failed', actions: assign({ problem: ({ event }) => messageOf(event.error) }) },
       },
     },
-    /** A free setting that was refused can be set again. */
-    failed: { on: { SET: AT_A_TASK.SET } },
-    /** Its moment is looked up. */
+    /** Loading failed. If an adjustable setting was rejected, it can be set again. */
+    failed: { on: { SET: ASSIGNMENT_TRANSITIONS.SET } },
+    /** Seeking to the current step's moment. */
     arriving: {
       invoke: {
         src: 'arrive',
-        input: ({ context }) => stopOf(context),
+        input: ({ context }) => getStoryMoment(context),
         onDone: [{ guard: 'isTask', target: 'trying', actions: 'play' }, { target: 'here' }],
       },
     },
@@ -236,9 +268,9 @@ export const storyMachine = setup({
       entry: 'say',
       exit: 'settle',
       after: { [FRESH_MS]: { guard: 'isFresh', actions: 'settle' } },
-      invoke: { src: 'watch', input: ({ context }) => stopOf(context) },
+      invoke: { src: 'watch', input: ({ context }) => getStoryMoment(context) },
       on: {
-        ...BACK_AND_ELSEWHERE,
+        ...NAVIGATION_TRANSITIONS,
         NEXT: [
           { guard: 'isFresh', actions: 'settle' },
           { guard: 'hasNext', target: 'coming', actions: 'on' },
@@ -249,22 +281,22 @@ export const storyMachine = setup({
         STRAY: 'away',
       },
     },
-    /** To where the stop, or the answer, begins to play. */
+    /** Seeking back to where playback of the step or answer starts. */
     rewinding: {
       invoke: {
         src: 'arrive',
         input: ({ context }) => {
-          const stop = stopOf(context)
+          const stop = getStoryMoment(context)
           return { ...stop, pos: stop.from ?? stop.pos }
         },
         onDone: 'coming',
       },
     },
-    /** Time plays on to it. */
+    /** Playing toward the current step's moment. */
     coming: {
       invoke: {
         src: 'walk',
-        input: ({ context }) => stopOf(context),
+        input: ({ context }) => getStoryMoment(context),
         onDone: [
           {
             guard: ({ event }) => event.output !== 'left',
@@ -274,87 +306,111 @@ export const storyMachine = setup({
           { target: 'away' },
         ],
       },
-      on: { ...BACK_AND_ELSEWHERE, NEXT: 'arriving' },
+      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'arriving' },
     },
-    /** The reader plays on alone; the story waits where it was. */
+    /** The user is exploring freely, and the story waits at its step. */
     away: {
       on: {
         NEXT: 'arriving',
         GO: { guard: 'isStop', target: 'arriving', actions: 'go' },
-        LESSON: BACK_AND_ELSEWHERE.LESSON,
+        LESSON: NAVIGATION_TRANSITIONS.LESSON,
       },
     },
-    /** The reader works on a task, with whatever tools there are. */
+    /** The user is working on an assignment. */
     trying: {
       tags: 'tried',
-      invoke: { src: 'judge', input: ({ context }) => stagedOf(context) },
+      invoke: { src: 'judge', input: ({ context }) => toLoadedStory(context) },
       on: {
-        ...AT_A_TASK,
+        ...ASSIGNMENT_TRANSITIONS,
         JUDGED: [{ guard: 'isSolved', target: 'solved', actions: 'judged' }, { actions: 'judged' }],
         HINT: { guard: 'hasHint', actions: 'hint' },
       },
     },
-    /** The goal was reached. Who takes back what reached it is trying again. */
+    /** The goal has been reached. Undoing the solution returns to `trying`. */
     solved: {
       tags: 'tried',
-      invoke: { src: 'judge', input: ({ context }) => stagedOf(context) },
-      after: { [SEEN_MS]: AT_A_TASK.LIFT },
-      on: { ...AT_A_TASK, JUDGED: { guard: 'isUnsolved', target: 'trying', actions: 'judged' } },
+      invoke: { src: 'judge', input: ({ context }) => toLoadedStory(context) },
+      after: { [REVEAL_DELAY_MS]: ASSIGNMENT_TRANSITIONS.LIFT },
+      on: { ...ASSIGNMENT_TRANSITIONS, JUDGED: { guard: 'isUnsolved', target: 'trying', actions: 'judged' } },
     },
-    /** A drill's cover is gone: everything can be seen, and played again. */
-    lifted: { on: { AGAIN: AT_A_TASK.AGAIN } },
+    /** The drill has ended and the cluster is revealed, so it can be inspected and replayed. */
+    lifted: { on: { AGAIN: ASSIGNMENT_TRANSITIONS.AGAIN } },
   },
 })
 
 export type StoryActor = ActorRefFrom<typeof storyMachine>
 export type StoryState = SnapshotFrom<typeof storyMachine>
 
-/** Its page is played, or its moment looked up: what it says is not shown yet. */
-export function isOpening(now: StoryState): boolean {
-  return now.matches('staging') || now.matches('arriving')
+/** Returns whether a story is being simulated or is seeking to its step, so its caption is not shown yet. */
+export function isStoryLoading(snapshot: StoryState): boolean {
+  return snapshot.matches('staging') || snapshot.matches('arriving')
 }
 
-/** Resolves when what was opened is shown, or cannot be. */
-export function opened(story: StoryActor): Promise<StoryState> {
-  return waitFor(story, (now) => !isOpening(now))
+/** Resolves once the opened story is displayed or has failed. */
+export function waitForStoryLoaded(story: StoryActor): Promise<StoryState> {
+  return waitFor(story, (snapshot) => !isStoryLoading(snapshot))
 }
 
-/** Whether a story speaks, and not the run: at a task, or away from the story, the reader plays alone. */
-export function speaking(now: StoryState): boolean {
-  return mannerOf(now.context) === 'story' && !now.matches('away')
+/** Returns whether a story provides the captions. False during an assignment and while the user explores freely. */
+export function isStoryNarrating(snapshot: StoryState): boolean {
+  return getStoryMode(snapshot.context) === 'story' && !snapshot.matches('away')
 }
 
-/** A question that waits for an answer: what comes is hidden. */
-export function asks(now: StoryState): boolean {
-  const stop = stepOf(now.context)
-  return now.matches('here') && now.context.answer === null && (stop?.answers.length ?? 0) > 0
+/** Returns whether a quiz question is waiting for an answer. */
+export function isAwaitingQuizAnswer(snapshot: StoryState): boolean {
+  const stop = getCurrentStep(snapshot.context)
+  return snapshot.matches('here') && snapshot.context.answer === null && (stop?.answers.length ?? 0) > 0
 }
 
-/** What a question keeps to itself until it is answered: the lens, or with it the picture. Whoever went elsewhere sees everything. */
-export function coverOf(now: StoryState): 'lens' | 'picture' | null {
-  const stop = stepOf(now.context)
-  if (stop === null || stop.answers.length === 0 || now.context.answer !== null || !speaking(now)) return null
-  return stop.shown.what === 'only clients' ? 'picture' : stop.shown.what === 'nothing' ? 'lens' : null
-}
-
-/** The run that stands beside the story's own: from the sentence that brings it, for as long as the story has it, also for who moves in time. */
-export function besideOf(now: StoryState): Beside | null {
-  const { story, said } = now.context
-  if (said === null || mannerOf(now.context) !== 'story' || saidAt(story, now.context)?.beside == null)
+/**
+ * Returns what an unanswered quiz question hides: the panel, or the stage as well. Null if nothing is hidden or the
+ * user has left the story.
+ */
+export function selectHiddenByQuiz(snapshot: StoryState): 'lens' | 'picture' | null {
+  const stop = getCurrentStep(snapshot.context)
+  if (
+    stop === null ||
+    stop.answers.length === 0 ||
+    snapshot.context.answer !== null ||
+    !isStoryNarrating(snapshot)
+  )
     return null
-  return saidAt(story, said)?.beside ?? null
+  return stop.sideView.view === 'only clients' ? 'picture' : stop.sideView.view === 'nothing' ? 'lens' : null
+}
+
+/**
+ * Returns the run shown side by side with the story's own, or null. It stays from the caption that introduces it for as
+ * long as the story keeps it, even if the user seeks.
+ */
+export function selectSideBySideRun(snapshot: StoryState): SideBySideRun | null {
+  const { story, captionAt } = snapshot.context
+  if (
+    captionAt === null ||
+    getStoryMode(snapshot.context) !== 'story' ||
+    getCaptionAt(story, snapshot.context)?.beside == null
+  )
+    return null
+  return getCaptionAt(story, captionAt)?.beside ?? null
 }
 
 function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-export function orderOf({ source, settings, resumes, drawn, step, story }: StoryContext): Order {
-  if (source === null) throw new Error('a story is staged when it was asked for')
-  return { source, settings, resumes, drawn, step, isTask: story?.task != null }
+export function toStoryLoadRequest({
+  source,
+  settings,
+  resumes,
+  randomQuestion,
+  step,
+  story,
+}: StoryContext): StoryLoadRequest {
+  if (source === null) throw new Error('cannot load a story without a source')
+  return { source, settings, resumes, randomQuestion, step, isAssignment: story?.task != null }
 }
 
-function stagedOf({ source, text, story }: StoryContext): Staged {
-  if (source === null || story === null) throw new Error('a task is tried when it was staged')
+function toLoadedStory({ source, text, story }: StoryContext): LoadedStory {
+  if (source === null || story === null)
+    throw new Error('an assignment must be loaded before it is attempted')
   return { source, text, story }
 }

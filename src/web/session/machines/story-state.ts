@@ -1,78 +1,86 @@
 import type { Pos } from '../../../model/position.ts'
-import type { Facts } from '../../../model/story/fact.ts'
-import { QUESTION_IDS, type QuestionId } from '../../../model/story/questions/names.ts'
+import type { CaptionValues } from '../../../model/story/caption-value.ts'
+import { QUESTION_IDS, type QuestionId } from '../../../model/story/questions/question-ids.ts'
 import type { StorySource } from '../../../model/story/source.ts'
 import type {
-  PlayedBranch,
+  StoryBranch,
   PlayedRun,
-  PlayedSaid,
-  PlayedStop,
+  StoryCaption,
+  StoryStep,
   PlayedStory,
 } from '../../../model/story/story.ts'
 
-/** Where in a story a reader is. */
-export interface StoryAt {
-  /** Place in `story.stops`. */
+/** The user's position in a story. */
+export interface StoryPosition {
+  /** Zero-based index of the story step. */
   readonly step: number
-  /** What was chosen there: an answer, or behind the answers what people ask next. null: nothing yet. */
+  /**
+   * Index of the chosen quiz answer or follow-up question, with follow-ups numbered after the answers. Null if none is
+   * chosen.
+   */
   readonly answer: number | null
-  /** Place in what that one says. */
+  /** Index of the caption within the chosen answer. */
   readonly part: number
 }
 
-/** What the engine has found in the run as the reader has made it. */
-export interface Judged {
-  /** The moment that proves the solution; null while there is none. */
+/** Result of checking the user's run against an assignment's goal. */
+export interface GoalStatus {
+  /** Position at which the goal was reached, or null while unsolved. */
   readonly solved: Pos | null
-  /** Which of `task.goals` are reached. */
-  readonly parts: readonly boolean[]
-  /** For what is said when it is solved. */
-  readonly facts: Facts
-  /** The run's setup differs from the exercise's, so it cannot solve it. */
-  readonly otherwise: boolean
+  /** For each of the assignment's goals, whether it is reached. */
+  readonly goalsReached: readonly boolean[]
+  /** Placeholder values for the caption shown on success. */
+  readonly captionValues: CaptionValues
+  /** Whether the run's setup differs from the exercise's, in which case it cannot count as a solution. */
+  readonly setupDiffers: boolean
 }
 
-/** A page that was played. */
-export interface Staged {
+/** A story whose page has been loaded and simulated. */
+export interface LoadedStory {
   readonly source: StorySource
   readonly text: string
   readonly story: PlayedStory
 }
 
-export interface StoryContext extends StoryAt, Judged {
+export interface StoryContext extends StoryPosition, GoalStatus {
   readonly source: StorySource | null
-  /** Its page; empty until it was played. */
+  /** Markdown source of the story. Empty until it has loaded. */
   readonly text: string
   readonly story: PlayedStory | null
-  /** The last stop that the reader has seen: those behind it keep their names to themselves. */
+  /** Furthest step that the user has seen. The titles of later steps are hidden. */
   readonly furthest: number
-  /** The answer that led on to this stop, which tells it; null at every other one. */
+  /** The quiz answer that led directly to this step, which displays it. Null for other steps. */
   readonly replied: { readonly step: number; readonly answer: number } | null
-  /** The reader chose the answer: of a question that he passed by the right one is shown. */
+  /** Whether the user picked the answer. A skipped question shows the correct one instead. */
   readonly chosen: boolean
-  /** Whose sentence belongs to the picture. null until the first picture is there. */
-  readonly said: StoryAt | null
-  /** It was played to, and has only just come: whoever presses *Next* now had not seen it yet. */
+  /** Position whose caption matches the stage, or null until the first step is displayed. */
+  readonly captionAt: StoryPosition | null
+  /** Whether playback has only just reached the step, so that a Next press came before the user could read it. */
   readonly fresh: boolean
-  /** Free settings as the reader wants them, and how many hints he has opened. */
+  /** The adjustable settings as the user has set them, and the number of hints revealed. */
   readonly settings: Readonly<Record<string, string>>
   readonly hints: number
-  /** The run that is shown is the reader's own attempt, and stays. */
+  /** Whether the current run is kept as the user's attempt. */
   readonly resumes: boolean
-  /** Of a drill: where its cover was lifted. */
-  readonly lifted: Pos | null
-  /** The story that waits while questions are drawn by lot; the one that is drawn; how many in a row were answered rightly. */
-  readonly behind: Pick<StoryContext, 'story' | 'text' | 'step' | 'furthest'> | null
-  readonly drawn: { readonly id: QuestionId; readonly seed: number } | null
+  /** Position at which a drill's cluster was revealed, or null while it is hidden. */
+  readonly revealedAt: Pos | null
+  /** Random quiz state: the suspended story, the question drawn, and the number of correct answers in a row. */
+  readonly suspended: Pick<StoryContext, 'story' | 'text' | 'step' | 'furthest'> | null
+  readonly randomQuestion: { readonly id: QuestionId; readonly seed: number } | null
   readonly streak: number
-  /** Why it cannot be shown, in English. */
+  /** English message explaining why the story cannot be shown, or null. */
   readonly problem: string | null
 }
 
-export const UNJUDGED: Judged = { solved: null, parts: [], facts: {}, otherwise: false }
+export const INITIAL_GOAL_STATUS: GoalStatus = {
+  solved: null,
+  goalsReached: [],
+  captionValues: {},
+  setupDiffers: false,
+}
 
-export const CLOSED: StoryContext = {
-  ...UNJUDGED,
+export const CLOSED_STORY_CONTEXT: StoryContext = {
+  ...INITIAL_GOAL_STATUS,
   source: null,
   text: '',
   story: null,
@@ -82,118 +90,143 @@ export const CLOSED: StoryContext = {
   furthest: 0,
   replied: null,
   chosen: false,
-  said: null,
+  captionAt: null,
   fresh: false,
   settings: {},
   hints: 0,
   resumes: false,
-  lifted: null,
-  behind: null,
-  drawn: null,
+  revealedAt: null,
+  suspended: null,
+  randomQuestion: null,
   streak: 0,
   problem: null,
 }
 
-/** A moment of a story and the run that it is of. `from`: where whoever comes from elsewhere begins to watch; null: right there. */
-export interface Stop {
+/**
+ * A moment of a story and the run it belongs to. `from` is where playback toward it starts, or null to show it at once.
+ */
+export interface StoryMoment {
   readonly run: PlayedRun
   readonly pos: Pos
   readonly from: Pos | null
 }
 
-/** Whether what is open is told, or left to the reader: in the open, or under a cover. Of anybody's page that is known once it was played. */
-export function mannerOf({ source, story }: StoryContext): 'story' | 'exercise' | 'drill' | null {
+/**
+ * Returns whether the open page is a narrated story, an exercise or a drill, or null if none is open. For a
+ * user-written page, this is only known once it has loaded.
+ */
+export function getStoryMode({ source, story }: StoryContext): 'story' | 'exercise' | 'drill' | null {
   if (source === null) return null
   if (story !== null) return story.task === null ? 'story' : story.task.covered ? 'drill' : 'exercise'
   return source.kind === 'exercise' || source.kind === 'drill' ? source.kind : 'story'
 }
 
-/** The stop where the reader is; null while nothing is open. */
-export function stepOf({ story, step }: Pick<StoryContext, 'story' | 'step'>): PlayedStop | null {
-  return story?.stops[step] ?? null
+/** Returns the current story step, or null if no story is loaded. */
+export function getCurrentStep({ story, step }: Pick<StoryContext, 'story' | 'step'>): StoryStep | null {
+  return story?.steps[step] ?? null
 }
 
-/** An answer by its place; behind the answers stand what people ask next. */
-export function branchOf(stop: PlayedStop | null, place: number | null): PlayedBranch | null {
-  return stop === null || place === null ? null : ([...stop.answers, ...stop.asides][place] ?? null)
+/** Returns a step's quiz answer or follow-up question by index. Follow-ups are numbered after the answers. */
+export function getQuizBranch(current: StoryStep | null, index: number | null): StoryBranch | null {
+  return current === null || index === null ? null : ([...current.answers, ...current.asides][index] ?? null)
 }
 
-/** What is said at a place of a story. */
-export function saidAt(story: PlayedStory | null, { step, answer, part }: StoryAt): PlayedSaid | null {
-  const stop = stepOf({ story, step })
-  return branchOf(stop, answer)?.said[part] ?? stop
+/** Returns the caption at a position in a story. */
+export function getCaptionAt(
+  story: PlayedStory | null,
+  { step, answer, part }: StoryPosition,
+): StoryCaption | null {
+  const current = getCurrentStep({ story, step })
+  return getQuizBranch(current, answer)?.captions[part] ?? current
 }
 
-/** The place that *Next* leads to; null at the story's end. An open question is answered rightly on the way. */
-export function nextOf(context: StoryContext): Partial<StoryContext> | null {
+/**
+ * Returns the context update for Next, or null at the end of the story. An open quiz question gets its correct answer.
+ */
+export function computeNextPosition(context: StoryContext): Partial<StoryContext> | null {
   const { story, step, answer, part } = context
-  const stop = stepOf(context)
-  if (story === null || stop === null) return null
-  const right = stop.answers.findIndex((one) => one.right === true)
-  if (answer === null && right >= 0) return answered(context, right, false)
-  if (part + 1 < (branchOf(stop, answer)?.said.length ?? 0)) return { part: part + 1 }
-  // What people ask next was asked before the question was answered.
-  if (answer !== null && right >= 0 && answer >= stop.answers.length) return { answer: null, part: 0 }
-  return step + 1 < story.stops.length ? { ...at(context, step + 1), replied: null } : null
+  const current = getCurrentStep(context)
+  if (story === null || current === null) return null
+  const right = current.answers.findIndex((one) => one.right === true)
+  if (answer === null && right >= 0) return applyQuizAnswer(context, right, false)
+  if (part + 1 < (getQuizBranch(current, answer)?.captions.length ?? 0)) return { part: part + 1 }
+  // After a follow-up question, return to the quiz question, which is still unanswered.
+  if (answer !== null && right >= 0 && answer >= current.answers.length) return { answer: null, part: 0 }
+  return step + 1 < story.steps.length ? { ...moveToStep(context, step + 1), replied: null } : null
 }
 
-/** An answer that says nothing of its own leads on to the next stop. */
-export function answered(context: StoryContext, answer: number, chosen: boolean): Partial<StoryContext> {
+/**
+ * Returns the context update for choosing an answer. An answer with no caption of its own advances to the next step.
+ */
+export function applyQuizAnswer(
+  context: StoryContext,
+  answer: number,
+  chosen: boolean,
+): Partial<StoryContext> {
   const { story, step } = context
-  const isMute = branchOf(stepOf(context), answer)?.said.length === 0
-  const isAside = answer >= (stepOf(context)?.answers.length ?? 0)
-  return isMute && !isAside && story?.stops[step + 1] !== undefined
-    ? { ...at(context, step + 1), chosen, replied: { step, answer } }
+  const hasNoCaption = getQuizBranch(getCurrentStep(context), answer)?.captions.length === 0
+  const isAside = answer >= (getCurrentStep(context)?.answers.length ?? 0)
+  return hasNoCaption && !isAside && story?.steps[step + 1] !== undefined
+    ? { ...moveToStep(context, step + 1), chosen, replied: { step, answer } }
     : { answer, part: 0, chosen, replied: null }
 }
 
-export function at(
+export function moveToStep(
   { furthest }: StoryContext,
   step: number,
-): StoryAt & Pick<StoryContext, 'furthest' | 'replied'> {
+): StoryPosition & Pick<StoryContext, 'furthest' | 'replied'> {
   return { step, answer: null, part: 0, furthest: Math.max(furthest, step), replied: null }
 }
 
-/** The kind of question that can be drawn by lot here: at the end of a story that names one, and of such a question. */
-export function anotherOf(context: StoryContext): QuestionId | null {
-  if (context.story === null || nextOf(context) !== null) return null
-  return context.drawn?.id ?? QUESTION_IDS.find((id) => context.story?.next.includes(id)) ?? null
+/**
+ * Returns the kind of random quiz question on offer, or null. One is offered at the end of a story that names it, and
+ * after such a question.
+ */
+export function getRandomQuestionId(context: StoryContext): QuestionId | null {
+  if (context.story === null || computeNextPosition(context) !== null) return null
+  return context.randomQuestion?.id ?? QUESTION_IDS.find((id) => context.story?.next.includes(id)) ?? null
 }
 
-/** The moment that the story shows, or is on its way to. */
-export function stopOf(context: StoryContext): Stop {
+/** Returns the moment that the story is showing or moving to. Throws if no story is loaded. */
+export function getStoryMoment(context: StoryContext): StoryMoment {
   const { story, step, answer, part } = context
-  const said = saidAt(story, context)
-  const run = story?.runs[said?.run ?? -1]
-  if (story === null || said === null || run === undefined)
-    throw new Error('a story that is told has a stop and its run')
+  const caption = getCaptionAt(story, context)
+  const run = story?.runs[caption?.run ?? -1]
+  if (story === null || caption === null || run === undefined)
+    throw new Error('an open story must have a current step and its run')
   if (story.task !== null) return { run, pos: story.task.begins, from: null }
   const before =
     answer === null
-      ? story.stops[step - 1]
-      : saidAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
+      ? story.steps[step - 1]
+      : getCaptionAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
   const earlier = story.runs[before?.run ?? -1]
   return {
     run,
-    pos: said.pos,
-    from: before == null || earlier === undefined ? null : commonEnd(earlier, before.pos, run),
+    pos: caption.pos,
+    from: before == null || earlier === undefined ? null : matchingPos(earlier, before.pos, run),
   }
 }
 
-/** While time plays on: from which moment on the sentence that stands is pale. null: at once, since the way does not begin with it. */
-export function fadesAt(context: StoryContext): Pos | null {
-  const { story, said, step, answer, part } = context
-  const to = saidAt(story, context)
-  const last = said === null ? null : saidAt(story, said)
+/**
+ * Returns the position from which the current caption is dimmed during playback, or null to dim it at once because
+ * playback does not start from it.
+ */
+export function captionFadePos(context: StoryContext): Pos | null {
+  const { story, captionAt, step, answer, part } = context
+  const to = getCaptionAt(story, context)
+  const last = captionAt === null ? null : getCaptionAt(story, captionAt)
   const before =
     answer === null
-      ? story?.stops[step - 1]
-      : saidAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
-  return to !== null && last !== null && last === before && last.run === to.run ? to.fades : null
+      ? story?.steps[step - 1]
+      : getCaptionAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
+  return to !== null && last !== null && last === before && last.run === to.run ? to.previousExpiresAt : null
 }
 
-/** `pos`, where one run has done the same lines until then as the other; null where it is another cluster's. */
-function commonEnd(one: PlayedRun, pos: Pos, other: PlayedRun): Pos | null {
+/**
+ * Maps `pos` in one run to the matching position in another if both ran the same script lines up to there. Otherwise
+ * returns null.
+ */
+function matchingPos(one: PlayedRun, pos: Pos, other: PlayedRun): Pos | null {
   if (one === other) return pos
   const done = (run: PlayedRun): readonly PlayedRun['lines'][number][] =>
     run.lines.filter(({ text }) => !text.startsWith('set '))

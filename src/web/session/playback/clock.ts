@@ -1,16 +1,19 @@
 import type { SimMicros } from '../../../model/position.ts'
-import type { SpeedChoice } from '../store/app-state.ts'
+import type { PlaybackSpeed } from '../store/app-state.ts'
 
-/** Where the playhead was at one frame, and how it goes on: enough for another thread to move it alike for a while. */
+/**
+ * Snapshot of the playhead's position and motion at one frame, from which another thread can extrapolate it for a
+ * while.
+ */
 export interface PlayheadClock {
-  /** Between two steps with its fraction. */
+  /** Playhead position in simulated microseconds, including the fraction. */
   readonly at: number
-  /** The frame's time, ms since the epoch. */
+  /** Time of the animation frame, in milliseconds since the epoch. */
   readonly frameMs: number
-  /** Plays, and nothing holds it. */
-  readonly moves: boolean
-  readonly speed: SpeedChoice
+  /** Whether playback is running and not held. */
+  readonly isAdvancing: boolean
+  readonly speed: PlaybackSpeed
   readonly tempo: number
-  /** It does not pass what was simulated. */
+  /** End of the simulated time, which the playhead does not pass. */
   readonly limit: SimMicros
 }

@@ -1,87 +1,95 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { EngineClient } from '../engine-client.ts'
-import type { Frames, Window } from '../../../model/protocol/messages.ts'
-import { comparePos, END_OF_INSTANT, LONGEST_RUN, type Pos, type SimMicros } from '../../../model/position.ts'
-import type { StepUnit } from '../../../model/events/telling.ts'
-import type { AppState, SpeedChoice } from '../store/app-state.ts'
-import { applyFrames, applyWindow, showMoment } from '../store/reduce.ts'
+import type { FrameBatch, RunWindow } from '../../../model/protocol/messages.ts'
+import {
+  comparePos,
+  END_OF_INSTANT,
+  MAX_RUN_MICROS,
+  type Pos,
+  type SimMicros,
+} from '../../../model/position.ts'
+import type { StepUnit } from '../../../model/events/event-display.ts'
+import type { AppState, PlaybackSpeed } from '../store/app-state.ts'
+import { applyFrames, applyWindow, applyPlayheadPos } from '../store/reducers.ts'
 import type { PlayheadClock } from './clock.ts'
-import { firstViolation, stepWithin } from './frame-places.ts'
-import { LookAhead } from './look-ahead.ts'
-import { moves, playbackOf, type ModesActor } from '../machines/modes.ts'
+import { findNewViolationFrame, findStepInFrames } from './frame-search.ts'
+import { SimulationLookAhead } from './look-ahead.ts'
+import { isPlayheadAdvancing, selectPlaybackMode, type ModesActor } from '../machines/modes.ts'
 import { PaceReporter } from './pace-reporter.ts'
 import { Playhead } from './playhead.ts'
 
-/** A frame that comes later than this after the one before counts as this: a tab that slept does not leap. */
-const LONGEST_FRAME_MS = 500
+/**
+ * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
+ */
+const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
 
-/** The eye on the run beside this one: both are looked at at the same virtual time, and only that one moves by itself. */
-export interface Leading {
+/** The playhead of the main run, which a side-by-side run follows in simulated time. */
+export interface PlayheadSource {
   playhead(): SimMicros
   clock(): PlayheadClock
   viewMs(at: SimMicros): number
   atViewMs(ms: number): SimMicros
-  /** Virtual seconds a viewer's second. */
+  /** Returns the speed in simulated seconds per real second. */
   speed(): number
 }
 
-/** Further ahead than this a run is not played up to where the other one is, but sought there. */
-const FAR_MICROS = 2_000_000
+/** If the main playhead is further than this beyond the simulated time, seek instead of playing to catch up. */
+const MAX_CATCH_UP_MICROS = 2_000_000
 
 /**
- * Where the reader looks: moves the playhead through what the page holds of the run, shows the moment it has come to, and
- * keeps the worker ahead of it. What the page does not hold, `RunLink` asks for.
+ * Moves the playhead through the loaded frames, publishes the current moment and keeps the worker simulating ahead.
+ * Positions outside those frames are requested through `RunClient`.
  */
 export class FramePlayer {
   private readonly head = new Playhead()
-  private readonly ahead: LookAhead
+  private readonly ahead: SimulationLookAhead
   private readonly pacing: PaceReporter
   private lastFrameMs: number | null = null
   private lastPaceMs = -Infinity
-  private passesBroken = false
+  private ignoresViolations = false
 
   constructor(
     private readonly store: StoreApi<AppState>,
     private readonly modes: ModesActor,
     client: EngineClient,
-    /** Called where a run is not followed any further. */
-    private readonly ends: () => void,
-    private readonly leading: Leading | null = null,
-    /** Called when the other eye is where the page holds nothing of this run. */
-    private readonly lost: (at: SimMicros) => void = () => undefined,
+    /** Called when the playhead reaches the maximum run length. */
+    private readonly onRunEnd: () => void,
+    private readonly mainPlayhead: PlayheadSource | null = null,
+    /** Called when the main playhead is outside the frames loaded for this run. */
+    private readonly onOutOfRange: (at: SimMicros) => void = () => undefined,
   ) {
-    this.ahead = new LookAhead(client)
+    this.ahead = new SimulationLookAhead(client)
     this.pacing = new PaceReporter(this.head, store, modes)
   }
 
-  /** The playhead in virtual time, between steps too. */
+  /** Returns the playhead's simulated time, which may be between two steps. */
   micros(): SimMicros {
     return this.head.micros()
   }
 
-  /** A position whose every step the playhead has passed. */
+  /** Returns the position up to which the playhead has passed every step. */
   pos(): Pos {
     return this.head.pos()
   }
 
   microsIn(ms: number): SimMicros {
     const { speed, tempo, limit } = this.clock()
-    return this.moves() ? Math.floor(this.head.after(ms, speed, tempo, limit)) : this.head.micros()
+    return this.moves() ? Math.floor(this.head.peekAdvance(ms, speed, tempo, limit)) : this.head.micros()
   }
 
   clock(): PlayheadClock {
     const { playback, run } = this.store.getState()
-    if (this.leading !== null) {
-      const { frameMs, moves } = this.leading.clock()
-      const speed = this.leading.speed()
-      return { at: this.head.exact(), frameMs, moves, speed, tempo: 1, limit: run.simulatedTo }
+    if (this.mainPlayhead !== null) {
+      const { frameMs, isAdvancing } = this.mainPlayhead.clock()
+      const speed = this.mainPlayhead.speed()
+      return { at: this.head.exact(), frameMs, isAdvancing, speed, tempo: 1, limit: run.simulatedTo }
     }
     return {
       at: this.head.exact(),
       frameMs: performance.timeOrigin + (this.lastFrameMs ?? performance.now()),
-      moves: this.moves(),
+      isAdvancing: this.moves(),
       speed: playback.speed,
       tempo: this.pacing.tempo,
       limit: run.simulatedTo,
@@ -89,156 +97,158 @@ export class FramePlayer {
   }
 
   viewMs(at: SimMicros): number {
-    return (this.leading ?? this.head).viewMs(at)
+    return (this.mainPlayhead ?? this.head).viewMs(at)
   }
 
   atViewMs(ms: number): SimMicros {
-    return (this.leading ?? this.head).atViewMs(ms)
+    return (this.mainPlayhead ?? this.head).atViewMs(ms)
   }
 
-  /** Moves on by the wall clock, when time moves. */
+  /** Handles an animation frame, advancing the playhead by the elapsed real time if playing. */
   frame(nowMs: number): void {
-    const ms = Math.min(LONGEST_FRAME_MS, nowMs - (this.lastFrameMs ?? nowMs))
+    const ms = Math.min(MAX_FRAME_MS, nowMs - (this.lastFrameMs ?? nowMs))
     this.lastFrameMs = nowMs
     const { playback, run } = this.store.getState()
-    if (run.recording === null || playbackOf(this.modes.getSnapshot()) === 'halted') return
-    if (this.leading !== null) this.follow(this.leading.playhead(), run.simulatedTo)
+    if (run.recording === null || selectPlaybackMode(this.modes.getSnapshot()) === 'halted') return
+    if (this.mainPlayhead !== null) this.follow(this.mainPlayhead.playhead(), run.simulatedTo)
     else if (this.moves()) {
       this.head.advance(ms, playback.speed, this.pacing.tempo, run.simulatedTo)
-      this.cross()
-      if (this.head.micros() >= LONGEST_RUN) this.ends()
+      this.publishMoment()
+      if (this.head.micros() >= MAX_RUN_MICROS) this.onRunEnd()
     }
     this.keepAhead()
     if (nowMs - this.lastPaceMs >= PACE_EVERY_MS) {
       this.lastPaceMs = nowMs
-      this.pacing.tell()
+      this.pacing.publish()
     }
   }
 
-  setSpeed(speed: SpeedChoice): void {
+  setSpeed(speed: PlaybackSpeed): void {
     this.store.setState(({ playback }) => ({ playback: { ...playback, speed } }))
     this.keepAhead()
-    this.pacing.tell()
+    this.pacing.publish()
   }
 
   setTempo(factor: number): void {
     this.pacing.setTempo(factor)
   }
 
-  /** Plays faster by a factor, until it is 1 again: somebody waits for a place to come. */
-  hurry(factor: number): void {
-    this.pacing.hurry(factor)
+  /** Multiplies the playback speed by a temporary factor, to reach an awaited position sooner. Pass 1 to reset. */
+  setSpeedBoost(factor: number): void {
+    this.pacing.setBoost(factor)
   }
 
-  /** Whether time goes on where a promise is broken. */
-  passBroken(passes: boolean): void {
-    this.passesBroken = passes
+  /** Sets whether playback continues past an invariant violation instead of pausing. */
+  setIgnoreViolations(ignore: boolean): void {
+    this.ignoresViolations = ignore
   }
 
-  /** Another mode: how far the run was seen is told, and the pace. */
-  changeMode(): void {
-    this.tellSeen()
-    this.pacing.tell()
+  /** Publishes the played extent and the pace after a mode change. */
+  handleModeChange(): void {
+    this.publishPosition()
+    this.pacing.publish()
   }
 
-  /** Whether frames of the present window fold several steps into one. */
+  /** Returns whether the loaded frames batch several simulation steps each. */
   isCoarse(): boolean {
     return this.ahead.coarse
   }
 
-  /** The position of the moment shown: exact to the step, or the end of an instant between two steps. */
-  here(): Pos {
+  /** Returns the position of the displayed moment: an exact step, or the end of an instant between two steps. */
+  currentPos(): Pos {
     const { moment } = this.store.getState()
     const pos = this.head.pos()
     if (moment === null) return pos
     return this.ahead.coarse || moment.pos.at === pos.at ? moment.pos : { at: pos.at, seq: END_OF_INSTANT }
   }
 
-  /** Goes to a place that the page holds; false when it does not. */
+  /** Moves to a position within the loaded frames. Returns false if it is outside them. */
   jump(to: Pos): boolean {
     const { frames, simulatedTo } = this.store.getState().run
     const first = frames[0]
     if (this.ahead.coarse || first === undefined || comparePos(to, first.pos) < 0 || to.at > simulatedTo)
       return false
-    // A fresh window knows its own place, and nothing of what follows in the same instant.
+    // A new window covers only its own position, not later steps of the same instant.
     if (frames.length === 1 && comparePos(to, first.pos) > 0) return false
-    this.place(to)
+    this.moveTo(to)
     return true
   }
 
-  /** Goes `n` steps on, or back, among those that the page holds; false when it does not hold them. */
+  /** Moves `n` steps forward or back within the loaded frames. Returns false if the target is outside them. */
   step(n: number, unit: StepUnit): boolean {
     const { frames } = this.store.getState().run
-    const near = this.ahead.coarse ? null : stepWithin(frames, this.here(), n, unit)
-    if (near !== null) this.place(near)
+    const near = this.ahead.coarse ? null : findStepInFrames(frames, this.currentPos(), n, unit)
+    if (near !== null) this.moveTo(near)
     return near !== null
   }
 
-  /** A run, or another place of it. What an older one than the present has to tell is stale. */
-  takeWindow(window: Window): void {
+  /**
+   * Handles a new window from the worker: another run, or another position in it. Ignores windows from an older epoch.
+   */
+  receiveWindow(window: RunWindow): void {
     if (window.epoch < this.store.getState().run.epoch && window.reason !== 'load') return
-    this.tellSeen()
+    this.publishPosition()
     this.head.jump(window.pos)
-    this.head.learn(window.segments, window.recording)
+    this.head.updatePacing(window.segments, window.recording)
     this.ahead.restart(window.pos, false)
     this.store.setState((state) => applyWindow(state, window))
     this.keepAhead()
-    this.pacing.tell()
+    this.pacing.publish()
   }
 
-  takeFrames(report: Frames): void {
+  receiveFrames(report: FrameBatch): void {
     this.store.setState((state) => applyFrames(state, report))
     const { run } = this.store.getState()
-    this.head.learn(run.segments, run.recording)
+    this.head.updatePacing(run.segments, run.recording)
   }
 
-  /** Goes to where the other eye is, as far as the page holds this run. */
+  /** Moves to the main run's playhead, as far as this run has been simulated. */
   private follow(to: SimMicros, limit: SimMicros): void {
-    const here = this.head.micros()
-    if (to >= here && to <= limit + FAR_MICROS) {
+    const current = this.head.micros()
+    if (to >= current && to <= limit + MAX_CATCH_UP_MICROS) {
       const next = Math.min(to, limit)
-      if (next <= here) return
-      this.head.place(next)
-      this.cross()
-    } else if (!this.jump({ at: to, seq: END_OF_INSTANT })) this.lost(to)
+      if (next <= current) return
+      this.head.setTime(next)
+      this.publishMoment()
+    } else if (!this.jump({ at: to, seq: END_OF_INSTANT })) this.onOutOfRange(to)
   }
 
   private moves(): boolean {
-    return moves(this.modes.getSnapshot())
+    return isPlayheadAdvancing(this.modes.getSnapshot())
   }
 
-  private place(to: Pos): void {
-    this.tellSeen()
+  private moveTo(to: Pos): void {
+    this.publishPosition()
     this.head.jump(to)
-    this.store.setState((state) => showMoment(state, to))
+    this.store.setState((state) => applyPlayheadPos(state, to))
     this.keepAhead()
-    this.pacing.tell()
+    this.pacing.publish()
   }
 
-  /** Shows what the playhead has come to; a promise that was broken on the way stops it there. */
-  private cross(): void {
+  /** Publishes the moment that the playhead has reached, pausing at any invariant violation on the way. */
+  private publishMoment(): void {
     const before = this.store.getState()
-    const after = showMoment(before, this.head.pos())
-    // Between two steps only `tellSeen` says where it is.
+    const after = applyPlayheadPos(before, this.head.pos())
+    // Between two steps, only `publishPosition` updates the store.
     if (after.moment === before.moment) return
-    const broken = this.passesBroken ? null : firstViolation(before, after)
-    if (broken === null) {
+    const violation = this.ignoresViolations ? null : findNewViolationFrame(before, after)
+    if (violation === null) {
       this.store.setState(after)
       return
     }
-    this.head.jump(broken.pos)
-    this.store.setState(showMoment(before, broken.pos))
+    this.head.jump(violation.pos)
+    this.store.setState(applyPlayheadPos(before, violation.pos))
     this.modes.send({ type: 'PAUSE' })
   }
 
-  /** How far the run was seen, before the playhead leaves its place. */
-  private tellSeen(): void {
-    this.store.setState((state) => showMoment(state, this.head.pos()))
+  /** Records how far the run has been played. Called before the playhead jumps. */
+  private publishPosition(): void {
+    this.store.setState((state) => applyPlayheadPos(state, this.head.pos()))
   }
 
   private keepAhead(): void {
     const { run, status } = this.store.getState()
     if (status.kind === 'ready' && run.recording !== null)
-      this.ahead.keep(this.head.pos(), this.leading?.speed() ?? this.pacing.moving().speed)
+      this.ahead.ensureAhead(this.head.pos(), this.mainPlayhead?.speed() ?? this.pacing.runningPace().speed)
   }
 }

@@ -2,13 +2,16 @@ import type { EngineClient } from '../engine-client.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 
 const SECOND = 1_000_000
-/** Up to this speed (virtual seconds a viewer's second) the page gets every step. */
-const FINE_UP_TO = 2
+/** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
+const MAX_UNBATCHED_SPEED = 2
 
-/** Keeps the worker ahead of the playhead by max(1 virtual s, 0.3 s × speed), with half as much again in hand. */
-export class LookAhead {
-  private askedTo: SimMicros = 0
-  /** True when frames of the present window fold several steps into one. */
+/**
+ * Keeps the worker simulating ahead of the playhead by at least max(1 simulated second, 0.3 s × speed). Each request
+ * asks for 1.5 times that.
+ */
+export class SimulationLookAhead {
+  private requestedTo: SimMicros = 0
+  /** Whether the frames of the current window batch several steps each. */
   coarse = false
   private readonly client: EngineClient
 
@@ -16,23 +19,26 @@ export class LookAhead {
     this.client = client
   }
 
-  /** A new window stands at `pos`: nothing beyond it was asked for. */
+  /** Resets the look-ahead for a new window that starts at `pos`. */
   restart(pos: Pos, coarse: boolean): void {
-    this.askedTo = pos.at
+    this.requestedTo = pos.at
     this.coarse = coarse
   }
 
-  keep(playhead: Pos, speed: number): void {
+  ensureAhead(playhead: Pos, speed: number): void {
     const ahead = Math.max(SECOND, 0.3 * SECOND * speed)
-    if (this.askedTo >= playhead.at + ahead) return
-    const grain = grainOf(speed)
+    if (this.requestedTo >= playhead.at + ahead) return
+    const grain = frameBatchMicros(speed)
     if (grain > 0) this.coarse = true
-    this.askedTo = playhead.at + Math.round(1.5 * ahead)
-    this.client.watch({ playhead, until: this.askedTo, grain })
+    this.requestedTo = playhead.at + Math.round(1.5 * ahead)
+    this.client.watch({ playhead, until: this.requestedTo, grain })
   }
 }
 
-/** µs a frame may fold: none in slow motion, half an animation frame of the viewer's else. */
-export function grainOf(speed: number): SimMicros {
-  return speed <= FINE_UP_TO ? 0 : Math.round(speed * 8000)
+/**
+ * Returns the simulated microseconds that one frame may batch: none at low speeds, otherwise half an animation frame's
+ * worth.
+ */
+export function frameBatchMicros(speed: number): SimMicros {
+  return speed <= MAX_UNBATCHED_SPEED ? 0 : Math.round(speed * 8000)
 }

@@ -1,18 +1,20 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import type { AppState, Pace } from '../store/app-state.ts'
-import { playbackOf, type ModesActor } from '../machines/modes.ts'
+import type { AppState, PlaybackPace } from '../store/app-state.ts'
+import { selectPlaybackMode, type ModesActor } from '../machines/modes.ts'
 import type { Playhead } from './playhead.ts'
 
-/** Slowest and fastest that the deck's − and + make the director. */
+/** Range of the tempo factor that the − and + playback controls apply to automatic pacing. */
 const TEMPO = { least: 0.25, most: 4 } as const
 
-/** How fast the playhead moves and why: the director's pace by the reader's tempo, or none while the reader is busy. */
+/**
+ * Publishes the playhead's speed and the reason for it: the automatic pace times the user's tempo, or zero while
+ * playback is held.
+ */
 export class PaceReporter {
-  /** The reader's factor on the director's pace. */
-  private chosen = 1
-  /** That of somebody who waits for a place to come. */
-  private hurried = 1
+  private userTempo = 1
+  /** Temporary factor applied while fast-forwarding to a position. */
+  private boost = 1
 
   constructor(
     private readonly head: Playhead,
@@ -20,39 +22,39 @@ export class PaceReporter {
     private readonly modes: ModesActor,
   ) {}
 
-  /** The factor on the director's pace. */
+  /** The combined factor applied to the automatic pace. */
   get tempo(): number {
-    return this.chosen * this.hurried
+    return this.userTempo * this.boost
   }
 
   setTempo(factor: number): void {
-    this.chosen = Math.min(TEMPO.most, Math.max(TEMPO.least, factor))
-    this.tell()
+    this.userTempo = Math.min(TEMPO.most, Math.max(TEMPO.least, factor))
+    this.publish()
   }
 
-  /** Until it is 1 again. */
-  hurry(factor: number): void {
-    this.hurried = factor
-    this.tell()
+  /** Sets the temporary speed factor. Pass 1 to reset. */
+  setBoost(factor: number): void {
+    this.boost = factor
+    this.publish()
   }
 
-  /** The pace while playing, held or not: what the look-ahead is measured by. */
-  moving(): Pace {
+  /** Returns the pace that playback has when it is running, ignoring holds. The look-ahead is based on it. */
+  runningPace(): PlaybackPace {
     return this.head.pace(this.store.getState().playback.speed, this.tempo)
   }
 
-  /** Tells the pace as it is now, when it is another one. */
-  tell(): void {
+  /** Writes the current pace to the store if it has changed. */
+  publish(): void {
     const { playback } = this.store.getState()
-    const pace = this.now()
+    const pace = this.currentPace()
     if (pace.reason !== playback.pace.reason || pace.speed !== playback.pace.speed)
       this.store.setState({ playback: { ...playback, pace } })
   }
 
-  private now(): Pace {
+  private currentPace(): PlaybackPace {
     const modes = this.modes.getSnapshot()
-    const moving = this.moving()
-    if (playbackOf(modes) !== 'playing') return { speed: moving.speed, reason: 'paused' }
-    return modes.hasTag('held') ? { speed: 0, reason: 'held' } : moving
+    const runningPace = this.runningPace()
+    if (selectPlaybackMode(modes) !== 'playing') return { speed: runningPace.speed, reason: 'paused' }
+    return modes.hasTag('held') ? { speed: 0, reason: 'held' } : runningPace
   }
 }

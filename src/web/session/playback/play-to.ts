@@ -2,40 +2,40 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos, type Pos } from '../../../model/position.ts'
 import type { AppState } from '../store/app-state.ts'
-import { playbackOf, type ModesActor } from '../machines/modes.ts'
+import { selectPlaybackMode, type ModesActor } from '../machines/modes.ts'
 
 /**
- * Plays on until the playhead, which stands at `here()`, has passed `end`, and stands again if it stood; false when the run, or
- * the playhead, went elsewhere before, or `signal` has called it off.
+ * Plays until the playhead reaches `end`, then pauses again if playback was paused before. Resolves to false if the run
+ * changes, the playhead moves back or `signal` aborts first.
  */
-export function playTo(
+export function playUntil(
   store: StoreApi<AppState>,
   modes: ModesActor,
-  here: () => Pos,
+  getPos: () => Pos,
   end: Pos,
   signal?: AbortSignal,
 ): Promise<boolean> {
   const { epoch } = store.getState().run
-  const stood = playbackOf(modes.getSnapshot()) !== 'playing'
-  let last = here()
-  if (stood) modes.send({ type: 'PLAY' })
+  const wasPaused = selectPlaybackMode(modes.getSnapshot()) !== 'playing'
+  let last = getPos()
+  if (wasPaused) modes.send({ type: 'PLAY' })
   return new Promise((resolve) => {
-    const look = (): void => {
-      const now = here()
-      const isElsewhere =
+    const check = (): void => {
+      const now = getPos()
+      const isInterrupted =
         signal?.aborted === true || store.getState().run.epoch !== epoch || comparePos(now, last) < 0
       last = now
-      if (!isElsewhere && comparePos(now, end) < 0) return
+      if (!isInterrupted && comparePos(now, end) < 0) return
       stop()
-      if (!isElsewhere && stood) modes.send({ type: 'PAUSE' })
-      resolve(!isElsewhere)
+      if (!isInterrupted && wasPaused) modes.send({ type: 'PAUSE' })
+      resolve(!isInterrupted)
     }
-    const leave = store.subscribe(look)
+    const unsubscribe = store.subscribe(check)
     const stop = (): void => {
-      leave()
-      signal?.removeEventListener('abort', look)
+      unsubscribe()
+      signal?.removeEventListener('abort', check)
     }
-    signal?.addEventListener('abort', look)
-    look()
+    signal?.addEventListener('abort', check)
+    check()
   })
 }

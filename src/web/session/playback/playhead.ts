@@ -2,11 +2,11 @@ import type { PacingSegment } from '../../../model/pacing/episode.ts'
 import { makePacing, type Pacing } from '../../../model/pacing/pacing.ts'
 import { END_OF_INSTANT, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { Pace, SpeedChoice } from '../store/app-state.ts'
+import type { PlaybackPace, PlaybackSpeed } from '../store/app-state.ts'
 
 /**
- * Where the playhead is. Between two steps `at` has fractions of a microsecond, so that slow motion adds up; whoever asks
- * gets whole ones.
+ * The playback position in simulated time. It keeps fractions of a microsecond internally so that slow motion
+ * accumulates.
  */
 export class Playhead {
   private at = 0
@@ -19,18 +19,18 @@ export class Playhead {
     return Math.floor(this.at)
   }
 
-  /** A position whose every step the playhead has passed. */
+  /** Returns the position up to which the playhead has passed every step. */
   pos(): Pos {
     return { at: Math.floor(this.at), seq: this.seq }
   }
 
-  /** With its fraction. */
+  /** Returns the position in simulated microseconds, including the fraction. */
   exact(): number {
     return this.at
   }
 
-  /** Stands between two steps, with a fraction. */
-  place(at: number): void {
+  /** Moves to a possibly fractional time between two steps. */
+  setTime(at: number): void {
     this.at = at
     this.seq = END_OF_INSTANT
   }
@@ -40,32 +40,32 @@ export class Playhead {
     this.seq = pos.seq
   }
 
-  /** Moves on by `ms` of the viewer's time, never beyond `limit`. */
-  advance(ms: number, speed: SpeedChoice, tempo: number, limit: SimMicros): void {
-    const to = this.after(ms, speed, tempo, limit)
+  /** Advances by `ms` of real time, but not beyond `limit`. */
+  advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): void {
+    const to = this.peekAdvance(ms, speed, tempo, limit)
     if (to === this.at) return
     if (Math.floor(to) !== Math.floor(this.at) || to >= limit) this.seq = END_OF_INSTANT
     this.at = to
   }
 
-  /** Where `advance` would move it. */
-  after(ms: number, speed: SpeedChoice, tempo: number, limit: SimMicros): number {
+  /** Returns the time that `advance` would move to, without moving. */
+  peekAdvance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): number {
     const paced = this.pacing !== null && speed === 'director'
     const next = paced
-      ? this.directed(ms * tempo)
+      ? this.pacedTimeAfter(ms * tempo)
       : this.at + ms * 1000 * (speed === 'director' ? 0.1 * tempo : speed)
     return Math.max(this.at, Math.min(next, limit))
   }
 
-  pace(speed: SpeedChoice, tempo: number): Pace {
+  pace(speed: PlaybackSpeed, tempo: number): PlaybackPace {
     if (speed !== 'director') return { speed, reason: 'fixed' }
     if (this.pacing === null) return { speed: 0.1 * tempo, reason: 'calm' }
     const now = this.pacing.speedAt(Math.floor(this.at))
     return { speed: now.speed * tempo, reason: now.reason }
   }
 
-  /** What pacing knows changed; cheap when it did not. */
-  learn(segments: readonly PacingSegment[], recording: Recording | null): void {
+  /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */
+  updatePacing(segments: readonly PacingSegment[], recording: Recording | null): void {
     if (recording === null || (segments === this.pacedBy && recording === this.pacedFor)) return
     this.pacedBy = segments
     this.pacedFor = recording
@@ -80,8 +80,8 @@ export class Playhead {
     return this.pacing === null ? ms * 100 : this.pacing.atViewMs(ms)
   }
 
-  /** The director's next place. Where rounding would leave it where it is, at least a little further. */
-  private directed(ms: number): number {
+  /** Returns the time after `ms` of automatic pacing, always making some progress despite rounding. */
+  private pacedTimeAfter(ms: number): number {
     return Math.max(this.atViewMs(this.viewMs(this.at) + ms), this.at + ms * 0.1)
   }
 }

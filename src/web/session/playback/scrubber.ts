@@ -1,32 +1,35 @@
 import type { SimMicros } from '../../../model/position.ts'
 
-/** A hand drags the playhead to where the window does not reach: one question at a time, always for the newest place. */
+/**
+ * Serializes seeks while the user drags the playhead beyond the loaded frames: one request at a time, always for the
+ * latest position.
+ */
 export class Scrubber {
-  private wanted: SimMicros | null = null
-  private asking = false
+  private target: SimMicros | null = null
+  private isSeeking = false
   private readonly seek: (at: SimMicros) => Promise<unknown>
 
   constructor(seek: (at: SimMicros) => Promise<unknown>) {
     this.seek = seek
   }
 
-  to(at: SimMicros): void {
-    this.wanted = at
-    if (!this.asking) void this.ask()
+  seekTo(at: SimMicros): void {
+    this.target = at
+    if (!this.isSeeking) void this.drain()
   }
 
-  /** The newest place needs no question. */
-  forget(): void {
-    this.wanted = null
+  /** Discards the queued position, when the latest one needs no request. */
+  cancelQueued(): void {
+    this.target = null
   }
 
-  private async ask(): Promise<void> {
-    this.asking = true
-    while (this.wanted !== null) {
-      const at = this.wanted
-      this.wanted = null
+  private async drain(): Promise<void> {
+    this.isSeeking = true
+    while (this.target !== null) {
+      const at = this.target
+      this.target = null
       await this.seek(at)
     }
-    this.asking = false
+    this.isSeeking = false
   }
 }

@@ -1,105 +1,110 @@
 import type { Lang } from '../../../base/lang.ts'
-import type { EntryTexts } from './entry-texts.ts'
-import type { EmbeddedLens, LensId } from './lenses.ts'
+import type { EntryStore } from './entry-store.ts'
+import type { EmbeddablePanelId, PanelId } from './panels.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { PacingSegment } from '../../../model/pacing/episode.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
-import type { Refusal } from '../../../model/recording/refusal.ts'
+import type { UserError } from '../../../model/recording/user-error.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { Act, Frame } from '../../../model/protocol/messages.ts'
-import type { ChronicleEvent } from '../../../model/protocol/view/chronicle.ts'
-import type { TapeMark } from '../../../model/protocol/view/tape.ts'
-import type { Shown } from '../../../model/protocol/view/signs.ts'
+import type { UserActionPoint, Frame } from '../../../model/protocol/messages.ts'
+import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
+import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
+import type { DetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
 import type { Route } from '../route.ts'
 
 /**
- * What the page knows: facts from the worker, and what the person chose to look at. Nothing derived, nothing that
- * moves with every animation frame: the playhead between two steps lives in the session.
+ * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
+ * changes every animation frame; the exact playhead lives in the session.
  */
 export interface AppState {
   readonly route: Route
   /** Counts the navigations that need a new history entry. */
   readonly visit: number
   readonly run: RunState
-  /** The moment shown; changes when the playhead crosses a frame. null until the first window. */
-  readonly moment: ShownMoment | null
+  /** The displayed moment, updated when the playhead crosses a frame. Null until the first window arrives. */
+  readonly moment: DisplayedMoment | null
   readonly playback: PlaybackState
   readonly view: ViewState
-  readonly status: Status
-  /** A refusal or a piece of news to say once; the shell shows and dismisses it. */
+  readonly status: SimulationStatus
+  /** The error or info notice currently shown, or null. */
   readonly notice: Notice | null
 }
 
 export interface RunState {
   readonly epoch: number
   readonly recording: Recording | null
-  /** Number of Inputs at or before the moment of the last window. */
+  /** Number of recorded inputs at or before the position of the latest window. */
   readonly done: number
   readonly undoable: boolean
-  /** The reader's own actions in this run. */
-  readonly acts: readonly Act[]
+  /** The user's own actions in this run. */
+  readonly userActions: readonly UserActionPoint[]
   readonly redoable: boolean
-  /** What the last undo took back, while it can be brought back. */
+  /** The input removed by the last undo, as long as it can be redone. */
   readonly undone: Input | null
-  /** The last thing the reader did in this run, for the line *n2 crashed · Undo*. */
+  /** The user's latest action in this run, for the "n2 crashed · Undo" line. */
   readonly lastAction: RecordedInput | null
-  /** Steps of the window, ascending; `world` is the state after the frame. The page may drop old ones. */
-  readonly frames: readonly ShownFrame[]
+  /** Frames of the current window in ascending order, each with the world after it. Old frames may be dropped. */
+  readonly frames: readonly PlaybackFrame[]
   readonly flights: ReadonlyMap<number, Flight>
-  /** Entry texts by `${index}:${term}`. */
-  readonly entries: EntryTexts
-  readonly marks: readonly TapeMark[]
-  /** Oldest first; some lie right of the moment. */
-  readonly chronicle: readonly ChronicleEvent[]
+  /** Contents of log entries, keyed by `${index}:${term}`. */
+  readonly entries: EntryStore
+  readonly marks: readonly TimelineMark[]
+  /** The event log, oldest first. May include events after the displayed moment. */
+  readonly eventLog: readonly EventLogEntry[]
   readonly segments: readonly PacingSegment[]
   readonly simulatedTo: SimMicros
-  /** Right of it the tape is void; up to it the run was seen, and up to the playhead, which tells it with every step. */
+  /** Furthest simulated time that has been played, updated on every step. The timeline is blank beyond it. */
   readonly seenTo: SimMicros
-  /** What was left by an act in the past, an undo or a return; at most eight, oldest first. */
+  /** Runs abandoned by acting in the past, undoing or restoring a branch. At most eight, oldest first. */
   readonly branches: readonly OldBranch[]
 }
 
-/** A run that was left. Where it parts from the present one follows from the two recordings. */
+/** An abandoned run. Its point of divergence from the current run is derived from the two recordings. */
 export interface OldBranch {
   readonly recording: Recording
-  readonly acts: readonly Act[]
+  readonly userActions: readonly UserActionPoint[]
   readonly seenTo: SimMicros
-  /** From its start up to what was seen. */
-  readonly marks: readonly TapeMark[]
+  /** Timeline marks from the start of the run up to `seenTo`. */
+  readonly marks: readonly TimelineMark[]
 }
 
-export interface ShownFrame {
+export interface PlaybackFrame {
   readonly pos: Pos
   readonly hash: string
-  /** Trace events of the whole run up to `pos`. */
-  readonly traced?: number
+  /** Total number of trace events up to `pos`. */
+  readonly eventCount?: number
   readonly world: World
   readonly events: Frame['events']
 }
 
-export interface ShownMoment {
+export interface DisplayedMoment {
   readonly pos: Pos
   readonly hash: string
-  readonly traced?: number
+  readonly eventCount?: number
   readonly world: World
-  /** Telling events up to `pos`, oldest first, at most 500: feed and narration read them. */
+  /**
+   * Up to 500 of the latest event log entries up to `pos`, oldest first. The event list and the narration read them.
+   */
   readonly events: readonly TraceEvent[]
 }
 
-export type SpeedChoice = 'director' | number
+export type PlaybackSpeed = 'director' | number
 
-/** How fast time goes. Whether it goes at all is a mode: `session/machines/modes.ts`. */
+/** Playback speed settings. Whether playback is running is tracked in `session/machines/modes.ts`. */
 export interface PlaybackState {
-  readonly speed: SpeedChoice
-  /** Why it moves as fast as it does, refreshed at ≤ 10 Hz. `held`: the reader is busy, and the playhead waits. */
-  readonly pace: Pace
+  readonly speed: PlaybackSpeed
+  /**
+   * Current speed and the reason for it, updated at most 10 times per second. `held` means playback is waiting for the
+   * user.
+   */
+  readonly pace: PlaybackPace
 }
 
-export interface Pace {
-  /** Virtual seconds a viewer's second. */
+export interface PlaybackPace {
+  /** Simulated seconds per real second. */
   readonly speed: number
   readonly reason: PaceReason
 }
@@ -121,64 +126,72 @@ export type PaceReason =
   | 'fixed'
   | 'paused'
 
-export type ThemeChoice = 'paper' | 'night' | 'auto'
-export type Selection =
+export type ThemeSetting = 'paper' | 'night' | 'auto'
+export type AppSelection =
   | { readonly kind: 'member'; readonly member: Name }
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'client'; readonly client: Name }
   | { readonly kind: 'wall' }
   | { readonly kind: 'entry'; readonly member: Name; readonly index: number; readonly term: number }
-  /** A file of a data dir; `offset`: the record there, null for the file itself. */
+  /** A file in a member's data dir. `offset` selects a record in it, or is null for the whole file. */
   | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: number | null }
   | { readonly kind: 'event'; readonly id: number }
-  /** `key`: one UTF-16 unit a byte. */
+  /** An etcd key as a binary string, with one UTF-16 code unit per byte. */
   | { readonly kind: 'key'; readonly key: string }
 
 export interface ViewState {
-  readonly lens: LensId
-  /** The Keys lens shows the pages of the file `db`, not revisions in time. */
-  readonly pages: boolean
-  /** The Members lens shows what a server logged, or all of them did; null: the members themselves. */
+  readonly panel: PanelId
+  /** Whether the Keys panel shows the pages of the `db` file instead of the revision history. */
+  readonly showsDbPages: boolean
+  /**
+   * Server log shown in the Members panel, for one member or (with a null `member`) for all. Null shows the member
+   * list.
+   */
   readonly serverLog: { readonly member: Name | null } | null
-  readonly selection: Selection | null
-  readonly hover: Selection | null
+  readonly selection: AppSelection | null
+  readonly hover: AppSelection | null
   readonly clientForm: ClientFormFields
-  readonly theme: ThemeChoice
+  readonly theme: ThemeSetting
   readonly lang: Lang
   readonly motion: 'full' | 'reduced'
   readonly present: boolean
-  /** The tape is unfolded: lanes, speeds and messages, under the stage; otherwise time is one line. */
-  readonly tape: boolean
-  /** How much of the cluster the picture draws. */
-  readonly shown: Shown
-  /** The first lessons have few signs, and a page without tabs, tools and time. */
-  readonly plainLessons: boolean
-  /** What a story shows stands where the lenses are, until the reader chooses one of them. */
-  readonly subject: boolean
+  /** Whether the timeline is expanded to show lanes, speeds and messages, instead of collapsed to one line. */
+  readonly isTimelineOpen: boolean
+  /** The layers that the stage draws. */
+  readonly detail: DetailLevel
+  /** Whether introductory lessons use the simplified layout, with few layers and no tabs, tools or timeline. */
+  readonly simplifiesLessons: boolean
+  /** Whether the story's side view is shown in place of the panels. Cleared when the user picks a panel. */
+  readonly showsSideView: boolean
   readonly embed: EmbedSettings | null
   readonly invited: boolean
-  /** The first minute of a first visit; null: the page is there, and nobody has to be led through it. */
-  readonly opening: FirstVisit | null
-  /** A night on call; while it is `covered` nobody sees the picture, and time goes one way. */
+  /** State of the first-visit tour, or null when there is no tour. */
+  readonly tour: TourState | null
+  /** State of the on-call drill, or null. While `covered`, the stage is hidden and the user cannot seek. */
   readonly drill: { readonly covered: boolean } | null
-  /** The story that is open is shown as it goes on paper; or all stories of the lecture that this names. */
+  /**
+   * Whether the open story is shown as a printable handout. A string names a playlist whose stories are all included.
+   */
   readonly handout: boolean | string
   readonly shortcuts: boolean
-  /** Inspect holds files of the reader's: nothing leaves the tab while it does. */
-  readonly privateOpen: boolean
+  /** Whether the user's private files are open in Inspect. Nothing may leave the tab while they are. */
+  readonly hasPrivateFiles: boolean
   /** True if the run was built from text pasted into Inspect. It then stays out of the address bar. */
   readonly isRunPasted: boolean
 }
 
-export interface FirstVisit {
-  /** What was told, in its order: `ui/opening/telling.ts` has the names. */
-  readonly told: readonly string[]
-  /** How much the reader had done when everything was shown: one sentence is left until there is more. null: it goes on. */
-  readonly over: number | null
+export interface TourState {
+  /** Ids of the tour steps shown so far, in order. */
+  readonly seenSteps: readonly string[]
+  /**
+   * Number of user actions when the tour ended, or null while it is running. The final caption stays until the next
+   * action.
+   */
+  readonly endedAtAction: number | null
 }
 
-/** What stands in the client's form; `to` null follows the leader. */
+/** Field values of the client form. A null `to` targets the current leader. */
 export interface ClientFormFields {
   readonly verb: KeyRequest['verb']
   readonly key: string
@@ -187,14 +200,14 @@ export interface ClientFormFields {
 }
 
 export interface EmbedSettings {
-  readonly parts: readonly (EmbeddedLens | 'narration' | 'tape')[]
+  readonly parts: readonly (EmbeddablePanelId | 'narration' | 'tape')[]
   readonly controls: 'none' | 'play' | 'full'
   readonly lock: 'act' | 'seek' | 'all' | null
-  /** The author wants the whole dial, also where the picture stands in a paragraph. */
+  /** Set to draw full member glyphs even in a small inline embed. */
   readonly signs?: 'all'
 }
 
-export type Status =
+export type SimulationStatus =
   | { readonly kind: 'loading' }
   | { readonly kind: 'ready' }
   | {
@@ -203,13 +216,13 @@ export type Status =
       readonly at: SimMicros
       readonly recording: Recording | null
     }
-  /** No run could be started at all. */
-  | { readonly kind: 'failed'; readonly reason: string; readonly refusal: Refusal | null }
+  /** No run could be started. */
+  | { readonly kind: 'failed'; readonly reason: string; readonly error: UserError | null }
 
 export interface Notice {
   readonly id: number
   readonly tone: 'refusal' | 'news'
   readonly text: string
-  /** What `text`, which is English then, is made of; null when it is in the reader's language already. */
-  readonly refusal: Refusal | null
+  /** The structured error behind an English `text`, used to translate it. Null if `text` is already localized. */
+  readonly error: UserError | null
 }

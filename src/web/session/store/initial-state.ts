@@ -1,10 +1,12 @@
-import { EVERYTHING } from '../../../model/protocol/view/signs.ts'
-import { EntryTexts } from './entry-texts.ts'
-import type { AppState, ClientFormFields, ViewState, RunState, SpeedChoice } from './app-state.ts'
+import { FULL_DETAIL } from '../../../model/protocol/view/layers.ts'
+import { EntryStore } from './entry-store.ts'
+import type { AppState, ClientFormFields, ViewState, RunState, PlaybackSpeed } from './app-state.ts'
 import { PLAYGROUND } from '../route.ts'
 
-/** What the page knows before the worker said anything. */
-export function initialState(view: Partial<ViewState> = {}, speed: SpeedChoice = 'director'): AppState {
+export function createInitialAppState(
+  view: Partial<ViewState> = {},
+  speed: PlaybackSpeed = 'director',
+): AppState {
   return {
     route: PLAYGROUND,
     visit: 0,
@@ -22,15 +24,15 @@ export const EMPTY_RUN: RunState = {
   recording: null,
   done: 0,
   undoable: false,
-  acts: [],
+  userActions: [],
   redoable: false,
   undone: null,
   lastAction: null,
   frames: [],
   flights: new Map(),
-  entries: EntryTexts.NONE,
+  entries: EntryStore.EMPTY,
   marks: [],
-  chronicle: [],
+  eventLog: [],
   segments: [],
   simulatedTo: 0,
   seenTo: 0,
@@ -40,7 +42,7 @@ export const EMPTY_RUN: RunState = {
 export const EMPTY_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
 
 export const DEFAULT_VIEW: ViewState = {
-  lens: 'log',
+  panel: 'log',
   serverLog: null,
   selection: null,
   hover: null,
@@ -49,17 +51,17 @@ export const DEFAULT_VIEW: ViewState = {
   lang: 'en',
   motion: 'full',
   present: false,
-  tape: true,
-  shown: EVERYTHING,
-  plainLessons: true,
-  subject: false,
+  isTimelineOpen: true,
+  detail: FULL_DETAIL,
+  simplifiesLessons: true,
+  showsSideView: false,
   embed: null,
   invited: true,
-  opening: null,
+  tour: null,
   drill: null,
-  pages: false,
+  showsDbPages: false,
   handout: false,
   shortcuts: true,
-  privateOpen: false,
+  hasPrivateFiles: false,
   isRunPasted: false,
 }

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 
-import type { Window } from '../../../model/protocol/messages.ts'
-import type { TapeMark } from '../../../model/protocol/view/tape.ts'
+import type { RunWindow } from '../../../model/protocol/messages.ts'
+import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import { defaultConfig } from '../../../model/recording/config.ts'
-import { partsAt } from '../../../model/recording/recording-parts.ts'
+import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { RunState } from './app-state.ts'
-import { initialState } from './initial-state.ts'
-import { BRANCHES_KEPT, branchesAfter, branchOf } from './old-branches.ts'
+import { createInitialAppState } from './initial-state.ts'
+import { MAX_OLD_BRANCHES, updateOldBranches, findOldBranch } from './old-branches.ts'
 
-/** Crashes of n1 at these times. */
+/** Returns a recording that crashes n1 at the given times. */
 function crashes(...at: readonly number[]): Recording {
   const inputs = at.map((time) => ({
     pos: { at: time, seq: 3 },
@@ -19,80 +19,83 @@ function crashes(...at: readonly number[]): Recording {
 }
 
 function run(recording: Recording, seenTo: number, change: Partial<RunState> = {}): RunState {
-  return { ...initialState().run, recording, seenTo, ...change }
+  return { ...createInitialAppState().run, recording, seenTo, ...change }
 }
 
-function to(recording: Recording, reason: Window['reason'] = 'act'): Window {
-  return { reason, recording } as Window
+function to(recording: Recording, reason: RunWindow['reason'] = 'act'): RunWindow {
+  return { reason, recording } as RunWindow
 }
 
-/** Goes from run to run; the answer tells the recordings of what is left, as times of their crashes. */
-function leaving(...steps: readonly (readonly [Recording, number])[]): readonly (readonly number[])[] {
+/** Switches through the given runs and returns the resulting old branches, each as its crash times. */
+function branchesLeftBy(...steps: readonly (readonly [Recording, number])[]): readonly (readonly number[])[] {
   let branches: RunState['branches'] = []
   steps.forEach(([recording, seenTo], i) => {
     const next = steps[i + 1]
-    if (next !== undefined) branches = branchesAfter(run(recording, seenTo, { branches }), to(next[0]))
+    if (next !== undefined) branches = updateOldBranches(run(recording, seenTo, { branches }), to(next[0]))
   })
   return branches.map(({ recording }) => recording.inputs.map(({ pos }) => pos.at))
 }
 
-test('two recordings part at the first Input that only one of them has there', () => {
-  expect(partsAt(crashes(5, 9), crashes(5, 9))).toBeNull()
-  expect(partsAt(crashes(5, 9), crashes(5))).toEqual({ at: 9, seq: 3 })
-  expect(partsAt(crashes(5), crashes(5, 9))).toEqual({ at: 9, seq: 3 })
-  expect(partsAt(crashes(5, 9), crashes(7))).toEqual({ at: 5, seq: 3 })
+test('two recordings diverge at the first input that only one of them has', () => {
+  expect(findRecordingDivergence(crashes(5, 9), crashes(5, 9))).toBeNull()
+  expect(findRecordingDivergence(crashes(5, 9), crashes(5))).toEqual({ at: 9, seq: 3 })
+  expect(findRecordingDivergence(crashes(5), crashes(5, 9))).toEqual({ at: 9, seq: 3 })
+  expect(findRecordingDivergence(crashes(5, 9), crashes(7))).toEqual({ at: 5, seq: 3 })
 })
 
-test('an act in the past leaves the run whose future was seen', () => {
-  expect(leaving([crashes(), 20], [crashes(5), 5])).toEqual([[]])
+test('acting in the past keeps the already played future as a branch', () => {
+  expect(branchesLeftBy([crashes(), 20], [crashes(5), 5])).toEqual([[]])
 })
 
-test('an act in the past leaves the Inputs that it dropped, seen or not', () => {
-  expect(leaving([crashes(8, 15), 10], [crashes(8, 10), 10])).toEqual([[8, 15]])
+test('acting in the past keeps the dropped inputs as a branch, even if they were never played', () => {
+  expect(branchesLeftBy([crashes(8, 15), 10], [crashes(8, 10), 10])).toEqual([[8, 15]])
 })
 
-test('an act at the edge of what was seen leaves nothing', () => {
-  expect(leaving([crashes(), 20], [crashes(20), 20])).toEqual([])
+test('acting at the end of the played part creates no branch', () => {
+  expect(branchesLeftBy([crashes(), 20], [crashes(20), 20])).toEqual([])
 })
 
-test('an undo leaves the branch with the action, and redo takes it up again', () => {
-  expect(leaving([crashes(5), 9], [crashes(), 5])).toEqual([[5]])
-  expect(leaving([crashes(5), 9], [crashes(), 5], [crashes(5), 9])).toEqual([])
+test('undo creates a branch with the action, and redo removes it', () => {
+  expect(branchesLeftBy([crashes(5), 9], [crashes(), 5])).toEqual([[5]])
+  expect(branchesLeftBy([crashes(5), 9], [crashes(), 5], [crashes(5), 9])).toEqual([])
 })
 
-test('undo after undo leaves one branch: the longest tells the others', () => {
-  expect(leaving([crashes(2, 4, 6), 9], [crashes(2, 4), 6], [crashes(2), 4], [crashes(), 2])).toEqual([
+test('consecutive undos keep only the longest branch', () => {
+  expect(branchesLeftBy([crashes(2, 4, 6), 9], [crashes(2, 4), 6], [crashes(2), 4], [crashes(), 2])).toEqual([
     [2, 4, 6],
   ])
 })
 
-test('what was seen after an undo is a branch of its own', () => {
-  expect(leaving([crashes(2, 4), 9], [crashes(2), 30], [crashes(), 2])).toEqual([[2, 4], [2]])
+test('a run played further after an undo becomes its own branch', () => {
+  expect(branchesLeftBy([crashes(2, 4), 9], [crashes(2), 30], [crashes(), 2])).toEqual([[2, 4], [2]])
 })
 
-test('bringing one back leaves the present one in its place', () => {
-  expect(leaving([crashes(), 20], [crashes(5), 9], [crashes(), 20])).toEqual([[5]])
+test('restoring a branch turns the current run into a branch', () => {
+  expect(branchesLeftBy([crashes(), 20], [crashes(5), 9], [crashes(), 20])).toEqual([[5]])
 })
 
-test('eight are kept; the oldest goes', () => {
+test('only the eight newest branches are kept', () => {
   const starts = Array.from({ length: 12 }, (_, i) => [crashes(i + 1), 50] as const)
-  const kept = leaving(...starts, [crashes(40), 40])
-  expect(kept).toHaveLength(BRANCHES_KEPT)
+  const kept = branchesLeftBy(...starts, [crashes(40), 40])
+  expect(kept).toHaveLength(MAX_OLD_BRANCHES)
   expect(kept).toEqual([[5], [6], [7], [8], [9], [10], [11], [12]])
 })
 
-test('looking around leaves nothing, another run forgets all, the same run after its worker died keeps them', () => {
-  const branches = branchesAfter(run(crashes(), 20), to(crashes(5)))
+test('seeking keeps the branches, loading another run clears them, and reloading the same run keeps them', () => {
+  const branches = updateOldBranches(run(crashes(), 20), to(crashes(5)))
   const present = run(crashes(5), 9, { branches })
-  expect(branchesAfter(present, to(crashes(5), 'seek'))).toBe(branches)
-  expect(branchesAfter(present, to({ ...crashes(5), seed: 2 }, 'load'))).toEqual([])
-  expect(branchesAfter(present, to(crashes(5), 'load'))).toBe(branches)
+  expect(updateOldBranches(present, to(crashes(5), 'seek'))).toBe(branches)
+  expect(updateOldBranches(present, to({ ...crashes(5), seed: 2 }, 'load'))).toEqual([])
+  expect(updateOldBranches(present, to(crashes(5), 'load'))).toBe(branches)
 })
 
-test('a branch remembers its marks as far as it was seen, and is found by its recording', () => {
-  const mark = (at: number): TapeMark => ({ id: at, at, seq: 0, kind: 'elected', member: 'n1', term: 2 })
-  const branches = branchesAfter(run(crashes(), 20, { marks: [mark(2), mark(15), mark(25)] }), to(crashes(5)))
+test('a branch keeps its marks up to the played time and can be found by its recording', () => {
+  const mark = (at: number): TimelineMark => ({ id: at, at, seq: 0, kind: 'elected', member: 'n1', term: 2 })
+  const branches = updateOldBranches(
+    run(crashes(), 20, { marks: [mark(2), mark(15), mark(25)] }),
+    to(crashes(5)),
+  )
   expect(branches[0]?.marks.map(({ at }) => at)).toEqual([2, 15])
-  expect(branchOf(branches, crashes())).toBe(branches[0])
-  expect(branchOf(branches, crashes(5))).toBeUndefined()
+  expect(findOldBranch(branches, crashes())).toBe(branches[0])
+  expect(findOldBranch(branches, crashes(5))).toBeUndefined()
 })

@@ -1,45 +1,48 @@
-import type { Window } from '../../../model/protocol/messages.ts'
-import { partsAt } from '../../../model/recording/recording-parts.ts'
+import type { RunWindow } from '../../../model/protocol/messages.ts'
+import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { OldBranch, RunState } from './app-state.ts'
 
-export const BRANCHES_KEPT = 8
+export const MAX_OLD_BRANCHES = 8
 
 /**
- * The old branches once `window` is there, oldest first. The run that it left is the newest of them.
- * Invariant: each tells something that neither the present run nor another of them tells.
+ * Returns the old branches after a new window, oldest first, with the run just abandoned as the newest. A branch
+ * contained in the current run or in another branch is dropped.
  */
-export function branchesAfter(before: RunState, { reason, recording }: Window): readonly OldBranch[] {
-  const { branches, recording: left, acts, seenTo, marks } = before
+export function updateOldBranches(before: RunState, { reason, recording }: RunWindow): readonly OldBranch[] {
+  const { branches, recording: left, userActions, seenTo, marks } = before
   if (reason === 'load') return left !== null && isSame(left, recording) ? branches : []
   if (reason === 'seek' || left === null) return branches
-  const all = [...branches, { recording: left, acts, seenTo, marks: marks.filter(({ at }) => at <= seenTo) }]
+  const all = [
+    ...branches,
+    { recording: left, userActions, seenTo, marks: marks.filter(({ at }) => at <= seenTo) },
+  ]
   return all
-    .filter((branch) => !isToldBy(branch, recording, Infinity))
-    .filter((branch, i, old) => !old.some((other, j) => j !== i && isToldByOther(branch, other, j > i)))
-    .slice(-BRANCHES_KEPT)
+    .filter((branch) => !isContainedIn(branch, recording, Infinity))
+    .filter((branch, i, old) => !old.some((other, j) => j !== i && isRedundantWith(branch, other, j > i)))
+    .slice(-MAX_OLD_BRANCHES)
 }
 
-/** The old branch that a run is: what was seen of it is seen again. */
-export function branchOf(branches: readonly OldBranch[], recording: Recording): OldBranch | undefined {
-  return branches.find((branch) => partsAt(branch.recording, recording) === null)
+/** Returns the old branch that has the same inputs as a recording, if any. */
+export function findOldBranch(branches: readonly OldBranch[], recording: Recording): OldBranch | undefined {
+  return branches.find((branch) => findRecordingDivergence(branch.recording, recording) === null)
 }
 
 /**
- * Everything that was recorded or seen of `branch` lies in a run that was seen up to `seenTo`: it is that run, or was left
- * no later than at what follows in that run.
+ * Returns whether everything recorded or played in a branch is contained in another run that was played up to `seenTo`:
+ * it is the same run, or a prefix not played past that run's next input.
  */
-function isToldBy({ recording, seenTo: seen }: OldBranch, other: Recording, seenTo: number): boolean {
-  const fork = partsAt(recording, other)
+function isContainedIn({ recording, seenTo: seen }: OldBranch, other: Recording, seenTo: number): boolean {
+  const fork = findRecordingDivergence(recording, other)
   if (fork === null) return seen <= seenTo
   return fork === other.inputs[recording.inputs.length]?.pos && seen <= fork.at
 }
 
-/** Two that tell each other keep the newer. */
-function isToldByOther(branch: OldBranch, other: OldBranch, isNewer: boolean): boolean {
+/** Returns whether another branch makes this one redundant. If each contains the other, the newer one is kept. */
+function isRedundantWith(branch: OldBranch, other: OldBranch, isNewer: boolean): boolean {
   return (
-    isToldBy(branch, other.recording, other.seenTo) &&
-    (isNewer || !isToldBy(other, branch.recording, branch.seenTo))
+    isContainedIn(branch, other.recording, other.seenTo) &&
+    (isNewer || !isContainedIn(other, branch.recording, branch.seenTo))
   )
 }
 

@@ -1,25 +1,25 @@
-import { STORY_KINDS, storyName, type StorySource } from '../../../model/story/source.ts'
-import { remember, remembered } from './stored.ts'
+import { STORY_KINDS, storyKey, type StorySource } from '../../../model/story/source.ts'
+import { writeStored, readStored } from './browser-storage.ts'
 
-/** How far a reader has come in the guide, kept in this browser only. */
+/** The user's progress through the guide, stored only in this browser. */
 export interface GuideProgress {
-  /** Stories that were walked through to their last step, as `scene:figure-8`, and exercises that were solved. */
+  /** Names of finished stories and solved exercises, such as `scene:figure-8`. */
   readonly seen: readonly string[]
-  /** Where the reader was last, unless that story was ended. */
+  /** The story and step that the user last viewed, or null if that story was finished. */
   readonly last: { readonly source: StorySource; readonly step: number } | null
 }
 
 export const NO_PROGRESS: GuideProgress = { seen: [], last: null }
 
-export function readProgress(): GuideProgress {
+export function loadGuideProgress(): GuideProgress {
   try {
-    const kept = JSON.parse(remembered('progress') ?? 'null') as {
+    const stored = JSON.parse(readStored('progress') ?? 'null') as {
       seen?: unknown
       last?: { kind?: unknown; id?: unknown; list?: unknown; step?: unknown } | null
     } | null
-    const seen = Array.isArray(kept?.seen) ? kept.seen.filter((one) => typeof one === 'string') : []
-    const { id, list, step } = kept?.last ?? {}
-    const kind = STORY_KINDS.find((one) => one === kept?.last?.kind)
+    const seen = Array.isArray(stored?.seen) ? stored.seen.filter((one) => typeof one === 'string') : []
+    const { id, list, step } = stored?.last ?? {}
+    const kind = STORY_KINDS.find((one) => one === stored?.last?.kind)
     const source =
       kind === undefined || typeof id !== 'string'
         ? null
@@ -30,15 +30,15 @@ export function readProgress(): GuideProgress {
   }
 }
 
-/** The reader stands at a step; `ended`: it is the last one, or the exercise is solved. */
-export function keepProgress(source: StorySource, step: number, ended: boolean): void {
-  const { seen } = readProgress()
-  const name = storyName(source)
+/** Stores the user's current story step. `ended` means it is the last step or the exercise is solved. */
+export function saveGuideProgress(source: StorySource, step: number, ended: boolean): void {
+  const { seen } = loadGuideProgress()
+  const name = storyKey(source)
   const next: GuideProgress = {
     seen: ended && !seen.includes(name) ? [...seen, name] : seen,
     last: ended ? null : { source, step },
   }
-  remember(
+  writeStored(
     'progress',
     JSON.stringify({ seen: next.seen, last: next.last === null ? null : { ...next.last.source, step } }),
   )

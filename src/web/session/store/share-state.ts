@@ -1,36 +1,43 @@
 import type { Lang } from '../../../base/lang.ts'
 import { toBase64url } from '../../../base/base64url.ts'
-import { bytesOfText } from '../../../base/byte-text.ts'
-import { printChange, type SettingChange } from '../../../model/recording/setting-change.ts'
+import { fromBinaryString } from '../../../base/binary-string.ts'
+import { formatSettingChange, type SettingChange } from '../../../model/recording/setting-change.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import type { StorySource } from '../../../model/story/source.ts'
 import type { Pos } from '../../../model/position.ts'
-import { printExpected, ETCDSCOPE_VERSION, type Expected } from '../../../model/recording/expected.ts'
-import { missingRules } from '../../../model/recording/missing-rules.ts'
-import { printPos } from '../../../model/position-text.ts'
+import {
+  formatFingerprint,
+  ETCDSCOPE_VERSION,
+  type LinkFingerprint,
+} from '../../../model/recording/link-fingerprint.ts'
+import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
+import { formatPos } from '../../../model/position-text.ts'
 import type { Release } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { EmbedSettings, AppState, Selection, SpeedChoice, ThemeChoice } from './app-state.ts'
-import type { LensId } from './lenses.ts'
+import type { EmbedSettings, AppState, AppSelection, PlaybackSpeed, ThemeSetting } from './app-state.ts'
+import type { PanelId } from './panels.ts'
 import type { EditorId } from '../route.ts'
 
-/** What an address may say: the keys of its hash, each null (or empty) when it is not there. */
+/** Everything that the URL hash can express. A field is null or empty when its key is absent. */
 export interface ShareState {
   /** The name of a page that has no keys of its own. */
   readonly page: string | null
   readonly editor: EditorId | null
   readonly recording: Recording | null
-  /** Of the guide: `scene=figure-8`, or `lesson=who-may-lead&step=3`. */
+  /** Id of a guide scene, as in `scene=figure-8`. Lessons work the same way: `lesson=who-may-lead&step=3`. */
   readonly scene: string | null
-  /** Stories in a row, of which `scene` is one: a page of links, or names with commas; without it the first is meant. */
+  /**
+   * Playlist that contains `scene`: a playlist page's name or comma-separated story names. Without `scene`, its first
+   * story opens.
+   */
   readonly playlist: string | null
   readonly lesson: string | null
-  /** With a recording it is somebody's attempt at it. */
+  /** Id of an exercise. With a recording, the link is a user's attempt at it. */
   readonly exercise: string | null
   readonly drill: string | null
-  /** Somebody's own page, as `encodeText` writes it. */
+  /** A user-written story page, encoded by `encodeLinkText`. */
   readonly story: string | null
-  /** Counted from 1. */
+  /** One-based story step. */
   readonly step: number | null
   /** The student who submitted an attempt. */
   readonly author: string | null
@@ -41,28 +48,28 @@ export interface ShareState {
   readonly release: Release | null
   readonly seed: number | null
   readonly members: number | null
-  /** `set.key=value`, in the order they stood. */
+  /** The `set.key=value` pairs, in URL order. */
   readonly settings: readonly (readonly [key: string, value: string])[]
   readonly at: Pos | null
-  readonly lens: LensId | null
-  /** An entry's term is 0 where the address does not name it: whichever the member has there. */
-  readonly selection: Selection | null
-  readonly speed: SpeedChoice | null
+  readonly panel: PanelId | null
+  /** The selection. An entry's term is 0 if the URL omits it, meaning whichever term the member has at that index. */
+  readonly selection: AppSelection | null
+  readonly speed: PlaybackSpeed | null
   readonly play: boolean | null
   readonly lang: Lang | null
-  readonly theme: ThemeChoice | null
+  readonly theme: ThemeSetting | null
   readonly motion: 'full' | 'reduced' | null
   readonly embed: EmbedSettings | null
   readonly present: boolean
   readonly compared: SettingChange | null
-  /** The version that wrote the address, and what its moment showed there. */
+  /** The etcdscope version that wrote the URL, and the fingerprint of the linked moment in that version. */
   readonly engine: string | null
-  readonly expect: Expected | null
-  /** Origins that may send any call by `postMessage`. */
+  readonly expect: LinkFingerprint | null
+  /** Origins that may make any API call through `postMessage`. */
   readonly allow: readonly string[]
 }
 
-export const NOTHING_SHARED: ShareState = {
+export const EMPTY_SHARE_STATE: ShareState = {
   page: null,
   editor: null,
   author: null,
@@ -81,7 +88,7 @@ export const NOTHING_SHARED: ShareState = {
   members: null,
   settings: [],
   at: null,
-  lens: null,
+  panel: null,
   selection: null,
   speed: null,
   play: null,
@@ -96,67 +103,70 @@ export const NOTHING_SHARED: ShareState = {
   allow: [],
 }
 
-/** The hash, without `#`, that says this and nothing else. */
-export function writeHash(state: ShareState): string {
+/** Serializes the state to a URL hash, without the leading `#`. */
+export function formatUrlHash(state: ShareState): string {
   const out: string[] = ['v=1']
-  const say = (key: string, value: string | number | null): void => {
+  const add = (key: string, value: string | number | null): void => {
     if (value !== null) out.push(`${key}=${escapeValue(String(value))}`)
   }
-  say('page', state.page)
-  say('create', state.editor)
-  say('playlist', state.playlist)
-  say('scene', state.scene)
-  say('lesson', state.lesson)
-  say('exercise', state.exercise)
-  say('drill', state.drill)
-  say('story', state.story)
-  say('step', state.step)
-  say('by', state.author)
-  say('revealed', state.revealedAt === null ? null : printPos(state.revealedAt))
-  say('tour', state.tour?.join(',') ?? null)
-  say('release', state.release)
-  say('seed', state.seed)
-  say('members', state.members)
-  for (const [key, value] of state.settings) say(`set.${key}`, value)
-  say('t', state.at === null ? null : printPos(state.at))
-  say('lens', state.lens)
-  say('select', state.selection === null ? null : printSelection(state.selection))
-  say('speed', state.speed)
-  say('play', state.play === null ? null : Number(state.play))
-  say('lang', state.lang)
-  say('theme', state.theme)
-  say('motion', state.motion)
+  add('page', state.page)
+  add('create', state.editor)
+  add('playlist', state.playlist)
+  add('scene', state.scene)
+  add('lesson', state.lesson)
+  add('exercise', state.exercise)
+  add('drill', state.drill)
+  add('story', state.story)
+  add('step', state.step)
+  add('by', state.author)
+  add('revealed', state.revealedAt === null ? null : formatPos(state.revealedAt))
+  add('tour', state.tour?.join(',') ?? null)
+  add('release', state.release)
+  add('seed', state.seed)
+  add('members', state.members)
+  for (const [key, value] of state.settings) add(`set.${key}`, value)
+  add('t', state.at === null ? null : formatPos(state.at))
+  add('lens', state.panel)
+  add('select', state.selection === null ? null : formatSelection(state.selection))
+  add('speed', state.speed)
+  add('play', state.play === null ? null : Number(state.play))
+  add('lang', state.lang)
+  add('theme', state.theme)
+  add('motion', state.motion)
   if (state.embed !== null) {
-    say('embed', ['stage', ...state.embed.parts].join('+'))
-    if (state.embed.controls !== 'full') say('controls', state.embed.controls)
-    if (state.embed.signs !== undefined) say('signs', state.embed.signs)
-    if (state.embed.lock !== null) say('lock', state.embed.lock === 'all' ? 1 : state.embed.lock)
+    add('embed', ['stage', ...state.embed.parts].join('+'))
+    if (state.embed.controls !== 'full') add('controls', state.embed.controls)
+    if (state.embed.signs !== undefined) add('signs', state.embed.signs)
+    if (state.embed.lock !== null) add('lock', state.embed.lock === 'all' ? 1 : state.embed.lock)
   }
-  if (state.present) say('present', 1)
-  say('again', state.compared === null ? null : printChange(state.compared))
-  if (state.allow.length > 0) say('allow', state.allow.join(','))
-  say('engine', state.engine)
-  say('expect', state.expect === null ? null : printExpected(state.expect))
-  // Read by people: what the recording goes without cannot be seen in its letters.
-  const off = state.recording === null ? [] : missingRules(state.recording.config)
-  if (off.length > 0) say('off', off.join(','))
-  // Last, because it is long: what a person reads of an address stands before it.
-  say('r', state.recording === null ? null : encodeRecording(state.recording))
+  if (state.present) add('present', 1)
+  add('again', state.compared === null ? null : formatSettingChange(state.compared))
+  if (state.allow.length > 0) add('allow', state.allow.join(','))
+  add('engine', state.engine)
+  add('expect', state.expect === null ? null : formatFingerprint(state.expect))
+  // Informational: disabled rules are not readable in the encoded recording.
+  const off = state.recording === null ? [] : getDisabledRules(state.recording.config)
+  if (off.length > 0) add('off', off.join(','))
+  // The recording is long, so it goes after the human-readable keys.
+  add('r', state.recording === null ? null : encodeRecording(state.recording))
   return out.join('&')
 }
 
-/** `scene=figure-8&step=2`: the first step needs no number. A scene that is followed by others in a playlist names it. */
-export function storyHash(source: StorySource, step: number): string {
+/**
+ * Returns the URL hash of a story at a zero-based step, such as `scene=figure-8&step=2`. Omits the first step and
+ * includes any playlist.
+ */
+export function formatStoryHash(source: StorySource, step: number): string {
   const name = `${source.list === undefined ? '' : `playlist=${source.list}&`}${source.kind}=${source.id}`
   return step === 0 ? name : `${name}&step=${step + 1}`
 }
 
-/** Percent-encodes only what would end a value or an address. */
+/** Percent-encodes only the characters that would end a value or a URL. */
 function escapeValue(text: string): string {
   return text.replace(/[^A-Za-z0-9\-_.~:+,/@!*']/gu, (character) => encodeURIComponent(character))
 }
 
-export function printSelection(selection: Selection): string {
+export function formatSelection(selection: AppSelection): string {
   switch (selection.kind) {
     case 'member':
       return `member:${selection.member}`
@@ -175,28 +185,28 @@ export function printSelection(selection: Selection): string {
     case 'event':
       return `event:${selection.id}`
     case 'key':
-      return `key:${toBase64url(bytesOfText(selection.key))}`
+      return `key:${toBase64url(fromBinaryString(selection.key))}`
   }
 }
 
 /**
- * Of one exact moment: the receiver begins there and plays on by hand. `task`: what the run is an attempt at; `expect`: what the
- * moment shows, where that is known.
+ * Returns the URL hash that opens one exact moment, paused. `task` is the assignment that the run attempts, and
+ * `expect` the moment's fingerprint, if known.
  */
-export function hashOf(
+export function formatMomentHash(
   { view, route }: Pick<AppState, 'view' | 'route'>,
   recording: Recording,
   at: Pos,
   task: StorySource | null = null,
-  expect: Expected | null = null,
+  expect: LinkFingerprint | null = null,
 ): string {
-  const { lens, selection, embed, present } = view
-  return writeHash({
-    ...NOTHING_SHARED,
+  const { panel, selection, embed, present } = view
+  return formatUrlHash({
+    ...EMPTY_SHARE_STATE,
     ...(task !== null && { [task.kind]: task.id }),
     recording,
     at,
-    lens: lens === 'log' ? null : lens,
+    panel: panel === 'log' ? null : panel,
     selection,
     embed,
     present,

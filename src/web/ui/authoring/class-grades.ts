@@ -1,21 +1,25 @@
-import { refuse } from '../../../base/result.ts'
+import { err } from '../../../base/result.ts'
 import type { Session } from '../../session/session.ts'
-import { gradeLine, type AttemptedRun, type Graded } from '../../../model/story/attempts.ts'
+import {
+  gradeSubmissionLine,
+  type SubmittedRun,
+  type GradedSubmission,
+} from '../../../model/story/attempts.ts'
 import { loadPage } from '../../../model/story/load-guide.ts'
 import type { StorySource } from '../../../model/story/source.ts'
-import { keptDraft } from './kept-draft.ts'
+import { createDraftStore } from './draft-store.ts'
 
-/** The links that a teacher has pasted, and their grades as far as they have come. */
+/** The submission links that a teacher has pasted, and the grades computed so far. */
 interface ClassGrades {
   readonly pasted: string
-  /** null: they are still being pasted. */
+  /** The lines being graded, or null while the teacher is still pasting. */
   readonly lines: readonly string[] | null
-  readonly graded: readonly Graded[]
-  /** Whose run is in the picture. */
-  readonly shown: Graded | null
+  readonly graded: readonly GradedSubmission[]
+  /** The submission whose run is on the stage, or null. */
+  readonly shown: GradedSubmission | null
 }
 
-export const useClassGrades = keptDraft<ClassGrades>(
+export const useClassGrades = createDraftStore<ClassGrades>(
   'links',
   {
     pasted: '',
@@ -26,15 +30,15 @@ export const useClassGrades = keptDraft<ClassGrades>(
   ['pasted'],
 )
 
-/** One after the other, so that rows fill as they are judged. Ends when other links are pasted. */
-export async function gradeAll(session: Session): Promise<void> {
+/** Grades the pasted links one at a time, so that rows appear as they finish. Stops if the links are changed. */
+export async function gradeAllSubmissions(session: Session): Promise<void> {
   const { getState, setState } = useClassGrades
   const lines = getState()
     .pasted.split('\n')
     .filter((line) => line.trim() !== '')
   setState({ lines, graded: [], shown: null })
   for (const line of lines) {
-    const one = await gradeLine(line, (source, run) => gradeOf(session, source, run))
+    const one = await gradeSubmissionLine(line, (source, run) => gradeOf(session, source, run))
     if (getState().lines !== lines) return
     setState(({ graded }) => ({ graded: [...graded, one] }))
   }
@@ -43,18 +47,18 @@ export async function gradeAll(session: Session): Promise<void> {
 async function gradeOf(
   session: Session,
   source: StorySource,
-  run: AttemptedRun | null,
-): Promise<Graded['grade']> {
+  run: SubmittedRun | null,
+): Promise<GradedSubmission['grade']> {
   const page = await loadPage(source, session.store.getState().view.lang)
   if (!page.ok) return page
-  const answer = await session.askGuide({ about: 'attempt', text: page.value.text, run })
-  return answer?.result ?? refuse('this run could not be played')
+  const response = await session.queryGuide({ about: 'attempt', text: page.value.text, run })
+  return response?.result ?? err('this run could not be played')
 }
 
-export const OUTCOMES = ['solvedIt', 'partly', 'not', 'uncounted'] as const
-export type Outcome = (typeof OUTCOMES)[number]
+export const GRADE_OUTCOMES = ['solvedIt', 'partly', 'not', 'uncounted'] as const
+export type GradeOutcome = (typeof GRADE_OUTCOMES)[number]
 
-export function outcomeOf({ grade }: Graded): Outcome {
+export function getGradeOutcome({ grade }: GradedSubmission): GradeOutcome {
   if (!grade.ok || grade.value.closest === null) return 'uncounted'
   return grade.value.solved ? 'solvedIt' : grade.value.closest.parts.includes(true) ? 'partly' : 'not'
 }

@@ -1,7 +1,7 @@
-import { count } from '../../i18n/part.ts'
+import { pluralize } from '../../i18n/text-part.ts'
 
-/** What a reader makes himself: a task, captions, a script, the grades of a class. And a task that somebody has sent. */
-export const own = {
+/** Texts for the authoring tools (assignments, captions, scripts and grading) and for received assignments. */
+export const authoringTexts = {
   close: 'Close',
   title: 'Title',
   copyLink: 'Copy link',
@@ -52,7 +52,7 @@ export const own = {
   unsolvedHow: 'Go on mending, or move the handle to let the task begin elsewhere.',
   solvable: 'It can be solved.',
   solvableBy: (p: { n: number; s: string }) =>
-    `Your ${count(p.n, 'action reaches', `${p.n} actions reach`)} the goal after ${p.s} s.`,
+    `Your ${pluralize(p.n, 'action reaches', `${p.n} actions reach`)} the goal after ${p.s} s.`,
   proven: 'Your solution was played again, from the moment at which everybody begins.',
   noTask: 'No task can be made of this run.',
 
@@ -69,7 +69,7 @@ export const own = {
   showWay: 'Show me your way',
   solved: 'Solved.',
   solvedBy: (p: { n: number; s: string }) =>
-    `It took ${p.n} ${count(p.n, 'action', 'actions')} and ${p.s} s.`,
+    `It took ${p.n} ${pluralize(p.n, 'action', 'actions')} and ${p.s} s.`,
   notSolved: 'Not solved.',
   lifted: 'The cover is lifted: look at what had happened.',
   sendBack: 'Send mine back',
@@ -100,7 +100,7 @@ export const own = {
   someStory: 'A run with captions',
   noCaptions: 'Go to a moment, and write what happens there.',
   noCaptionsHow: 'Each caption is a stop of your story. It ends with the last one.',
-  captioned: (p: { n: number }) => `Your story has ${p.n} ${count(p.n, 'stop', 'stops')}.`,
+  captioned: (p: { n: number }) => `Your story has ${p.n} ${pluralize(p.n, 'stop', 'stops')}.`,
   captionedHow: 'Where it plays, it can be embedded and printed like any other story.',
 
   scriptHead: 'A script, or a story in Markdown',

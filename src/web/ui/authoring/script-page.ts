@@ -2,32 +2,32 @@ import type { PlayedStory } from '../../../model/story/story.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 
-/** What was typed, as a page. */
-export interface TypedPage {
+/** The script editor's text, converted to a story page. */
+export interface EditorPage {
   readonly text: string
-  /** Lines of the page before the first that was typed. */
-  readonly above: number
-  /** Of a script: the line of a `set` that comes too late, from 1; null for none. */
+  /** Number of generated lines before the first typed line. */
+  readonly lineOffset: number
+  /** One-based line of a `set` command that follows other commands in a script, or null if there is none. */
   readonly lateSet: number | null
 }
 
 const FENCE = /^\s*(```|~~~)/
 
-/** A story is a page already; a script becomes the one block of one. */
-export function typedPage(typed: string, title: string, end: string): TypedPage {
+/** Wraps a bare script in a story page with one `lab` block. Text that is already a story is returned unchanged. */
+export function toEditorPage(typed: string, title: string, end: string): EditorPage {
   const lines = typed.split('\n')
-  if (lines.some((line) => FENCE.test(line))) return { text: typed, above: 0, lateSet: null }
+  if (lines.some((line) => FENCE.test(line))) return { text: typed, lineOffset: 0, lateSet: null }
   const runs = lines.findIndex((line) => !/^\s*(set\s|#|$)/.test(line))
-  const late = lines.findIndex((line, place) => runs >= 0 && place > runs && /^\s*set\s/.test(line))
+  const late = lines.findIndex((line, index) => runs >= 0 && index > runs && /^\s*set\s/.test(line))
   return {
     text: `# ${title}\n\n~~~lab\n${typed}\n~~~\n\n${end}\n`,
-    above: 3,
+    lineOffset: 3,
     lateSet: late < 0 ? null : late + 1,
   }
 }
 
-/** Whether the end of `before` is in a line of a script, or of a story's `lab` block. */
-export function isInLab(before: string, typed: string): boolean {
+/** Returns whether the end of `before` is in lab script: anywhere in a bare script, or inside a story's `lab` block. */
+export function isInLabScript(before: string, typed: string): boolean {
   if (!typed.split('\n').some((line) => FENCE.test(line))) return true
   return /^\s*(```|~~~)lab/.test(
     before
@@ -37,14 +37,14 @@ export function isInLab(before: string, typed: string): boolean {
   )
 }
 
-/** The moment of the last line or sentence up to that line of the page, with what the line has printed. */
-export function momentAt(
-  { runs, stops }: PlayedStory,
+/** Returns the moment and output of the last script line or caption at or before a line of the page. */
+export function findMomentAtLine(
+  { runs, steps }: PlayedStory,
   line: number,
 ): { readonly recording: Recording; readonly pos: Pos | null; readonly printed: string } | null {
   const all = runs.flatMap(({ recording, lines }, run) => [
     ...lines.map((one) => ({ line: one.line, recording, pos: one.to, printed: one.printed })),
-    ...stops
+    ...steps
       .filter((stop) => stop.run === run)
       .map((stop) => ({ line: stop.line, recording, pos: stop.pos, printed: '' })),
   ])

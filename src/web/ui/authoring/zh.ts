@@ -1,7 +1,7 @@
-import type { Catalogue } from '../../i18n/catalogue.ts'
-import type { own as en } from './en.ts'
+import type { TranslatedCatalog } from '../../i18n/catalog.ts'
+import type { authoringTexts as en } from './en.ts'
 
-export const own: Catalogue<typeof en> = {
+export const authoringTexts: TranslatedCatalog<typeof en> = {
   close: '关闭',
   title: '标题',
   copyLink: '复制链接',

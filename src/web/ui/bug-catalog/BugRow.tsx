@@ -3,59 +3,64 @@ import { useId } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import type { Release } from '../../../model/releases/release-name.ts'
-import { formIn, issueAddress, mendedAfter } from '../../../model/releases/shelf.ts'
+import { bugVariantIn, issueUrl, firstFixedRelease } from '../../../model/releases/bug-catalog.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { sourceOf } from '../../../model/story/source.ts'
+import { pageNameToSource } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
-import { Bars } from './Lines.tsx'
-import type { ShelfRow } from './shelf-page.ts'
-import { SHELF_TEXTS } from './shelf-texts.ts'
-import styles from './Shelf.module.css'
-import { LinkedProse, Written } from './Written.tsx'
+import { ReleaseBars } from './ReleaseBars.tsx'
+import type { BugCatalogRow } from './bug-catalog-page.ts'
+import { BUG_CATALOG_TEXTS } from './bug-catalog-texts.ts'
+import styles from './BugCatalog.module.css'
+import { LinkedProse, ArticleBlocks } from './ArticleBlocks.tsx'
 
-/** One bug. `target`: the release that the reader thinks of upgrading to. */
+/**
+ * One row of the bug catalog. `userRelease` is the release that the user runs, and `target` is the one they plan to
+ * upgrade to.
+ */
 export function BugRow({
-  row: { name, title, releases, sentence, advice, shelved },
-  yours,
+  row: { name, title, releases, description, advice, entry },
+  userRelease,
   target,
 }: {
-  readonly row: ShelfRow
-  readonly yours: Release | null
+  readonly row: BugCatalogRow
+  readonly userRelease: Release | null
   readonly target: Release | null
 }) {
-  const t = useT(SHELF_TEXTS)
+  const t = useT(BUG_CATALOG_TEXTS)
   const session = useSession()
   const id = useId()
-  const form = yours === null ? null : formIn(yours, shelved)
-  const mended = yours === null ? null : mendedAfter(yours, shelved)
-  const stays = target !== null && formIn(target, shelved) !== null
-  const reported = form === 'rest' && shelved.rest !== undefined ? shelved.rest : shelved.bug
-  const play = (): void => session.openStory(sourceOf(name))
+  const variant = userRelease === null ? null : bugVariantIn(userRelease, entry)
+  const fixedIn = userRelease === null ? null : firstFixedRelease(userRelease, entry)
+  const isInTarget = target !== null && bugVariantIn(target, entry) !== null
+  const reported = variant === 'rest' && entry.rest !== undefined ? entry.rest : entry.bug
+  const play = (): void => session.openStory(pageNameToSource(name))
   return (
-    <li className={styles.row} data-has={yours === null ? undefined : form !== null}>
-      <div className={styles.what}>
+    <li className={styles.row} data-has={userRelease === null ? undefined : variant !== null}>
+      <div className={styles.description}>
         <h3 id={id}>{title}</h3>
         <p>
-          <LinkedProse prose={sentence} />
+          <LinkedProse prose={description} />
         </p>
-        {form === 'rest' && <Written blocks={advice.slice(0, 1)} />}
+        {variant === 'rest' && <ArticleBlocks blocks={advice.slice(0, 1)} />}
         <p className={styles.releases}>{releases}</p>
         <div className={styles.facts}>
-          {yours !== null && form === null && <span>{t('notYours', { release: yours })}</span>}
-          {form !== null && stays && <b>{t('stays', { target, release: mended })}</b>}
-          {form !== null && !stays && mended !== null && <span>{t('mended', { release: mended })}</span>}
-          <a href={issueAddress(reported)} target="_blank" rel="noreferrer" title={t('issue', reported)}>
+          {userRelease !== null && variant === null && <span>{t('notYours', { release: userRelease })}</span>}
+          {variant !== null && isInTarget && <b>{t('stays', { target, release: fixedIn })}</b>}
+          {variant !== null && !isInTarget && fixedIn !== null && (
+            <span>{t('mended', { release: fixedIn })}</span>
+          )}
+          <a href={issueUrl(reported)} target="_blank" rel="noreferrer" title={t('issue', reported)}>
             etcd#{reported.issue}
           </a>
           <details>
             <summary aria-describedby={id}>{t('whatNow')}</summary>
-            <div className={styles.written}>
-              <Written blocks={advice.slice(form === 'rest' ? 1 : 0)} />
+            <div className={styles.article}>
+              <ArticleBlocks blocks={advice.slice(variant === 'rest' ? 1 : 0)} />
             </div>
           </details>
         </div>
       </div>
-      <Bars shelved={shelved} yours={yours} label={t('inReleases', { releases })} />
+      <ReleaseBars bug={entry} userRelease={userRelease} label={t('inReleases', { releases })} />
       <button
         type="button"
         className={`${controls.button} ${styles.play}`}

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 
-import type { FoldItem, RecordItem, StripItem } from '../../../model/protocol/view/bytes.ts'
-import { termFill, termLine } from '../kit/term-paint.ts'
-import { isFold } from './bytes-texts.ts'
-import styles from './RecordStrip.module.css'
-import { fitted, STRIP } from './strip-shape.ts'
+import type { WalRecordGroup, WalRecordItem, WalStripItem } from '../../../model/protocol/view/bytes.ts'
+import { termFillCss, termLineCss } from '../kit/term-colors.ts'
+import { isRecordGroup } from './bytes-texts.ts'
+import styles from './WalRecordStrip.module.css'
+import { truncateToWidth, STRIP_LAYOUT } from './strip-geometry.ts'
 
 interface StripItemMarkProps {
-  readonly item: StripItem
-  /** Of the strip: its patterns and options carry it. */
+  readonly item: WalStripItem
+  /** DOM id of the strip, used as the prefix of its pattern ids and option ids. */
   readonly id: string
   readonly scale: number
   readonly emphasis: 'selected' | 'linked' | null
@@ -16,7 +16,7 @@ interface StripItemMarkProps {
   readonly label: string
 }
 
-/** One record, or a fold of several, with its place in the CRC chain. */
+/** Draws one WAL record, or a collapsed group of records, and its node in the CRC chain. */
 export function StripItemMark({ item, id, scale, emphasis, damaged, label }: StripItemMarkProps) {
   const x = item.offset * scale
   const width = Math.max(1, item.bytes * scale - 1)
@@ -26,34 +26,34 @@ export function StripItemMark({ item, id, scale, emphasis, damaged, label }: Str
       role="option"
       aria-selected={emphasis === 'selected'}
       aria-label={label}
-      className={item.standing === 'overwritten' ? styles.gone : undefined}
-      data-kind={isFold(item) ? 'fold' : item.kind}
-      data-standing={damaged ? 'damaged' : item.standing}
+      className={item.status === 'overwritten' ? styles.overwritten : undefined}
+      data-kind={isRecordGroup(item) ? 'fold' : item.kind}
+      data-standing={damaged ? 'damaged' : item.status}
     >
       <title>{label}</title>
-      {isFold(item) ? (
-        <Fold item={item} x={x} width={width} id={id} />
+      {isRecordGroup(item) ? (
+        <RecordGroup item={item} x={x} width={width} id={id} />
       ) : (
-        <Record item={item} x={x} width={width} id={id} damaged={damaged} />
+        <RecordShape item={item} x={x} width={width} id={id} damaged={damaged} />
       )}
-      {item.standing === 'overwritten' && <path className={styles.strike} d={`M${x} ${MIDDLE}h${width}`} />}
+      {item.status === 'overwritten' && <path className={styles.strike} d={`M${x} ${MIDDLE}h${width}`} />}
       {damaged ? (
-        <path className={styles.break} d={`M${x} ${STRIP.chain - 4}l8 8m0 -8l-8 8`} />
+        <path className={styles.break} d={`M${x} ${STRIP_LAYOUT.chain - 4}l8 8m0 -8l-8 8`} />
       ) : (
-        <circle className={styles.dot} cx={x + width} cy={STRIP.chain} r={2} />
+        <circle className={styles.dot} cx={x + width} cy={STRIP_LAYOUT.chain} r={2} />
       )}
       {emphasis !== null && (
         <path
           className={styles.brackets}
           strokeWidth={emphasis === 'selected' ? 2 : 1}
-          d={brackets(x - 3, STRIP.top - 3, width + 6, STRIP.height + 6)}
+          d={cornerBracketsPath(x - 3, STRIP_LAYOUT.top - 3, width + 6, STRIP_LAYOUT.height + 6)}
         />
       )}
     </g>
   )
 }
 
-const MIDDLE = STRIP.top + STRIP.height / 2
+const MIDDLE = STRIP_LAYOUT.top + STRIP_LAYOUT.height / 2
 
 interface BodyProps {
   readonly x: number
@@ -61,14 +61,14 @@ interface BodyProps {
   readonly id: string
 }
 
-function Record({
+function RecordShape({
   item,
   x,
   width,
   id,
   damaged,
-}: BodyProps & { readonly item: RecordItem; readonly damaged: boolean }): ReactNode {
-  const { top: y, height } = STRIP
+}: BodyProps & { readonly item: WalRecordItem; readonly damaged: boolean }): ReactNode {
+  const { top: y, height } = STRIP_LAYOUT
   if (damaged || item.kind === 'unknown') {
     return (
       <>
@@ -81,13 +81,13 @@ function Record({
     const { term, index } = item.entry
     return (
       <>
-        <EntryBox term={term} standing={item.standing} x={x} width={width} id={id} />
+        <EntryBox term={term} standing={item.status} x={x} width={width} id={id} />
         <Label text={`${index}`} x={x} width={width} solid={isFilled(item)} />
       </>
     )
   }
-  const soft = item.standing === 'buffered'
-  const fill = soft ? `url(#${id}-hatch-0)` : undefined
+  const isBuffered = item.status === 'buffered'
+  const fill = isBuffered ? `url(#${id}-hatch-0)` : undefined
   switch (item.kind) {
     case 'crc':
       return <rect className={styles.crcBar} x={x} y={y - 4} width={Math.min(width, 3)} height={height + 8} />
@@ -97,31 +97,31 @@ function Record({
       return (
         <>
           <rect className={styles.metadata} x={x} y={y} width={width} height={height} style={{ fill }} />
-          <Label text="m" x={x} width={width} solid={!soft} />
+          <Label text="m" x={x} width={width} solid={!isBuffered} />
         </>
       )
     default:
       return (
         <>
           <rect className={styles.state} x={x} y={y} width={width} height={height} style={{ fill }} />
-          <Label text="s" x={x} width={width} solid={!soft} />
+          <Label text="s" x={x} width={width} solid={!isBuffered} />
         </>
       )
   }
 }
 
-function Fold({ item, x, width, id }: BodyProps & { readonly item: FoldItem }): ReactNode {
-  const { terms, standing, first, last } = item
+function RecordGroup({ item, x, width, id }: BodyProps & { readonly item: WalRecordGroup }): ReactNode {
+  const { terms, status, first, last } = item
   const [term = 0] = terms.slice(-1)
   if (first === null || last === null) {
-    const fill = standing === 'buffered' ? `url(#${id}-hatch-0)` : undefined
+    const fill = status === 'buffered' ? `url(#${id}-hatch-0)` : undefined
     return (
       <rect
         className={styles.state}
         x={x}
-        y={STRIP.top}
+        y={STRIP_LAYOUT.top}
         width={width}
-        height={STRIP.height}
+        height={STRIP_LAYOUT.height}
         style={{ fill }}
       />
     )
@@ -130,7 +130,7 @@ function Fold({ item, x, width, id }: BodyProps & { readonly item: FoldItem }): 
   return (
     <>
       {terms.map((one, i) => (
-        <EntryBox key={one} term={one} standing={standing} x={x + i * part} width={part} id={id} />
+        <EntryBox key={one} term={one} standing={status} x={x + i * part} width={part} id={id} />
       ))}
       {term > 0 && (
         <Label
@@ -144,16 +144,18 @@ function Fold({ item, x, width, id }: BodyProps & { readonly item: FoldItem }): 
   )
 }
 
-/** Buffered = hatched, durable = outlined, committed = filled: the sign of an entry in every view. */
+/**
+ * Draws a log entry in the style that all views share: hatched if buffered, outlined if durable, filled if committed.
+ */
 function EntryBox({
   term,
   standing,
   x,
   width,
   id,
-}: BodyProps & { readonly term: number; readonly standing: StripItem['standing'] }) {
-  const { top: y, height } = STRIP
-  const line = termLine(term)
+}: BodyProps & { readonly term: number; readonly standing: WalStripItem['status'] }) {
+  const { top: y, height } = STRIP_LAYOUT
+  const line = termLineCss(term)
   const filled = standing === 'committed' || standing === 'applied'
   const hatch = term < 1 ? 0 : ((term - 1) % 8) + 1
   return (
@@ -165,7 +167,7 @@ function EntryBox({
         height={height - 1}
         style={{
           fill: filled
-            ? termFill(term)
+            ? termFillCss(term)
             : standing === 'buffered'
               ? `url(#${id}-hatch-${hatch})`
               : 'var(--bg1)',
@@ -178,11 +180,11 @@ function EntryBox({
   )
 }
 
-function isFilled({ standing }: StripItem): boolean {
-  return standing !== 'buffered'
+function isFilled({ status }: WalStripItem): boolean {
+  return status !== 'buffered'
 }
 
-/** Text in the middle of a record, when there is room; on a hatch it stands on ground of its own. */
+/** Centered label of a record, omitted if it does not fit. On a hatched record it gets a halo for legibility. */
 function Label({
   text,
   x,
@@ -194,7 +196,7 @@ function Label({
   readonly width: number
   readonly solid: boolean
 }) {
-  const shown = text.length === 1 && width >= 9 ? text : fitted(text, width - 3)
+  const shown = text.length === 1 && width >= 9 ? text : truncateToWidth(text, width - 3)
   if (shown === '' || shown.includes('…')) return null
   return (
     <text className={solid ? styles.label : styles.haloed} x={x + width / 2} y={MIDDLE + 4.5}>
@@ -203,13 +205,13 @@ function Label({
   )
 }
 
-/** A box seen from its corner. */
+/** Returns the SVG path of an isometric cube, the snapshot icon. */
 function boxPath(x: number, y: number, r: number): string {
   const h = r * 0.55
   return `M${x - r} ${y - h}L${x} ${y - r}L${x + r} ${y - h}V${y + h}L${x} ${y + r}L${x - r} ${y + h}ZM${x - r} ${y - h}L${x} ${y}L${x + r} ${y - h}M${x} ${y}V${y + r}`
 }
 
-function brackets(x: number, y: number, w: number, h: number): string {
+function cornerBracketsPath(x: number, y: number, w: number, h: number): string {
   const arm = Math.min(7, w / 3)
   const [r, b] = [x + w, y + h]
   return `M${x} ${y + arm}V${y}H${x + arm}M${r - arm} ${y}H${r}V${y + arm}M${r} ${b - arm}V${b}H${r - arm}M${x + arm} ${b}H${x}V${b - arm}`

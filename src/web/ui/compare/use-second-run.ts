@@ -7,26 +7,28 @@ import type { Session } from '../../session/session.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { EmbedSettings } from '../../session/store/app-state.ts'
 
-/** A picture without tools: whoever acts does so in the first run, and the second follows. */
-const PICTURE: EmbedSettings = { parts: [], controls: 'none', lock: 'all' }
+/** Embed settings for a read-only stage. The user acts in the first run, and the second follows. */
+const READ_ONLY_STAGE: EmbedSettings = { parts: [], controls: 'none', lock: 'all' }
 
 export interface SecondRun {
-  /** null until it has begun. */
+  /** Session of the second run, or null until it has started. */
   readonly session: Session | null
   readonly recording: Recording | null
-  /** Why there can be none with this change, in English. */
+  /** English message explaining why the change cannot be applied, or null. */
   readonly problem: string | null
 }
 
-/** The run that is shown once more, as `changed` makes it, in a worker of its own and always at the same virtual time. */
-export function useSecondRun(changed: (own: Recording) => Result<Recording>): SecondRun {
+/**
+ * Runs a variant of the current recording, produced by `changed`, in its own worker and in sync with the main playhead.
+ */
+export function useSecondRun(changed: (base: Recording) => Result<Recording>): SecondRun {
   const session = useSession()
   const [second, setSecond] = useState<Session | null>(null)
   const live = useRef<Session | null>(null)
-  // A seek brings the same recording anew.
+  // A seek delivers an equal recording as a new object, so compare by content.
   const played = useApp(({ run }) => (run.recording === null ? null : contentOf(run.recording)))
-  const again = played === null ? null : changed(JSON.parse(played) as Recording)
-  const recording = again?.ok === true ? again.value : null
+  const variant = played === null ? null : changed(JSON.parse(played) as Recording)
+  const recording = variant?.ok === true ? variant.value : null
   const content = recording === null ? null : contentOf(recording)
   useEffect(() => {
     if (content === null) return
@@ -41,9 +43,9 @@ export function useSecondRun(changed: (own: Recording) => Result<Recording>): Se
       spawn: () => session.spawnWorker(),
       recording: next,
       at,
-      view: { ...view, selection: null, opening: null, embed: PICTURE },
+      view: { ...view, selection: null, tour: null, embed: READ_ONLY_STAGE },
       play: false,
-      beside: session,
+      mainSession: session,
     })
     setSecond(live.current)
   }, [session, content])
@@ -54,10 +56,10 @@ export function useSecondRun(changed: (own: Recording) => Result<Recording>): Se
     },
     [],
   )
-  return { session: second, recording, problem: again?.ok === false ? again.error : null }
+  return { session: second, recording, problem: variant?.ok === false ? variant.error : null }
 }
 
-/** What decides a run, and nothing else. */
+/** Serializes only the fields of a recording that determine its run. */
 function contentOf({ version, seed, config, inputs }: Recording): string {
   return JSON.stringify({ version, seed, config, inputs })
 }

@@ -1,5 +1,4 @@
-import { onCall as en } from '../../i18n/en/on-call.ts'
-import { onCall as zh } from '../../i18n/zh/on-call.ts'
+import { drillTexts as en } from '../../i18n/en/drill.ts'
+import { drillTexts as zh } from '../../i18n/zh/drill.ts'
 
-/** The words of a drill's page. */
-export const ON_CALL = { en, zh }
+export const DRILL_TEXTS = { en, zh }

@@ -1,34 +1,34 @@
 import type { Pos } from '../../../model/position.ts'
 import type { StoryContext } from '../../session/machines/story-state.ts'
-import type { Facts } from '../../../model/story/fact.ts'
+import type { CaptionValues } from '../../../model/story/caption-value.ts'
 import type { StorySource } from '../../../model/story/source.ts'
-import type { PlayedLine, PlayedStop, PlayedStory, StoryTask } from '../../../model/story/story.ts'
+import type { PlayedLine, StoryStep, PlayedStory, StoryExercise } from '../../../model/story/story.ts'
 
-/** A story with an alert, as its page needs it. */
+/** An on-call drill: a loaded story that starts with an alert, in the form that the drill screen needs. */
 export interface Drill {
   readonly source: StorySource
   readonly story: PlayedStory
-  readonly task: StoryTask
-  /** What the reader is told to do. */
-  readonly stop: PlayedStop
-  /** What had happened before it rang. */
+  readonly task: StoryExercise
+  /** The story step that states the drill's objective. */
+  readonly step: StoryStep
+  /** The script lines that ran before the alert fired. */
   readonly lines: readonly PlayedLine[]
-  readonly rings: Pos
+  readonly alertPos: Pos
 }
 
-export interface Lifted {
+export interface FinishedDrill {
   readonly drill: Drill
-  /** Where the cover was lifted, and whether that was because it is over. */
-  readonly lifted: Pos
-  readonly isOver: boolean
-  /** For what is said afterwards. */
-  readonly facts: Facts
+  /** Position at which the cluster was revealed, and whether the drill had been solved. */
+  readonly revealedAt: Pos
+  readonly isSolved: boolean
+  /** Placeholder values for the incident report. */
+  readonly facts: CaptionValues
 }
 
-/** null until it was staged. */
-export function drillOf({ source, story }: StoryContext): Drill | null {
-  const [stop] = story?.stops ?? []
-  if (source === null || story?.task == null || stop === undefined) return null
+/** Returns the drill for the open story, or null until it has loaded. */
+export function getDrill({ source, story }: StoryContext): Drill | null {
+  const [step] = story?.steps ?? []
+  if (source === null || story?.task == null || step === undefined) return null
   const { task, runs } = story
-  return { source, story, task, stop, lines: runs[0]?.lines ?? [], rings: task.begins }
+  return { source, story, task, step, lines: runs[0]?.lines ?? [], alertPos: task.begins }
 }

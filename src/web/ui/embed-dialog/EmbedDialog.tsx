@@ -2,33 +2,43 @@ import { X } from 'lucide-react'
 import { useState, type ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { EMBEDDED_LENSES } from '../../session/store/lenses.ts'
+import { EMBEDDABLE_PANEL_IDS } from '../../session/store/panels.ts'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import { Dialog } from '../kit/Dialog.tsx'
-import { Choice, Field, TickBox } from './Choice.tsx'
-import { CodeBox } from './CodeBox.tsx'
+import { SegmentedField, DialogField, LabeledCheckbox } from './DialogFields.tsx'
+import { EmbedCodeBox } from './EmbedCodeBox.tsx'
 import styles from './EmbedDialog.module.css'
-import { attributesOf, openingOf, RATIOS, USUAL, type EmbedWishes } from './embed-wishes.ts'
-import { TEXTS } from './embedding-texts.ts'
-import { Preview } from './Preview.tsx'
-import { useSubject } from './use-subject.ts'
+import {
+  buildEmbedAttributes,
+  resolveEmbedStart,
+  EMBED_ASPECT_RATIOS,
+  DEFAULT_EMBED_OPTIONS,
+  type EmbedOptions,
+} from './embed-options.ts'
+import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
+import { EmbedPreview } from './EmbedPreview.tsx'
+import { useEmbedContent } from './use-embed-content.ts'
 
-/** What a page of docs would show of this moment, live, and what to paste there. `pictures`: the buttons that save it as a file. */
+/**
+ * Dialog for embedding the current moment in another page, with options, a live preview and the code. `imageButtons`
+ * save it as an image.
+ */
 export function EmbedDialog({
-  pictures,
+  imageButtons,
   onClose,
 }: {
-  readonly pictures: ReactNode
+  readonly imageButtons: ReactNode
   readonly onClose: () => void
 }) {
-  const t = useT(TEXTS)
+  const t = useT(EMBED_DIALOG_TEXTS)
   const page = useT()
-  const [wishes, setWishes] = useState<EmbedWishes>(USUAL)
-  const subject = useSubject(wishes)
-  const wish = (change: Partial<EmbedWishes>): void => setWishes((before) => ({ ...before, ...change }))
-  const attributes = attributesOf(wishes, subject.openings, subject.selected)
-  const { place } = subject
+  const [embedOptions, setEmbedOptions] = useState<EmbedOptions>(DEFAULT_EMBED_OPTIONS)
+  const content = useEmbedContent(embedOptions)
+  const update = (change: Partial<EmbedOptions>): void =>
+    setEmbedOptions((before) => ({ ...before, ...change }))
+  const attributes = buildEmbedAttributes(embedOptions, content.startHashes, content.selected)
+  const { storyLabel } = content
   return (
     <Dialog label={t('title')} className={styles.dialog} onClose={onClose}>
       <header className={styles.head}>
@@ -39,113 +49,125 @@ export function EmbedDialog({
       </header>
       <div className={styles.columns}>
         <div className={styles.wishes}>
-          <Field label={t('shows')}>
-            <TickBox
+          <DialogField label={t('shows')}>
+            <LabeledCheckbox
               label={t('narration')}
-              on={wishes.narration}
-              onChange={(narration) => wish({ narration })}
+              on={embedOptions.narration}
+              onChange={(narration) => update({ narration })}
             />
-            <TickBox label={t('tape')} on={wishes.tape} onChange={(tape) => wish({ tape })} />
+            <LabeledCheckbox
+              label={t('tape')}
+              on={embedOptions.timeline}
+              onChange={(timeline) => update({ timeline })}
+            />
             <label className={styles.select}>
               {t('beside')}
               <select
                 className={controls.select}
-                value={wishes.lens ?? ''}
+                value={embedOptions.panel ?? ''}
                 onChange={({ target }) =>
-                  wish({ lens: EMBEDDED_LENSES.find((lens) => lens === target.value) ?? null })
+                  update({ panel: EMBEDDABLE_PANEL_IDS.find((lens) => lens === target.value) ?? null })
                 }
               >
                 <option value="">{t('nothing')}</option>
-                {EMBEDDED_LENSES.map((lens) => (
+                {EMBEDDABLE_PANEL_IDS.map((lens) => (
                   <option key={lens} value={lens}>
                     {page(`lens.${lens}`)}
                   </option>
                 ))}
               </select>
             </label>
-          </Field>
-          <Choice
+          </DialogField>
+          <SegmentedField
             label={t('opens')}
             options={[
-              ...(place === null ? [] : [['story', place] as const]),
+              ...(storyLabel === null ? [] : [['story', storyLabel] as const]),
               ['moment', t('moment')],
               ['start', t('start')],
             ]}
-            value={openingOf(wishes.opens, subject.openings)}
-            onChange={(opens) => wish({ opens })}
+            value={resolveEmbedStart(embedOptions.startsAt, content.startHashes)}
+            onChange={(startsAt) => update({ startsAt })}
           />
-          <Choice
+          <SegmentedField
             label={t('size')}
             options={[
               [false, t('asText')],
               [true, t('fixed')],
             ]}
-            value={wishes.fixed}
-            onChange={(fixed) => wish({ fixed })}
+            value={embedOptions.fixed}
+            onChange={(fixed) => update({ fixed })}
           >
             <select
               className={controls.select}
               aria-label={t('ratio')}
-              value={wishes.ratio}
+              value={embedOptions.ratio}
               onChange={({ target }) =>
-                wish({ ratio: RATIOS.find((ratio) => ratio === target.value) ?? '3/2' })
+                update({ ratio: EMBED_ASPECT_RATIOS.find((ratio) => ratio === target.value) ?? '3/2' })
               }
             >
-              {RATIOS.map((ratio) => (
+              {EMBED_ASPECT_RATIOS.map((ratio) => (
                 <option key={ratio} value={ratio}>
                   {ratio.replace('/', ' : ')}
                 </option>
               ))}
             </select>
-          </Choice>
-          <Choice
+          </SegmentedField>
+          <SegmentedField
             label={t('colours')}
             options={[
               [null, t('asSite')],
               ['paper', t('paper')],
               ['night', t('night')],
             ]}
-            value={wishes.theme}
-            onChange={(theme) => wish({ theme })}
+            value={embedOptions.theme}
+            onChange={(theme) => update({ theme })}
           />
-          <Choice
+          <SegmentedField
             label={t('language')}
             options={[
               [null, t('asSite')],
               ['en', 'English'],
               ['zh', '中文'],
             ]}
-            value={wishes.lang}
-            onChange={(lang) => wish({ lang })}
+            value={embedOptions.lang}
+            onChange={(lang) => update({ lang })}
           />
-          <Choice
+          <SegmentedField
             label={t('keys')}
             options={[
               ['none', t('keysNone')],
               ['play', t('keysPlay')],
               ['full', t('keysFull')],
             ]}
-            value={wishes.controls}
-            onChange={(chosen) => wish({ controls: chosen })}
+            value={embedOptions.controls}
+            onChange={(chosen) => update({ controls: chosen })}
           />
-          <Field label={t('may')}>
-            <TickBox label={t('moves')} on={wishes.moves} onChange={(moves) => wish({ moves })} />
-            <TickBox label={t('breaks')} on={wishes.breaks} onChange={(breaks) => wish({ breaks })} />
-          </Field>
-          <Field label={t('still')} hint={t('stillWhat')}>
-            {pictures}
+          <DialogField label={t('may')}>
+            <LabeledCheckbox
+              label={t('moves')}
+              on={embedOptions.canSeek}
+              onChange={(canSeek) => update({ canSeek })}
+            />
+            <LabeledCheckbox
+              label={t('breaks')}
+              on={embedOptions.canAct}
+              onChange={(canAct) => update({ canAct })}
+            />
+          </DialogField>
+          <DialogField label={t('still')} hint={t('stillWhat')}>
+            {imageButtons}
             <button
               type="button"
               className={controls.button}
-              onClick={() => void copyText(`${subject.picture.sentence} ${subject.picture.alt}`)}
+              onClick={() => void copyText(`${content.picture.sentence} ${content.picture.alt}`)}
             >
               {t('copyAlt')}
             </button>
-          </Field>
+          </DialogField>
         </div>
         <div className={styles.result}>
-          <Preview wishes={wishes} attributes={attributes} site={subject.site} />
-          <CodeBox embedded={{ ...subject, wishes, attributes }} />
+          <EmbedPreview options={embedOptions} attributes={attributes} site={content.site} />
+          <EmbedCodeBox spec={{ ...content, options: embedOptions, attributes }} />
         </div>
       </div>
     </Dialog>

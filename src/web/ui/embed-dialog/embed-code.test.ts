@@ -2,36 +2,43 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { parseHash } from '../../api/url-state.ts'
-import { EMBEDDED_LENSES } from '../../session/store/lenses.ts'
-import { CODE, type CodeKind } from './embed-code.ts'
-import { attributesOf, partsOf, RATIOS, USUAL, type EmbedWishes, type Openings } from './embed-wishes.ts'
+import { EMBEDDABLE_PANEL_IDS } from '../../session/store/panels.ts'
+import { EMBED_CODE_GENERATORS, type EmbedCodeFormat } from './embed-code.ts'
+import {
+  buildEmbedAttributes,
+  formatEmbedParts,
+  EMBED_ASPECT_RATIOS,
+  DEFAULT_EMBED_OPTIONS,
+  type EmbedOptions,
+  type EmbedStartHashes,
+} from './embed-options.ts'
 
 const SITE = 'https://docs.example/etcdscope/'
-const OPENINGS: Openings = {
+const START_HASHES: EmbedStartHashes = {
   story: 'playlist=one-lecture&scene=two-leaders&step=2',
   moment: 'v=1&seed=7&t=2.000s',
   start: 'v=1&seed=7&t=0.000s+0',
 }
 
-const wishes: fc.Arbitrary<EmbedWishes> = fc.record({
-  opens: fc.constantFrom(null, 'story', 'moment', 'start'),
+const anyOptions: fc.Arbitrary<EmbedOptions> = fc.record({
+  startsAt: fc.constantFrom(null, 'story', 'moment', 'start'),
   narration: fc.boolean(),
-  tape: fc.boolean(),
-  lens: fc.constantFrom(null, ...EMBEDDED_LENSES),
+  timeline: fc.boolean(),
+  panel: fc.constantFrom(null, ...EMBEDDABLE_PANEL_IDS),
   fixed: fc.boolean(),
-  ratio: fc.constantFrom(...RATIOS),
+  ratio: fc.constantFrom(...EMBED_ASPECT_RATIOS),
   theme: fc.constantFrom(null, 'paper', 'night'),
   lang: fc.constantFrom(null, 'en', 'zh'),
   controls: fc.constantFrom('none', 'play', 'full'),
-  moves: fc.boolean(),
-  breaks: fc.boolean(),
+  canSeek: fc.boolean(),
+  canAct: fc.boolean(),
 })
 
-function codeOf(kind: CodeKind, wished: EmbedWishes, title = 'Two leaders'): string {
-  return CODE[kind]({
+function codeOf(kind: EmbedCodeFormat, options: EmbedOptions, title = 'Two leaders'): string {
+  return EMBED_CODE_GENERATORS[kind]({
     site: SITE,
-    wishes: wished,
-    attributes: attributesOf(wished, OPENINGS),
+    options,
+    attributes: buildEmbedAttributes(options, START_HASHES),
     title,
     picture: {
       src: 'own.svg',
@@ -45,28 +52,30 @@ function codeOf(kind: CodeKind, wished: EmbedWishes, title = 'Two leaders'): str
   })
 }
 
-test('whatever an author chooses, the frame’s address says it, and the page takes it as it stands', () => {
+test('every combination of options yields an iframe URL that parses back to the same options', () => {
   fc.assert(
-    fc.property(wishes, fc.constantFrom<CodeKind>('html', 'mdx'), (wished, kind) => {
-      const [, hash = ''] = /src="[^"#]*(#[^"]*)"/.exec(codeOf(kind, wished)) ?? []
-      const { state, notes, refusals } = parseHash(hash)
-      expect([notes, refusals]).toEqual([[], []])
-      expect(['stage', ...(state.embed?.parts ?? [])].join('+')).toBe(partsOf(wished))
-      expect([state.theme, state.lang]).toEqual([wished.theme ?? 'auto', wished.lang])
+    fc.property(anyOptions, fc.constantFrom<EmbedCodeFormat>('html', 'mdx'), (options, kind) => {
+      const [, hash = ''] = /src="[^"#]*(#[^"]*)"/.exec(codeOf(kind, options)) ?? []
+      const { state, warnings, errors } = parseHash(hash)
+      expect([warnings, errors]).toEqual([[], []])
+      expect(['stage', ...(state.embed?.parts ?? [])].join('+')).toBe(formatEmbedParts(options))
+      expect([state.theme, state.lang]).toEqual([options.theme ?? 'auto', options.lang])
       expect(state.embed).toMatchObject({
-        controls: wished.controls,
-        lock: wished.moves ? (wished.breaks ? null : 'act') : wished.breaks ? 'seek' : 'all',
+        controls: options.controls,
+        lock: options.canSeek ? (options.canAct ? null : 'act') : options.canAct ? 'seek' : 'all',
       })
       expect([state.scene, state.seed]).toEqual(
-        (wished.opens ?? 'story') === 'story' ? ['two-leaders', null] : [null, 7],
+        (options.startsAt ?? 'story') === 'story' ? ['two-leaders', null] : [null, 7],
       )
-      expect(state.at?.at).toBe({ story: undefined, moment: 2_000_000, start: 0 }[wished.opens ?? 'story'])
+      expect(state.at?.at).toBe(
+        { story: undefined, moment: 2_000_000, start: 0 }[options.startsAt ?? 'story'],
+      )
     }),
   )
 })
 
-test('a title with a quote in it stays inside its attribute, and a description inside its brackets', () => {
-  const named = USUAL
+test('quotes in a title and brackets in a description are escaped', () => {
+  const named = DEFAULT_EMBED_OPTIONS
   expect(codeOf('html', named, 'Who "leads"?')).toContain('title="Who &quot;leads&quot;?"')
   expect(codeOf('element', named)).toContain('&lt;there>')
   expect(codeOf('markdown', named)).toBe(
@@ -74,15 +83,15 @@ test('a title with a quote in it stays inside its attribute, and a description i
   )
 })
 
-test('what goes without saying is not said', () => {
-  const code = codeOf('element', USUAL)
+test('default values are omitted', () => {
+  const code = codeOf('element', DEFAULT_EMBED_OPTIONS)
   expect(code).toContain('<etcd-scope scene="two-leaders" step="2" title="Two leaders">')
 })
 
 test.each(['html', 'element', 'mdx'] as const)(
-  'the code of the kind %s holds the picture, its size and its sentence',
+  '%s code includes the fallback image, its size and its caption',
   (kind) => {
-    expect(codeOf(kind, USUAL)).toMatch(
+    expect(codeOf(kind, DEFAULT_EMBED_OPTIONS)).toMatch(
       /<img width="720" height="378" .*alt="n1 leads.*" src="own.svg" \/>\s+<p>Who &#123;leads&#125;\?<\/p>/,
     )
   },

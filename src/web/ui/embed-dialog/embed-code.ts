@@ -1,80 +1,90 @@
-import { frameAddress, leastHeight } from '../../../embed/element/frame-address.ts'
-import { elementSnippet, pictureLines, quoted, type StillPicture } from '../../../embed/element/snippet.ts'
-import { FIXED_WIDTH, partsOf, ratioOf, type EmbedWishes } from './embed-wishes.ts'
+import { buildFrameUrl, minEmbedHeight } from '../../../embed/element/frame-url.ts'
+import {
+  formatElementSnippet,
+  formatPosterLines,
+  escapeAttribute,
+  type SnippetPoster,
+} from '../../../embed/element/snippet.ts'
+import { FIXED_EMBED_WIDTH, formatEmbedParts, embedAspectRatio, type EmbedOptions } from './embed-options.ts'
 
-export const CODE_KINDS = ['html', 'element', 'mdx', 'markdown'] as const
-export type CodeKind = (typeof CODE_KINDS)[number]
+export const EMBED_CODE_FORMATS = ['html', 'element', 'mdx', 'markdown'] as const
+export type EmbedCodeFormat = (typeof EMBED_CODE_FORMATS)[number]
 
-/** What an author's page says of the picture. */
-export interface Embedded {
-  /** Address of this page without its hash. */
+/** Everything needed to generate embed code. */
+export interface EmbedSpec {
+  /** URL of this page without its hash. */
   readonly site: string
-  readonly wishes: EmbedWishes
+  readonly options: EmbedOptions
   readonly attributes: ReadonlyMap<string, string>
-  /** What a screen reader calls the frame. */
+  /** Accessible name of the iframe. */
   readonly title: string
-  readonly picture: StillPicture
-  /** For Markdown, which takes no picture in its text: the one that the build has drawn, or the file that *Still picture* saves. */
+  readonly picture: SnippetPoster
+  /**
+   * Image file for Markdown, which cannot inline one: the prebuilt poster, or the name of the file that the user saves.
+   */
   readonly file: string
-  /** Where a click on it leads. */
+  /** URL that a click on the image opens. */
   readonly link: string
 }
 
-/** On another origin it is safe, and lets the browser keep the files. */
+/**
+ * Iframe sandbox flags. `allow-same-origin` is safe when the embed is on another origin, and lets the browser cache its
+ * files.
+ */
 const SANDBOX = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox'
 
-/** What is pasted into a page of that kind. */
-export const CODE: Readonly<Record<CodeKind, (embedded: Embedded) => string>> = {
-  html: (embedded) => {
-    const { fixed, ratio } = embedded.wishes
-    const least = leastHeight(partsOf(embedded.wishes))
-    const width = fixed ? `width:${FIXED_WIDTH}px; max-width:100%` : 'width:100%'
+/** Generators of the embed code for each output format. */
+export const EMBED_CODE_GENERATORS: Readonly<Record<EmbedCodeFormat, (spec: EmbedSpec) => string>> = {
+  html: (spec) => {
+    const { fixed, ratio } = spec.options
+    const minHeight = minEmbedHeight(formatEmbedParts(spec.options))
+    const width = fixed ? `width:${FIXED_EMBED_WIDTH}px; max-width:100%` : 'width:100%'
     return [
-      `<iframe title="${quoted(embedded.title)}"`,
-      `  src="${quoted(frameOf(embedded))}"`,
-      `  style="${width}; aspect-ratio:${ratio}; min-height:${least}px; border:0"`,
+      `<iframe title="${escapeAttribute(spec.title)}"`,
+      `  src="${escapeAttribute(iframeUrl(spec))}"`,
+      `  style="${width}; aspect-ratio:${ratio}; min-height:${minHeight}px; border:0"`,
       `  sandbox="${SANDBOX}" loading="lazy"></iframe>`,
-      ...withoutScripts(pictureLines(embedded.picture)),
+      ...withoutScripts(formatPosterLines(spec.picture)),
     ].join('\n')
   },
-  element: ({ site, wishes, attributes, title, picture }) => {
-    const style = wishes.fixed ? [['style', `width:${FIXED_WIDTH}px`] as const] : []
-    return elementSnippet(
+  element: ({ site, options, attributes, title, picture }) => {
+    const style = options.fixed ? [['style', `width:${FIXED_EMBED_WIDTH}px`] as const] : []
+    return formatElementSnippet(
       new URL('./etcd-scope.js', site).href,
       [...attributes, ['title', title], ...style],
       picture,
     )
   },
-  mdx: (embedded) => {
-    const { fixed, ratio } = embedded.wishes
-    const width = fixed ? `width: ${FIXED_WIDTH}, maxWidth: '100%'` : "width: '100%'"
-    const least = leastHeight(partsOf(embedded.wishes))
+  mdx: (spec) => {
+    const { fixed, ratio } = spec.options
+    const width = fixed ? `width: ${FIXED_EMBED_WIDTH}, maxWidth: '100%'` : "width: '100%'"
+    const minHeight = minEmbedHeight(formatEmbedParts(spec.options))
     return [
       '<iframe',
-      `  title="${quoted(embedded.title)}"`,
-      `  src="${quoted(frameOf(embedded))}"`,
-      `  style={{ ${width}, aspectRatio: '${ratio}', minHeight: ${least}, border: 0 }}`,
+      `  title="${escapeAttribute(spec.title)}"`,
+      `  src="${escapeAttribute(iframeUrl(spec))}"`,
+      `  style={{ ${width}, aspectRatio: '${ratio}', minHeight: ${minHeight}, border: 0 }}`,
       `  sandbox="${SANDBOX}"`,
       '  loading="lazy"',
       '/>',
-      ...withoutScripts(pictureLines(embedded.picture, true)),
+      ...withoutScripts(formatPosterLines(spec.picture, true)),
     ].join('\n')
   },
   markdown: ({ picture, file, link }) =>
-    `[![${marked(picture.alt)}](${file})](${link.replace(/[()]/g, encodeURIComponent)})\n\n${marked(picture.sentence)}`,
+    `[![${escapeMarkdown(picture.alt)}](${file})](${link.replace(/[()]/g, encodeURIComponent)})\n\n${escapeMarkdown(picture.sentence)}`,
 }
 
 function withoutScripts(lines: readonly string[]): readonly string[] {
   return ['<noscript>', ...lines.map((line) => `  ${line}`), '</noscript>']
 }
 
-function marked(text: string): string {
+function escapeMarkdown(text: string): string {
   return text.replace(/[[\]\\<*_]/g, '\\$&')
 }
 
-/** The frame's own address. Nobody tells it the colours of the page around, so it asks the browser. */
-function frameOf({ site, attributes }: Embedded): string {
-  return frameAddress(site, {
+/** Returns the iframe's URL. An iframe cannot see the host page's theme, so it defaults to the browser's preference. */
+function iframeUrl({ site, attributes }: EmbedSpec): string {
+  return buildFrameUrl(site, {
     attribute: (name) => attributes.get(name) ?? null,
     theme: attributes.get('theme') ?? 'auto',
     lang: attributes.get('lang') ?? null,
@@ -82,7 +92,7 @@ function frameOf({ site, attributes }: Embedded): string {
   })
 }
 
-/** How tall the frame is in a column of this width. */
-export function heightAt(width: number, wishes: EmbedWishes): number {
-  return Math.max(leastHeight(partsOf(wishes)), Math.round(width / ratioOf(wishes)))
+/** Returns the embed's height in pixels in a column of the given width. */
+export function embedHeightAt(width: number, options: EmbedOptions): number {
+  return Math.max(minEmbedHeight(formatEmbedParts(options)), Math.round(width / embedAspectRatio(options)))
 }

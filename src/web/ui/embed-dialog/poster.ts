@@ -1,99 +1,111 @@
 import type { Lang } from '../../../base/lang.ts'
-import { pictureSize, svgAddress, type StillPicture } from '../../../embed/element/snippet.ts'
-import { areaTexts, texts } from '../../i18n/texts.ts'
-import type { Still } from '../../../model/protocol/view/guide.ts'
-import type { Shown } from '../../../model/protocol/view/signs.ts'
-import type { EntryAt } from '../../scene/entry-at.ts'
-import type { StageSize } from '../../scene/free-space.ts'
-import type { Light } from '../../scene/light.ts'
-import type { Mark, ColourToken } from '../../scene/mark.ts'
-import { isCutOff } from '../../scene/stage-scene.ts'
-import { stillScene } from '../../scene/still-scene.ts'
-import { toSvgString } from '../../scene/to-svg-string.ts'
-import { sceneTexts } from '../stage/scene-words.ts'
-import { TEXTS } from './embedding-texts.ts'
+import { posterSize, svgToDataUrl, type SnippetPoster } from '../../../embed/element/snippet.ts'
+import { createCatalogTranslator, getTranslator } from '../../i18n/translator.ts'
+import type { StillFrame } from '../../../model/protocol/view/guide.ts'
+import type { DetailLevel } from '../../../model/protocol/view/layers.ts'
+import type { EntryLookup } from '../../scene/entry-lookup.ts'
+import type { StageSize } from '../../scene/layout-constraints.ts'
+import type { Highlights } from '../../scene/highlights.ts'
+import type { Mark, ColorToken } from '../../scene/mark.ts'
+import { isLeaderCutOff } from '../../scene/stage-scene.ts'
+import { buildStillFrameScene } from '../../scene/still-scene.ts'
+import { marksToSvg } from '../../scene/to-svg-string.ts'
+import { sceneTexts } from '../stage/scene-texts.ts'
+import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
 
-/** Of the usual frame. */
-export const POSTER = pictureSize(3 / 2)
+/** Poster size for the default 3:2 embed. */
+export const DEFAULT_POSTER_SIZE = posterSize(3 / 2)
 
-/** The colours of both themes, as `#rrggbb`. */
-export type Palettes = Readonly<Record<'paper' | 'night', (token: ColourToken) => string>>
+/** Resolvers from color tokens to `#rrggbb`, for the light and the dark theme. */
+export type ThemePalettes = Readonly<Record<'paper' | 'night', (token: ColorToken) => string>>
 
-export interface PosterWishes {
+export interface PosterOptions {
   readonly lang: Lang
-  readonly palettes: Palettes
-  /** Of the frame: its width divided by its height. */
+  readonly palettes: ThemePalettes
+  /** Aspect ratio of the embed, as width divided by height. */
   readonly ratio: number
-  /** The member that is selected. */
+  /** Name of the selected member, or null. */
   readonly selected: string | null
 }
 
-/** A moment with what is said of it. `sentence` null: nobody has said anything. */
-export interface Posed {
-  readonly still: Still
-  readonly entryAt?: EntryAt
-  readonly light: Light | null
-  readonly shown: Shown
-  readonly sentence: string | null
+/** A still frame with its highlights and caption. `caption` is null if there is none. */
+export interface PosterContent {
+  readonly still: StillFrame
+  readonly entryAt?: EntryLookup
+  readonly highlights: Highlights | null
+  readonly detail: DetailLevel
+  readonly caption: string | null
 }
 
-/** Its `src` is the picture itself; `svg` is the same as a file, with `alt` as its title and the sentence as its description. */
-export interface Poster extends StillPicture {
+/**
+ * A rendered poster. `src` is a data URL, and `svg` is the same image as a file, with the alt text as its title and the
+ * caption as its description.
+ */
+export interface SvgPoster extends SnippetPoster {
   readonly svg: string
 }
 
 /**
- * A moment as a file that looks right on light pages and on dark ones: `prefers-color-scheme` in a picture follows the page that
- * shows it. Whoever does not know the rule, such as a printer or a mail program, gets paper.
+ * Renders a moment as an SVG that follows the host page's `prefers-color-scheme`. Viewers that ignore it, such as
+ * printers and mail clients, get the light theme.
  */
-export function posterOf(
-  { still, entryAt, light, shown, sentence: said }: Posed,
-  { lang, palettes, ratio, selected }: PosterWishes,
-): Poster {
-  const size = pictureSize(ratio)
+export function renderPoster(
+  { still, entryAt, highlights, detail, caption: givenCaption }: PosterContent,
+  { lang, palettes, ratio, selected }: PosterOptions,
+): SvgPoster {
+  const size = posterSize(ratio)
   const selection = selected === null ? null : ({ kind: 'member', member: selected } as const)
-  const marks = stillScene(still, light, size, sceneTexts(texts(lang), [], shown), shown, {
-    selection,
-    ...(entryAt && { entryAt }),
-  })
-  const alt = altOf(still, selected, lang)
-  const sentence = said ?? areaTexts(TEXTS, lang)('run', { seconds: (still.at / 1_000_000).toFixed(1) })
-  const svg = inBothThemes(marks, size, palettes, { title: alt, desc: sentence })
-  return { ...size, svg, src: svgAddress(svg), alt, sentence }
+  const marks = buildStillFrameScene(
+    still,
+    highlights,
+    size,
+    sceneTexts(getTranslator(lang), [], detail),
+    detail,
+    {
+      selection,
+      ...(entryAt && { entryAt }),
+    },
+  )
+  const alt = buildAltText(still, selected, lang)
+  const sentence =
+    givenCaption ??
+    createCatalogTranslator(EMBED_DIALOG_TEXTS, lang)('run', { seconds: (still.at / 1_000_000).toFixed(1) })
+  const svg = marksToThemedSvg(marks, size, palettes, { title: alt, desc: sentence })
+  return { ...size, svg, src: svgToDataUrl(svg), alt, sentence }
 }
 
-/** Any marks as such a file. */
-export function inBothThemes(
+/** Serializes marks to an SVG that is light by default and dark under `prefers-color-scheme: dark`. */
+export function marksToThemedSvg(
   marks: readonly Mark[],
   size: StageSize,
-  { paper, night }: Palettes,
-  words: { readonly title: string; readonly desc: string },
+  { paper, night }: ThemePalettes,
+  metadata: { readonly title: string; readonly desc: string },
 ): string {
-  const colours = new Map<string, string>()
-  for (const token of new Set<ColourToken>(['bg0', ...marks.flatMap(tokensOf)]))
-    colours.set(paper(token), night(token))
-  const dark = [...colours].map(
+  const colors = new Map<string, string>()
+  for (const token of new Set<ColorToken>(['bg0', ...marks.flatMap(tokensOf)]))
+    colors.set(paper(token), night(token))
+  const dark = [...colors].map(
     ([light_, dark_]) => `[fill="${light_}"]{fill:${dark_}}[stroke="${light_}"]{stroke:${dark_}}`,
   )
   const css = `@media(prefers-color-scheme:dark){${dark.join('')}}`
-  return toSvgString(marks, size, paper, { css, bare: true, words })
+  return marksToSvg(marks, size, paper, { css, minify: true, metadata })
 }
 
-function altOf({ world }: Still, selected: string | null, lang: Lang): string {
+function buildAltText({ world }: StillFrame, selected: string | null, lang: Lang): string {
   const { members, cluster, links } = world
   const leader = members.find(({ name }) => name === cluster.leader)
-  return areaTexts(TEXTS, lang)('picture', {
+  return createCatalogTranslator(EMBED_DIALOG_TEXTS, lang)('picture', {
     members: members.length,
     leader: leader?.name ?? null,
     term: leader?.term ?? cluster.term,
-    alone: leader !== undefined && isCutOff(leader, world),
+    alone: leader !== undefined && isLeaderCutOff(leader, world),
     down: members.filter(({ status }) => status === 'down').map(({ name }) => name),
     sides: links.groups ?? [],
     selected,
   })
 }
 
-function tokensOf(mark: Mark): readonly ColourToken[] {
+function tokensOf(mark: Mark): readonly ColorToken[] {
   const used = mark.kind === 'shape' ? [mark.fill, mark.stroke] : [mark.fill, mark.halo]
   return used.filter((token) => token !== null)
 }

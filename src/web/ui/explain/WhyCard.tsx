@@ -1,52 +1,57 @@
 import { useEffect, useMemo, useEffectEvent, useRef } from 'react'
 
-import { seeItHappen } from '../../../model/events/telling.ts'
+import { findDemoScene } from '../../../model/events/event-display.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { playbackOf } from '../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useMode, useSession } from '../../session/session-context.tsx'
-import { RULE_WORDS, sourceText } from '../../i18n/explain/rules.ts'
-import { sayCard } from '../../i18n/explain/say.ts'
-import type { WhyQuestion } from '../../../model/protocol/view/why.ts'
-import { bugsAgainst, missingFor, RULES, type Card } from '../../../model/claims/card.ts'
-import type { Claim, ClaimOf, Count } from '../../../model/claims/claim.ts'
-import { REFUSAL_TEXTS } from '../../../model/events/member-refusal.ts'
+import { CITED_RULE_TEXTS, formatRuleCitation } from '../../i18n/explain/rules.ts'
+import { formatWhyCard } from '../../i18n/explain/format-why-card.ts'
+import type { WhyQuery } from '../../../model/protocol/view/why.ts'
+import {
+  findBugsBreakingRule,
+  findDisabledPrerequisites,
+  CITED_RULES,
+  type WhyCardData,
+} from '../../../model/claims/why-card.ts'
+import type { Claim, ClaimOf, VoterTally } from '../../../model/claims/claim.ts'
+import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/member-change-error.ts'
 import type { Pos } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
-import { Explained } from '../kit/Explained.tsx'
-import { Parts } from '../kit/Parts.tsx'
+import { GlossaryText } from '../kit/GlossaryText.tsx'
+import { RichText } from '../kit/RichText.tsx'
 import { QuorumBar } from '../kit/QuorumBar.tsx'
-import { termLine, termStyle } from '../kit/term-paint.ts'
-import { useHold } from '../kit/use-hold.ts'
+import { termLineCss, termColorStyle } from '../kit/term-colors.ts'
+import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
-import { useWhy, type WhyTarget } from '../kit/why-context.tsx'
-import { DecidingCode } from './DecidingCode.tsx'
+import { useWhyCard, type WhyTarget } from '../kit/why-context.tsx'
+import { DecisionCode } from './DecisionCode.tsx'
 import styles from './WhyCard.module.css'
 
 /**
- * The card that answers *why?*: null while nothing is asked. On a high screen `Narration` unfolds it in its own
- * place; on a low one (kit `LOW`) or a phone the shell puts it over the lens body. Escape closes it.
+ * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
+ * `CaptionBar` shows it inline; in a short one or on a phone, the layout shows it over the panel. Escape closes it.
  */
 export function WhyCard() {
   const t = useT()
-  const { target, close } = useWhy()
+  const { target, close } = useWhyCard()
   const session = useSession()
-  // A frame in somebody's page stays with the run that it was made for.
-  const isWholePage = useApp(({ view }) => view.embed === null)
-  const scene = isWholePage && target?.kind === 'event' ? seeItHappen(target.event) : null
-  // The same question about another run or step needs another answer, so both are part of the query.
+  // An embed stays on its own run, so it offers no links to other runs.
+  const isFullPage = useApp(({ view }) => view.embed === null)
+  const scene = isFullPage && target?.kind === 'event' ? findDemoScene(target.event) : null
+  // The explanation depends on the run and the step, so both are part of the query.
   const query = useMemo(() => {
     const { run, moment } = session.store.getState()
-    return target && { ...queryOf(target), epoch: run.epoch, askedAt: moment?.pos }
+    return target && { ...buildWhyQuery(target), epoch: run.epoch, askedAt: moment?.pos }
   }, [session, target])
-  const { data, isFresh } = useWorkerQuery(query, ({ question, pos }) => session.askLens(question, pos))
+  const { data, isFresh } = useWorkerQuery(query, ({ question, pos }) => session.queryPanel(question, pos))
   const { card: why, code } = isFresh && data?.ok === true ? data.value.view : { card: null, code: null }
   const card = useRef<HTMLElement>(null)
   useEscape(close, target !== null)
-  useClosedByPlay(close)
-  useHold(target !== null)
+  useCloseOnPlay(close)
+  usePlaybackHold(target !== null)
   useEffect(() => card.current?.focus({ preventScroll: true }), [why])
   if (why === null) return null
-  const { title, text } = sayCard(why, t.lang)
+  const { title, text } = formatWhyCard(why, t.lang)
   return (
     <article
       className={styles.card}
@@ -54,7 +59,7 @@ export function WhyCard() {
       tabIndex={-1}
       aria-labelledby="why-title"
       onKeyDown={(event) => {
-        // Inside the card Escape means the card, whatever is selected elsewhere.
+        // While focus is in the card, Escape closes the card instead of clearing the selection.
         if (event.key !== 'Escape') return
         event.preventDefault()
         event.stopPropagation()
@@ -63,20 +68,22 @@ export function WhyCard() {
     >
       <header className={styles.head}>
         <h2 id="why-title" className={styles.title}>
-          <Parts parts={title} />
+          <RichText parts={title} />
         </h2>
         <button type="button" className={controls.quiet} onClick={close}>
           {t('why.close')} <kbd className={controls.key}>{t('why.escape')}</kbd>
         </button>
       </header>
       <div className={styles.body}>
-        {why.of.kind === 'vote' && [null, 'stale-log'].includes(why.of.reason) && <Compared vote={why.of} />}
+        {why.subject.kind === 'vote' && [null, 'stale-log'].includes(why.subject.reason) && (
+          <LastEntryComparison vote={why.subject} />
+        )}
         {why.counts.map((count, i) => (
-          <Counted key={i} count={count} />
+          <TallyBar key={i} count={count} />
         ))}
-        <div className={styles.words}>
+        <div className={styles.explanation}>
           <p className={styles.text}>
-            <Explained parts={text} />
+            <GlossaryText parts={text} />
           </p>
           <Sources why={why} />
           {scene !== null && (
@@ -91,7 +98,7 @@ export function WhyCard() {
               {t('why.seeIt')}
             </button>
           )}
-          {isWholePage && (
+          {isFullPage && (
             <button
               type="button"
               className={`${controls.link} ${styles.see}`}
@@ -104,37 +111,37 @@ export function WhyCard() {
             </button>
           )}
         </div>
-        {code !== null && <DecidingCode key={JSON.stringify(code)} code={code} />}
+        {code !== null && <DecisionCode key={JSON.stringify(code)} code={code} />}
       </div>
     </article>
   )
 }
 
-/** Who presses play has read enough; what is open would hold the playhead. */
-function useClosedByPlay(close: () => void): void {
-  const plays = useMode(playbackOf) === 'playing'
-  const before = useRef(plays)
+/** Closes the card when playback starts, because an open card would keep playback on hold. */
+function useCloseOnPlay(close: () => void): void {
+  const isPlaying = useMode(selectPlaybackMode) === 'playing'
+  const before = useRef(isPlaying)
   const closed = useEffectEvent(close)
   useEffect(() => {
-    if (plays && !before.current) closed()
-    before.current = plays
-  }, [plays])
+    if (isPlaying && !before.current) closed()
+    before.current = isPlaying
+  }, [isPlaying])
 }
 
-function Sources({ why }: { readonly why: Card }) {
+function Sources({ why }: { readonly why: WhyCardData }) {
   const t = useT()
-  const { rule, departs } = RULE_WORDS[why.rule][t.lang]
-  const answer = answerOf(why.of)
+  const { rule, etcdDifference } = CITED_RULE_TEXTS[why.rule][t.lang]
+  const errorMessage = etcdErrorMessage(why.subject)
   const config = useApp(({ run }) => run.recording?.config ?? null)
-  const off = config === null ? [] : missingFor(why.rule, config)
-  const bugs = config === null ? [] : bugsAgainst(why.rule, config)
+  const off = config === null ? [] : findDisabledPrerequisites(why.rule, config)
+  const bugs = config === null ? [] : findBugsBreakingRule(why.rule, config)
   return (
     <dl className={styles.sources}>
-      {answer !== null && (
+      {errorMessage !== null && (
         <>
           <dt>{t('why.answer')}</dt>
           <dd>
-            <code>{answer}</code>
+            <code>{errorMessage}</code>
           </dd>
         </>
       )}
@@ -154,26 +161,26 @@ function Sources({ why }: { readonly why: Card }) {
       </dd>
       <dt>{t('why.source')}</dt>
       <dd>
-        {sourceText(why.rule, t.lang)}; <code>{RULES[why.rule].code}</code>
+        {formatRuleCitation(why.rule, t.lang)}; <code>{CITED_RULES[why.rule].code}</code>
       </dd>
-      {departs !== undefined && (
+      {etcdDifference !== undefined && (
         <>
           <dt>{t('why.departs')}</dt>
-          <dd>{departs}</dd>
+          <dd>{etcdDifference}</dd>
         </>
       )}
     </dl>
   )
 }
 
-/** etcd's own words to who asked, or its last ones. */
-function answerOf(of: Claim): string | null {
-  if (of.kind === 'member-refused') return REFUSAL_TEXTS[of.reason]
+/** Returns etcd's own error message for a rejected member change or a fatal exit, or null. */
+function etcdErrorMessage(of: Claim): string | null {
+  if (of.kind === 'member-refused') return MEMBER_CHANGE_ERROR_MESSAGES[of.reason]
   return of.kind === 'stopped' ? of.text : null
 }
 
-/** Two last entries, compared row by row; the row that decided is inverted. */
-function Compared({ vote }: { readonly vote: ClaimOf<'vote'> }) {
+/** Compares the last log entries of a voter and a candidate by term and index. The deciding row is highlighted. */
+function LastEntryComparison({ vote }: { readonly vote: ClaimOf<'vote'> }) {
   const t = useT()
   const left = { name: vote.member, point: vote.own }
   const right = { name: vote.candidate, point: vote.theirs }
@@ -196,9 +203,9 @@ function Compared({ vote }: { readonly vote: ClaimOf<'vote'> }) {
         {rows.map(({ name, a, b, hue, decides }, i) => (
           <tr key={name} data-decides={decides || undefined} data-off={(byTerm && i === 1) || undefined}>
             <th scope="row">{name}</th>
-            <td style={hue && !decides ? { color: termLine(a) } : undefined}>{a}</td>
+            <td style={hue && !decides ? { color: termLineCss(a) } : undefined}>{a}</td>
             <td>{a === b ? '=' : a > b ? '>' : '<'}</td>
-            <td style={hue && !decides ? { color: termLine(b) } : undefined}>{b}</td>
+            <td style={hue && !decides ? { color: termLineCss(b) } : undefined}>{b}</td>
           </tr>
         ))}
       </tbody>
@@ -206,12 +213,12 @@ function Compared({ vote }: { readonly vote: ClaimOf<'vote'> }) {
   )
 }
 
-function Counted({ count }: { readonly count: Count }) {
+function TallyBar({ count }: { readonly count: VoterTally }) {
   const t = useT()
   const acked = count.pips.filter((pip) => pip.state === 'acked').length
   const stored = count.pips.filter((pip) => pip.state === 'stored').length
   return (
-    <div className={styles.counted} style={termStyle(count.term)}>
+    <div className={styles.tally} style={termColorStyle(count.term)}>
       <QuorumBar
         pips={count.pips}
         quorum={count.quorum}
@@ -236,10 +243,9 @@ function useEscape(close: () => void, open: boolean): void {
 }
 
 /**
- * An event is explained at its own position, anything else at the playhead. `playhead` only makes the same question at another time a new
- * query.
+ * Builds the worker query for a why-card. An event is explained at its own position, and anything else at the playhead.
  */
-function queryOf(target: WhyTarget): { question: WhyQuestion; pos?: Pos } {
+function buildWhyQuery(target: WhyTarget): { question: WhyQuery; pos?: Pos } {
   switch (target.kind) {
     case 'event': {
       const { id, at, seq } = target.event

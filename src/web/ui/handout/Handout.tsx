@@ -1,38 +1,41 @@
 import { Fragment } from 'react'
 import { createPortal } from 'react-dom'
 
-import type { AreaTexts } from '../../i18n/catalogue.ts'
-import { handout as en } from '../../i18n/en/handout.ts'
-import { proseParts } from '../../i18n/prose-parts.ts'
+import type { BilingualCatalog } from '../../i18n/catalog.ts'
+import { handoutTexts as en } from '../../i18n/en/handout.ts'
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { handout as zh } from '../../i18n/zh/handout.ts'
+import { handoutTexts as zh } from '../../i18n/zh/handout.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
-import { EVERYTHING } from '../../../model/protocol/view/signs.ts'
-import type { Still } from '../../../model/protocol/view/guide.ts'
+import { FULL_DETAIL } from '../../../model/protocol/view/layers.ts'
+import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import type { Prose } from '../../../model/story/page.ts'
-import type { PlayedSaid, PlayedStop, PlayedStory } from '../../../model/story/story.ts'
+import type { StoryCaption, StoryStep, PlayedStory } from '../../../model/story/story.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
-import { GUIDE } from '../kit/guide-texts.ts'
-import { Parts } from '../kit/Parts.tsx'
-import { lightOf } from '../kit/light-of.ts'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { RichText } from '../kit/RichText.tsx'
+import { buildHighlights } from '../kit/build-highlights.ts'
 import styles from './Handout.module.css'
-import { calmAt } from '../kit/sign-table.ts'
-import { StillPicture } from './StillPicture.tsx'
-import { useSheets } from './use-sheets.ts'
+import { getLessonDetail } from '../kit/lesson-layers.ts'
+import { StillFrameImage } from './StillFrameImage.tsx'
+import { useHandoutStories } from './use-handout-stories.ts'
 
-const TEXTS: AreaTexts<typeof en> = { en, zh }
+const TEXTS: BilingualCatalog<typeof en> = { en, zh }
 
-/** The story that is open, or all of a lecture, on paper: the moments as pictures, the questions, and the answers and the reasoning on pages of their own. */
+/**
+ * Printable handout of the open story or a playlist: each step as an image with its caption and questions, then the
+ * answers on separate pages.
+ */
 export function Handout({ list }: { readonly list: string | null }) {
   const t = useT(TEXTS)
   const session = useSession()
-  const words = useT(GUIDE)
-  const isStrangers = useStory(({ context }) => list === null && context.source?.kind === 'story')
-  const { title, sheets } = useSheets(list)
-  const drawn = sheets === null || sheets === 'failed' ? null : sheets
-  const onClose = (): void => session.show({ handout: false })
-  // Beside the page and not in it: what is printed is this alone.
+  const tGuide = useT(GUIDE_TEXTS)
+  const isUserWritten = useStory(({ context }) => list === null && context.source?.kind === 'story')
+  const { title, stories } = useHandoutStories(list)
+  const drawn = stories === null || stories === 'failed' ? null : stories
+  const onClose = (): void => session.setView({ handout: false })
+  // Rendered outside the app root so that only the handout is printed.
   return createPortal(
     <Dialog label={t('title')} className={styles.dialog} onClose={onClose}>
       <div className={styles.tools}>
@@ -50,24 +53,24 @@ export function Handout({ list }: { readonly list: string | null }) {
       </div>
       <article className={styles.sheet} data-theme="paper" data-handout="">
         <header>
-          <small>{isStrangers ? words('stranger') : 'etcdscope'}</small>
+          <small>{isUserWritten ? tGuide('stranger') : 'etcdscope'}</small>
           <h1>{title}</h1>
         </header>
-        {sheets === null && <p role="status">{t('preparing')}</p>}
-        {sheets === 'failed' && <p role="alert">{t('failed')}</p>}
-        {drawn?.map(({ name, story, stills, leadsOn }) => (
+        {stories === null && <p role="status">{t('preparing')}</p>}
+        {stories === 'failed' && <p role="alert">{t('failed')}</p>}
+        {drawn?.map(({ name, story, stills, transition }) => (
           <section key={story.title}>
             {list !== null && <h2>{story.title}</h2>}
             <ol className={styles.steps}>
-              {story.stops.map((stop, place) => (
+              {story.steps.map((stop, index) => (
                 <li key={stop.line}>
-                  <Step stop={stop} story={story} page={name} still={stills[place] as Still} />
+                  <Step stop={stop} story={story} page={name} still={stills[index] as StillFrame} />
                 </li>
               ))}
             </ol>
-            {leadsOn !== null && (
-              <p className={styles.said}>
-                <Parts parts={proseParts(leadsOn, {}, story.lang)} />
+            {transition !== null && (
+              <p className={styles.caption}>
+                <RichText parts={proseToTextParts(transition, {}, story.lang)} />
               </p>
             )}
           </section>
@@ -78,7 +81,7 @@ export function Handout({ list }: { readonly list: string | null }) {
             {drawn.map(({ story }) => (
               <Fragment key={story.title}>
                 {list !== null && <h3>{story.title}</h3>}
-                {story.stops
+                {story.steps
                   .filter(({ answers, asides, more }) => answers.length + asides.length + more.length > 0)
                   .map((stop) => (
                     <Answers key={stop.line} stop={stop} story={story} />
@@ -93,38 +96,43 @@ export function Handout({ list }: { readonly list: string | null }) {
   )
 }
 
-interface Told {
-  readonly stop: PlayedStop
+interface StepProps {
+  readonly stop: StoryStep
   readonly story: PlayedStory
 }
 
-function Step({ stop, story, page, still }: Told & { readonly page: string; readonly still: Still }) {
+function Step({
+  stop,
+  story,
+  page,
+  still,
+}: StepProps & { readonly page: string; readonly still: StillFrame }) {
   const t = useT(TEXTS)
-  const { say, note, answers, facts, lit } = stop
-  const n = story.stops.indexOf(stop) + 1
-  const parts = proseParts(say, facts, story.lang)
+  const { say, note, answers, values, highlights } = stop
+  const n = story.steps.indexOf(stop) + 1
+  const parts = proseToTextParts(say, values, story.lang)
   return (
     <>
-      <StillPicture
+      <StillFrameImage
         still={still}
-        shown={calmAt(page, n - 1) ?? EVERYTHING}
-        light={lightOf(lit, parts)}
+        detail={getLessonDetail(page, n - 1) ?? FULL_DETAIL}
+        highlights={buildHighlights(highlights, parts)}
         label={t('picture', { n })}
       />
       <div>
-        <p className={styles.said}>
-          <b>{n}</b> <Parts parts={parts} />
+        <p className={styles.caption}>
+          <b>{n}</b> <RichText parts={parts} />
         </p>
         {note !== null && (
           <p>
-            <Parts parts={proseParts(note, facts, story.lang)} />
+            <RichText parts={proseToTextParts(note, values, story.lang)} />
           </p>
         )}
         {answers.length > 0 && (
           <ul className={styles.choices}>
             {answers.map(({ line, prose }) => (
               <li key={line}>
-                <Parts parts={proseParts(prose, facts, story.lang)} />
+                <RichText parts={proseToTextParts(prose, values, story.lang)} />
               </li>
             ))}
           </ul>
@@ -134,30 +142,30 @@ function Step({ stop, story, page, still }: Told & { readonly page: string; read
   )
 }
 
-function Answers({ stop, story }: Told) {
+function Answers({ stop, story }: StepProps) {
   const t = useT(TEXTS)
-  const words = (prose: Prose | null, { facts }: PlayedSaid) => (
-    <Parts parts={proseParts(prose ?? [], facts, story.lang)} />
+  const renderProse = (prose: Prose | null, { values }: StoryCaption) => (
+    <RichText parts={proseToTextParts(prose ?? [], values, story.lang)} />
   )
   return (
     <dl>
-      <dt>{story.stops.indexOf(stop) + 1}</dt>
-      {[...stop.answers, ...stop.asides].map(({ line, prose, right, said }) => (
+      <dt>{story.steps.indexOf(stop) + 1}</dt>
+      {[...stop.answers, ...stop.asides].map(({ line, prose, right, captions }) => (
         <dd key={line} data-right={right === true || undefined}>
           <b>
-            {words(prose, stop)}
+            {renderProse(prose, stop)}
             {right === true && ` (${t('right')})`}
           </b>
-          {said.map((one) => (
+          {captions.map((one) => (
             <Fragment key={one.line}>
               {' '}
-              {words(one.say, one)} {words(one.note, one)}
+              {renderProse(one.say, one)} {renderProse(one.note, one)}
             </Fragment>
           ))}
         </dd>
       ))}
       {stop.more.map((prose, i) => (
-        <dd key={i}>{words(prose, stop)}</dd>
+        <dd key={i}>{renderProse(prose, stop)}</dd>
       ))}
     </dl>
   )

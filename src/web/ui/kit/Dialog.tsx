@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react'
 
 import styles from './Dialog.module.css'
-import { useHold } from './use-hold.ts'
+import { usePlaybackHold } from './use-playback-hold.ts'
 
-/** The platform's own dialog, open while it is mounted: it gives the focus back when it goes. The playhead waits for it. */
+/** Native modal dialog that is open while mounted. It holds playback and restores the focus on close. */
 export function Dialog({
   label,
   className = '',
@@ -19,11 +19,11 @@ export function Dialog({
 }) {
   const dialog = useRef<HTMLDialogElement>(null)
   useLayoutEffect(() => {
-    const own = dialog.current
-    own?.showModal()
-    return () => own?.close()
+    const element = dialog.current
+    element?.showModal()
+    return () => element?.close()
   }, [])
-  useHold(true)
+  usePlaybackHold(true)
   return (
     <dialog
       ref={dialog}

@@ -1,29 +1,29 @@
 import styles from './QuorumBar.module.css'
-import { termStyle } from './term-paint.ts'
+import { termColorStyle } from './term-colors.ts'
 
-export type PipState = 'acked' | 'stored' | 'missing' | 'down'
+export type VoterAckState = 'acked' | 'stored' | 'missing' | 'down'
 
-export interface Pip {
+export interface VoterMarker {
   readonly name: string
-  readonly state: PipState
+  readonly state: VoterAckState
 }
 
-/** One pip a voter, counted ones first, and a notch after the quorum's last pip. */
+/** Shows one marker per voter, acknowledged ones first, with a notch at the quorum. */
 export function QuorumBar({
   pips,
   quorum,
   term,
   label,
 }: {
-  readonly pips: readonly Pip[]
+  readonly pips: readonly VoterMarker[]
   readonly quorum: number
   readonly term: number
   readonly label: string
 }) {
-  const order: readonly PipState[] = ['acked', 'stored', 'missing', 'down']
+  const order: readonly VoterAckState[] = ['acked', 'stored', 'missing', 'down']
   const sorted = order.flatMap((state) => pips.filter((pip) => pip.state === state))
   return (
-    <span className={styles.bar} role="img" aria-label={label} style={termStyle(term)}>
+    <span className={styles.bar} role="img" aria-label={label} style={termColorStyle(term)}>
       {sorted.map((pip, i) => (
         <span key={pip.name} className={styles.slot}>
           <span className={`${styles.pip} ${styles[pip.state]}`}>{pip.name}</span>

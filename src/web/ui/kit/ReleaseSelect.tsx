@@ -1,7 +1,12 @@
-import { allReleases, MINORS, minorNameOf, type Release } from '../../../model/releases/release-name.ts'
+import {
+  allReleases,
+  MINOR_VERSIONS,
+  minorVersionOf,
+  type Release,
+} from '../../../model/releases/release-name.ts'
 import controls from './controls.module.css'
 
-/** Every patch release of etcd, the newest first. */
+/** Dropdown of all etcd patch releases, newest first. */
 export function ReleaseSelect({
   value,
   onChoose,
@@ -20,10 +25,10 @@ export function ReleaseSelect({
       value={value}
       onChange={(event) => onChoose(event.target.value as Release)}
     >
-      {MINORS.toReversed().map((minor) => (
+      {MINOR_VERSIONS.toReversed().map((minor) => (
         <optgroup key={minor} label={minor}>
           {all
-            .filter((one) => minorNameOf(one) === minor)
+            .filter((one) => minorVersionOf(one) === minor)
             .map((one) => (
               <option key={one}>{one}</option>
             ))}

@@ -1,6 +1,5 @@
-import type { AreaTexts } from '../../i18n/catalogue.ts'
-import { comparing as en } from '../../i18n/en/comparing.ts'
-import { comparing as zh } from '../../i18n/zh/comparing.ts'
+import type { BilingualCatalog } from '../../i18n/catalog.ts'
+import { compareTexts as en } from '../../i18n/en/compare.ts'
+import { compareTexts as zh } from '../../i18n/zh/compare.ts'
 
-/** Words of two runs side by side. */
-export const AGAIN: AreaTexts<typeof en> = { en, zh }
+export const COMPARE_TEXTS: BilingualCatalog<typeof en> = { en, zh }

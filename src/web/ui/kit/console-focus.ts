@@ -1,20 +1,20 @@
-const WANTED = 'etcdscope-console'
-let wanted = false
+const FOCUS_EVENT = 'etcdscope-console'
+let isPending = false
 
-/** The reader asked for the console's prompt; its lens may still have to be loaded. */
-export function wantConsole(): void {
-  wanted = true
-  dispatchEvent(new Event(WANTED))
+/** Requests focus for the console prompt. The request stays pending if the console panel has not loaded yet. */
+export function requestConsoleFocus(): void {
+  isPending = true
+  dispatchEvent(new Event(FOCUS_EVENT))
 }
 
-/** Calls `focus` now if it was asked for, and whenever it is; the answer ends it. */
-export function onConsoleWanted(focus: () => void): () => void {
-  const take = (): void => {
-    if (!wanted) return
-    wanted = false
+/** Calls `focus` for any pending and all future console focus requests. Returns an unsubscribe function. */
+export function onConsoleFocusRequest(focus: () => void): () => void {
+  const handleRequest = (): void => {
+    if (!isPending) return
+    isPending = false
     focus()
   }
-  take()
-  addEventListener(WANTED, take)
-  return () => removeEventListener(WANTED, take)
+  handleRequest()
+  addEventListener(FOCUS_EVENT, handleRequest)
+  return () => removeEventListener(FOCUS_EVENT, handleRequest)
 }

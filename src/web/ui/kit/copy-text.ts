@@ -1,4 +1,7 @@
-/** By the clipboard, else (no permission, no secure context) by the old command; false when neither is allowed. */
+/**
+ * Copies text with the Clipboard API, falling back to `execCommand` without permission or a secure context. Resolves to
+ * false if both fail.
+ */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text)

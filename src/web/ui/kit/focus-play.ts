@@ -1,7 +1,7 @@
 /**
- * Gives the focus to the button that plays: whoever chose a moment from a list plays from there with Space, and does not
- * open the list again. The deck marks the button with `data-plays`.
+ * Focuses the play button (marked `data-plays`), so that after picking a moment from a list, Space plays instead of
+ * reopening the list.
  */
-export function focusPlay(): void {
+export function focusPlayButton(): void {
   document.querySelector<HTMLElement>('[data-plays]')?.focus()
 }

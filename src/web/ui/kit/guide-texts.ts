@@ -1,6 +1,6 @@
-import type { AreaTexts } from '../../i18n/catalogue.ts'
-import { guide as en } from '../../i18n/en/guide.ts'
-import { guide as zh } from '../../i18n/zh/guide.ts'
+import type { BilingualCatalog } from '../../i18n/catalog.ts'
+import { guideTexts as en } from '../../i18n/en/guide.ts'
+import { guideTexts as zh } from '../../i18n/zh/guide.ts'
 
-/** Buttons and headings of the guide; its stories are the pages in `guide/`. */
-export const GUIDE: AreaTexts<typeof en> = { en, zh }
+/** Texts for the guide's buttons and headings. The stories themselves are the pages in `guide/`. */
+export const GUIDE_TEXTS: BilingualCatalog<typeof en> = { en, zh }

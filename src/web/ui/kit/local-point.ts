@@ -1,14 +1,14 @@
-/** Where a pointer is inside an element, in the element's own pixels: a page that is presented is enlarged as a whole. */
-export function localPoint(
+/** Returns a pointer's position in an element's own pixels, undoing the CSS zoom of presentation mode. */
+export function toLocalPoint(
   event: { readonly clientX: number; readonly clientY: number },
   element: Element,
 ): { readonly x: number; readonly y: number } {
   const box = element.getBoundingClientRect()
-  const zoom = zoomOf(element)
+  const zoom = getCssZoom(element)
   return { x: (event.clientX - box.left) / zoom, y: (event.clientY - box.top) / zoom }
 }
 
-/** How much larger than its style says an element is drawn; 1 where the browser does not tell. */
-export function zoomOf(element: Element): number {
+/** Returns an element's effective CSS zoom, or 1 if the browser does not report it. */
+export function getCssZoom(element: Element): number {
   return (element as { readonly currentCSSZoom?: number }).currentCSSZoom ?? 1
 }

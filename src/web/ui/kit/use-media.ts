@@ -7,37 +7,37 @@ interface WatchedQuery {
 
 const queries = new Map<string, WatchedQuery>()
 
-/** Whether a media query holds now. */
-export function useMedia(query: string): boolean {
-  const { subscribe, read } = watched(query)
+/** Returns whether a media query matches, and re-renders when that changes. */
+export function useMediaQuery(query: string): boolean {
+  const { subscribe, read } = getWatcher(query)
   return useSyncExternalStore(subscribe, read)
 }
 
-/** One list a query, for good, and its answer kept: asking the browser anew at every render is dear. */
-function watched(query: string): WatchedQuery {
+/** Returns the cached watcher for a media query, since calling `matchMedia` on every render is slow. */
+function getWatcher(query: string): WatchedQuery {
   const known = queries.get(query)
   if (known !== undefined) return known
   const list = matchMedia(query)
-  let holds = list.matches
-  list.addEventListener('change', () => (holds = list.matches))
-  const made: WatchedQuery = {
+  let matches = list.matches
+  list.addEventListener('change', () => (matches = list.matches))
+  const watcher: WatchedQuery = {
     subscribe: (changed) => {
       list.addEventListener('change', changed)
       return () => list.removeEventListener('change', changed)
     },
-    read: () => holds,
+    read: () => matches,
   }
-  queries.set(query, made)
-  return made
+  queries.set(query, watcher)
+  return watcher
 }
 
-export const PHONE = '(max-width: 899px)'
+export const PHONE_QUERY = '(max-width: 899px)'
 /**
- * In one hand, or a phone laid on its side: what can be done to a selection stands at the top of the sheet, under the thumb
- * and over nobody.
+ * Media query for a handheld screen, in portrait or landscape. Selection actions then go at the top of the sheet,
+ * within thumb reach and off the stage.
  */
-export const HAND = '(max-width: 559px), (max-width: 899px) and (max-height: 699px)'
-/** Fingers and nothing else: no keyboard to tell of. */
-export const TOUCH = '(hover: none) and (pointer: coarse)'
-/** Low screens: narration and tape are tight, the why-card takes the lens. */
-export const LOW = '(max-height: 859px)'
+export const HANDHELD_QUERY = '(max-width: 559px), (max-width: 899px) and (max-height: 699px)'
+/** Media query for touch-only devices, which get no keyboard hints. */
+export const TOUCH_QUERY = '(hover: none) and (pointer: coarse)'
+/** Media query for short screens, where the caption and timeline are compact and the why-card replaces the panel. */
+export const SHORT_SCREEN_QUERY = '(max-height: 859px)'

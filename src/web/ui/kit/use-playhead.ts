@@ -1,15 +1,16 @@
 import { useEffect, useEffectEvent } from 'react'
 
 import { useSession } from '../../session/session-context.tsx'
-import { onFrame } from './frames.ts'
-
-/** The page's pulse while the playhead moves by itself: what follows it changes together, in one frame. */
-export const BEAT_MS = 250
+import { onFrame } from './frame-loop.ts'
 
 /**
- * Calls `paint` with the playhead whenever it moved: at every `beats`-th beat while it moves by itself, at once when a
- * hand moves it. For things that follow it without becoming React state (clock digits). It reads; the stage's frame
- * loop moves it.
+ * Interval in milliseconds at which elements that follow the playhead update during playback, all in the same frame.
+ */
+export const PLAYHEAD_UPDATE_MS = 250
+
+/**
+ * Calls `paint` when the playhead has moved: every `beats` update intervals during playback, and at once on a seek. For
+ * elements such as the clock that follow it without React state.
  */
 export function usePlayhead(paint: (at: number) => void, beats = 1): void {
   const session = useSession()
@@ -18,9 +19,9 @@ export function usePlayhead(paint: (at: number) => void, beats = 1): void {
     let last = Number.NaN
     let lastBeat = -1
     return onFrame((nowMs) => {
-      const beat = Math.floor(nowMs / (beats * BEAT_MS))
+      const beat = Math.floor(nowMs / (beats * PLAYHEAD_UPDATE_MS))
       const at = session.playhead()
-      if (at === last || (beat === lastBeat && session.clock().moves)) return
+      if (at === last || (beat === lastBeat && session.clock().isAdvancing)) return
       last = at
       lastBeat = beat
       painted(at)

@@ -1,18 +1,21 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
-export interface Size {
+export interface ElementSize {
   readonly width: number
   readonly height: number
 }
 
 /** Tracks the content box of the element that receives `ref`, in whole CSS pixels. It is 0×0 during the first render. */
-export function useSize<E extends HTMLElement>(): { readonly ref: RefObject<E | null>; readonly size: Size } {
+export function useElementSize<E extends HTMLElement>(): {
+  readonly ref: RefObject<E | null>
+  readonly size: ElementSize
+} {
   const ref = useRef<E>(null)
-  const [size, setSize] = useState<Size>({ width: 0, height: 0 })
+  const [size, setSize] = useState<ElementSize>({ width: 0, height: 0 })
   useLayoutEffect(() => {
     const element = ref.current
     if (element === null) return
-    const update = (box: Size): void => {
+    const update = (box: ElementSize): void => {
       const [width, height] = [Math.floor(box.width), Math.floor(box.height)]
       setSize((old) => (old.width === width && old.height === height ? old : { width, height }))
     }
@@ -27,7 +30,7 @@ export function useSize<E extends HTMLElement>(): { readonly ref: RefObject<E | 
   return { ref, size }
 }
 
-function contentBoxOf(element: HTMLElement): Size {
+function contentBoxOf(element: HTMLElement): ElementSize {
   const { width, height } = element.getBoundingClientRect()
   const { paddingLeft, paddingRight, paddingTop, paddingBottom } = getComputedStyle(element)
   // The difference between the offset and client sizes is borders and scrollbars.

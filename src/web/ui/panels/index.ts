@@ -1,16 +1,16 @@
 import type { ComponentType } from 'react'
 
-import type { LensId } from '../../session/store/lenses.ts'
+import type { PanelId } from '../../session/store/panels.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 
-/** What each lens of `session/store/lenses.ts` shows. Each comes when it is first opened. */
-export const LENS_BODIES: Readonly<Record<LensId, ComponentType>> = {
-  guide: lazyComponent(async () => (await import('./guide/GuideLens.tsx')).GuideLens),
-  log: lazyComponent(async () => (await import('./log/LogLens.tsx')).LogLens),
-  disk: lazyComponent(async () => (await import('./disk/DiskLens.tsx')).DiskLens),
-  keys: lazyComponent(async () => (await import('./keys/KeysLens.tsx')).KeysLens),
-  members: lazyComponent(async () => (await import('./members/MembersLens.tsx')).MembersLens),
-  console: lazyComponent(async () => (await import('./console/ConsoleLens.tsx')).ConsoleLens),
-  metrics: lazyComponent(async () => (await import('./metrics/MetricsLens.tsx')).MetricsLens),
-  inspect: lazyComponent(async () => (await import('./inspect/InspectLens.tsx')).InspectLens),
+/** The component of each panel, by panel id. Each is loaded when its panel is first opened. */
+export const PANEL_COMPONENTS: Readonly<Record<PanelId, ComponentType>> = {
+  guide: lazyComponent(async () => (await import('./guide/GuidePanel.tsx')).GuidePanel),
+  log: lazyComponent(async () => (await import('./log/LogPanel.tsx')).LogPanel),
+  disk: lazyComponent(async () => (await import('./disk/DiskPanel.tsx')).DiskPanel),
+  keys: lazyComponent(async () => (await import('./keys/KeysPanel.tsx')).KeysPanel),
+  members: lazyComponent(async () => (await import('./members/MembersPanel.tsx')).MembersPanel),
+  console: lazyComponent(async () => (await import('./console/ConsolePanel.tsx')).ConsolePanel),
+  metrics: lazyComponent(async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel),
+  inspect: lazyComponent(async () => (await import('./inspect/InspectPanel.tsx')).InspectPanel),
 }

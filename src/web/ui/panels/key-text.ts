@@ -1,8 +1,11 @@
 import type { KeyMark } from '../../../model/protocol/view/keys.ts'
-import { bytesOfText } from '../../../base/byte-text.ts'
+import { fromBinaryString } from '../../../base/binary-string.ts'
 
-/** Control characters (C0, DEL, C1), line separators, no characters. */
-function isUnseen(text: string): boolean {
+/**
+ * Returns whether a character is non-printable: a control character (C0, DEL, C1), a line or paragraph separator, or a
+ * noncharacter.
+ */
+function isNonPrintable(text: string): boolean {
   const code = text.codePointAt(0) ?? 0
   return (
     code < 0x20 ||
@@ -13,15 +16,15 @@ function isUnseen(text: string): boolean {
   )
 }
 
-/** Bytes as a reader may read them: their UTF-8 text; a byte that is no text, or that no eye sees, as `\xff`. */
-export function readable(bytes: Uint8Array): string {
+/** Decodes bytes as UTF-8 for display, escaping invalid and non-printable bytes as `\xff`. */
+export function bytesToDisplayText(bytes: Uint8Array): string {
   let out = ''
   let i = 0
   while (i < bytes.length) {
-    const size = sizeOf(bytes[i] ?? 0)
-    const text = size === 0 ? null : decoded(bytes.subarray(i, i + size))
-    if (text === null || isUnseen(text)) {
-      for (const byte of bytes.subarray(i, i + Math.max(1, text === null ? 1 : size))) out += escaped(byte)
+    const size = utf8SequenceLength(bytes[i] ?? 0)
+    const text = size === 0 ? null : tryDecode(bytes.subarray(i, i + size))
+    if (text === null || isNonPrintable(text)) {
+      for (const byte of bytes.subarray(i, i + Math.max(1, text === null ? 1 : size))) out += escapeByte(byte)
       i += text === null ? 1 : size
     } else {
       out += text
@@ -31,26 +34,29 @@ export function readable(bytes: Uint8Array): string {
   return out
 }
 
-/** The same of a key, which is text of one UTF-16 unit a byte. */
-export function keyName(key: string): string {
-  return readable(bytesOfText(key))
+/** Formats a key for display. The key is a binary string, with one UTF-16 code unit per byte. */
+export function formatKey(key: string): string {
+  return bytesToDisplayText(fromBinaryString(key))
 }
 
-/** Shortened in the middle to about `most` columns; a Chinese character takes two. Keys often differ at both ends. */
-export function shortened(text: string, most: number): string {
+/**
+ * Truncates text in the middle to about `maxColumns` columns, because keys often differ at both ends. A CJK character
+ * takes two columns.
+ */
+export function truncateMiddle(text: string, maxColumns: number): string {
   const units = Array.from(text)
   const widths = units.map((unit) => (unit > '\u2e7f' ? 2 : 1))
-  const whole = widths.reduce((sum, width) => sum + width, 0)
-  if (whole <= most) return text
-  const room = Math.max(2, most - 1)
-  return `${units.slice(0, fitting(widths, Math.ceil(room * 0.4))).join('')}…${units.slice(units.length - fitting(widths.toReversed(), Math.floor(room * 0.6))).join('')}`
+  const totalWidth = widths.reduce((sum, width) => sum + width, 0)
+  if (totalWidth <= maxColumns) return text
+  const room = Math.max(2, maxColumns - 1)
+  return `${units.slice(0, countFitting(widths, Math.ceil(room * 0.4))).join('')}…${units.slice(units.length - countFitting(widths.toReversed(), Math.floor(room * 0.6))).join('')}`
 }
 
-export function columnsOf(text: string): number {
+export function displayWidth(text: string): number {
   return Array.from(text).reduce((sum, unit) => sum + (unit > '\u2e7f' ? 2 : 1), 0)
 }
 
-function fitting(widths: readonly number[], room: number): number {
+function countFitting(widths: readonly number[], room: number): number {
   let taken = 0
   let n = 0
   for (const width of widths) {
@@ -61,7 +67,7 @@ function fitting(widths: readonly number[], room: number): number {
   return n
 }
 
-function sizeOf(lead: number): number {
+function utf8SequenceLength(lead: number): number {
   if (lead < 0x80) return 1
   if (lead >= 0xc2 && lead < 0xe0) return 2
   if (lead >= 0xe0 && lead < 0xf0) return 3
@@ -70,7 +76,7 @@ function sizeOf(lead: number): number {
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
-function decoded(bytes: Uint8Array): string | null {
+function tryDecode(bytes: Uint8Array): string | null {
   try {
     return UTF8.decode(bytes)
   } catch {
@@ -78,19 +84,19 @@ function decoded(bytes: Uint8Array): string | null {
   }
 }
 
-function escaped(byte: number): string {
+function escapeByte(byte: number): string {
   return `\\x${byte.toString(16).padStart(2, '0')}`
 }
 
-/** What fits in a mark: a put's version, how many changes are folded there; neighbours stand close. */
-export function markText(mark: KeyMark): string {
+/** Returns the short label of a mark on the key timeline: a put's version, or the number of grouped changes. */
+export function keyMarkLabel(mark: KeyMark): string {
   if (mark.kind === 'delete') return ''
   if (mark.kind === 'put') return mark.version < 10_000 ? String(mark.version) : shortCount(mark.version)
   const changes = mark.puts + mark.deletes
   return changes < 100 ? `×${changes}` : shortCount(changes)
 }
 
-/** `1234` → `1k`. */
+/** Abbreviates a count: `1234` → `1k`. */
 function shortCount(n: number): string {
   return n < 1000 ? String(n) : n < 1_000_000 ? `${Math.floor(n / 1000)}k` : `${Math.floor(n / 1_000_000)}M`
 }

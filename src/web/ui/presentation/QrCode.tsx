@@ -1,16 +1,19 @@
 import { encode } from 'uqr'
 
 import { useT } from '../../i18n/use-t.ts'
-import { ROOM } from './hall-texts.ts'
-import styles from './LectureHall.module.css'
+import { PRESENTATION_TEXTS } from './presentation-texts.ts'
+import styles from './PresentationView.module.css'
 
-/** Above so many letters a phone in the last row reads no code: it would have more than 117 squares a side. */
-const MOST_LETTERS = 1200
+/**
+ * Maximum link length for a QR code. A longer one needs over 117 modules per side, too dense to scan from the back of a
+ * room.
+ */
+const MAX_LINK_LENGTH = 1200
 
-/** An address for a whole room to take along. */
+/** Shows a link as a QR code for an audience to scan. */
 export function QrCode({ link }: { readonly link: string }) {
-  const t = useT(ROOM)
-  if (link.length > MOST_LETTERS) return <span className={styles.end}>{t('qrTooLong')}</span>
+  const t = useT(PRESENTATION_TEXTS)
+  if (link.length > MAX_LINK_LENGTH) return <span className={styles.end}>{t('qrTooLong')}</span>
   const { data, size } = encode(link, { ecc: 'L', border: 4 })
   const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')))
   return (

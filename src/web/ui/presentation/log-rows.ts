@@ -1,40 +1,43 @@
 import type { World } from '../../../model/protocol/view/world.ts'
-import type { EntryFacts, TraceEvent } from '../../../model/events/trace.ts'
-import { entryKey } from '../../session/store/entry-texts.ts'
+import type { EntrySummary, TraceEvent } from '../../../model/events/trace.ts'
+import { entryKey } from '../../session/store/entry-store.ts'
 import { termAt } from '../../../model/explain/term-at.ts'
-import { logShape, type Entries } from '../panels/log/log-shape.ts'
-import { struckAt } from '../kit/struck.ts'
+import { computeLogLayout, type EntryLookup } from '../panels/log/log-layout.ts'
+import { findTruncatedEntries } from '../kit/truncated-entries.ts'
 
-/** An index of the log as a lecture hall sees it. */
-export interface LogRow {
+/** One row of the presentation log table, for one log index. */
+export interface PresentationLogRow {
   readonly index: number
-  /** What members had there and lost since the last sentence, by their names. */
-  readonly struck: ReadonlyMap<string, EntryFacts>
+  /** Entries at this index that were truncated since the previous caption, by member name. */
+  readonly truncated: ReadonlyMap<string, EntrySummary>
 }
 
-/** The newest indexes, `most` lines of them. A row from which something was struck takes two. */
-export function logRows(
+/** Returns the newest log rows that fit in `maxLines` lines. A row with a truncated entry takes two. */
+export function buildPresentationLogRows(
   world: World,
-  entries: Entries,
+  entries: EntryLookup,
   events: readonly TraceEvent[],
   since: number,
-  most: number,
-): readonly LogRow[] {
-  const { folded, lastIndex } = logShape(world, entries, false, firstStruck(events, since))
-  const rows: LogRow[] = []
+  maxLines: number,
+): readonly PresentationLogRow[] {
+  const { collapsed, lastIndex } = computeLogLayout(world, entries, false, firstTruncatedIndex(events, since))
+  const rows: PresentationLogRow[] = []
   let lines = 0
-  for (let index = lastIndex; index > folded; index--) {
-    const struck = struckAt(events, since, index)
-    if (struck.size === 0 && isHousekeeping(world, entries, index)) continue
-    lines += struck.size > 0 ? 2 : 1
-    if (lines > most) break
-    rows.unshift({ index, struck })
+  for (let index = lastIndex; index > collapsed; index--) {
+    const truncated = findTruncatedEntries(events, since, index)
+    if (truncated.size === 0 && isHousekeeping(world, entries, index)) continue
+    lines += truncated.size > 0 ? 2 : 1
+    if (lines > maxLines) break
+    rows.unshift({ index, truncated })
   }
   return rows
 }
 
-/** How a cluster began, what members write about themselves, and the first entry of a term that everybody has or had: no lecture speaks of it. */
-function isHousekeeping(world: World, entries: Entries, index: number): boolean {
+/**
+ * Returns whether an index holds only internal entries that lectures skip: bootstrap, member attributes, the cluster
+ * version, or a no-op that all members agree on.
+ */
+function isHousekeeping(world: World, entries: EntryLookup, index: number): boolean {
   const members = world.members.filter(({ firstIndex }) => firstIndex <= index)
   const terms = members.map((member) => termAt(member, index))
   const kinds = terms.map((term, i) => entries.get(entryKey(index, term), members[i]?.name)?.kind)
@@ -50,7 +53,7 @@ function isHousekeeping(world: World, entries: Entries, index: number): boolean 
   )
 }
 
-function firstStruck(events: readonly TraceEvent[], since: number): number {
+function firstTruncatedIndex(events: readonly TraceEvent[], since: number): number {
   return Math.min(
     ...events.flatMap((event) => (event.kind === 'truncated' && event.at >= since ? [event.from] : [])),
   )

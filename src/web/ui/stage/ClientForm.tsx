@@ -1,24 +1,24 @@
 import { X } from 'lucide-react'
 import { useEffect, useId, useMemo, useRef, useState, type ReactNode } from 'react'
 
-import { clientName } from '../../i18n/part.ts'
+import { clientDisplayName } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { ClientView, World } from '../../../model/protocol/view/world.ts'
-import { READER } from '../../../model/input/client-name.ts'
+import { USER_CLIENT } from '../../../model/input/client-name.ts'
 import type { ClientFormFields as Form } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { usePlayhead } from '../kit/use-playhead.ts'
 import styles from './ClientForm.module.css'
-import { sceneTexts } from './scene-words.ts'
+import { sceneTexts } from './scene-texts.ts'
 
-/** Three stand there at once; the others are scrolled to. */
-const AT_ONCE = 3
-const LISTED_MOST = 40
+/** Number of requests that are visible without scrolling. */
+const VISIBLE_REQUESTS = 3
+const MAX_LISTED_REQUESTS = 40
 
 /**
- * The selected client's port as a form, or nothing: while it is open the playhead waits; Enter sends. It stands
- * beside the picture, never over it, and fills the width it is given. `onSent` is called when something was sent.
+ * The request form of the selected client, or nothing if none is selected. Playback is held while it is open, and Enter
+ * sends the request and calls `onSent`. It is placed beside the stage, never over it, and fills its container's width.
  */
 export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
   const [world, selection, locked] = useApp(({ moment, view }) => [
@@ -45,18 +45,18 @@ function OpenForm({
 }) {
   const t = useT()
   const session = useSession()
-  const name = clientName(client.name, t.lang)
-  // Only the reader writes here; of others it tells what they asked for.
-  const writes = !locked && client.name === READER
+  const name = clientDisplayName(client.name, t.lang)
+  // Only the user's own client can send requests. For other clients, the form just lists theirs.
+  const canSend = !locked && client.name === USER_CLIENT
   useEffect(() => {
-    if (!writes) return
-    session.write(true)
-    return () => session.write(false)
-  }, [session, writes])
+    if (!canSend) return
+    session.setFormOpen(true)
+    return () => session.setFormOpen(false)
+  }, [session, canSend])
   return (
     <form
       className={styles.form}
-      aria-label={t(writes ? 'stage.formName' : 'stage.requestsOf', { name })}
+      aria-label={t(canSend ? 'stage.formName' : 'stage.requestsOf', { name })}
       onSubmit={(event) => {
         event.preventDefault()
         const { key } = session.store.getState().view.clientForm
@@ -71,7 +71,7 @@ function OpenForm({
     >
       <div className={styles.fields}>
         <strong className={styles.name}>{name}</strong>
-        {writes ? <Fields world={world} /> : <span className={styles.rest}>{t('stage.client')}</span>}
+        {canSend ? <Fields world={world} /> : <span className={styles.rest}>{t('stage.client')}</span>}
         {!locked && client.requests.length > 0 && (
           <button
             type="button"
@@ -104,8 +104,8 @@ function Fields({ world }: { readonly world: World }) {
   const first = useRef<HTMLInputElement>(null)
   useEffect(() => first.current?.focus({ preventScroll: true }), [])
   const set = (change: Partial<Form>): void => {
-    session.form(change)
-    session.write(true)
+    session.updateForm(change)
+    session.setFormOpen(true)
   }
   const { leader } = world.cluster
   const plain = { autoComplete: 'off', autoCapitalize: 'off', spellCheck: false } as const
@@ -116,7 +116,7 @@ function Fields({ world }: { readonly world: World }) {
           <select
             id={id}
             value={form.verb}
-            onChange={(event) => set({ verb: verbOf(event.currentTarget.value) })}
+            onChange={(event) => set({ verb: parseVerb(event.currentTarget.value) })}
           >
             <option>put</option>
             <option>get</option>
@@ -174,7 +174,7 @@ function Fields({ world }: { readonly world: World }) {
   )
 }
 
-/** A control with its label before it; where there is no room the placeholder stands for the label. */
+/** A labeled form control. In narrow layouts the label is hidden and the placeholder replaces it. */
 function Field({
   label,
   area,
@@ -193,7 +193,7 @@ function Field({
   )
 }
 
-/** What was sent and what became of it, the latest first; the waits count at 10 Hz. */
+/** Lists a client's requests and their outcomes, newest first. Elapsed times update at 10 Hz. */
 function RequestList({ client }: { readonly client: ClientView }) {
   const t = useT()
   const texts = useMemo(() => sceneTexts(t), [t])
@@ -205,16 +205,18 @@ function RequestList({ client }: { readonly client: ClientView }) {
     <ul
       className={styles.list}
       aria-label={t('stage.requests')}
-      {...(client.requests.length > AT_ONCE && { tabIndex: 0 })}
+      {...(client.requests.length > VISIBLE_REQUESTS && { tabIndex: 0 })}
     >
       {[...client.requests]
         .reverse()
-        .slice(0, LISTED_MOST)
+        .slice(0, MAX_LISTED_REQUESTS)
         .map((request) => (
           <li key={request.request}>
             <code>{texts.request(request)}</code>
             <span>
-              {request.came === null ? texts.state(request, at) : texts.fate(request.came).join(' ')}
+              {request.outcome === null
+                ? texts.state(request, at)
+                : texts.writeOutcome(request.outcome).join(' ')}
             </span>
           </li>
         ))}
@@ -222,6 +224,6 @@ function RequestList({ client }: { readonly client: ClientView }) {
   )
 }
 
-function verbOf(text: string): Form['verb'] {
+function parseVerb(text: string): Form['verb'] {
   return text === 'get' || text === 'del' ? text : 'put'
 }

@@ -2,91 +2,111 @@ import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import type { ArmedTool } from '../../session/machines/mode-events.ts'
-import { armedTool, playbackOf } from '../../session/machines/modes.ts'
-import { useApp, useMode, useSession, useStillWorld, useStory } from '../../session/session-context.tsx'
-import { speaking } from '../../session/machines/story-machine.ts'
-import { mannerOf } from '../../session/machines/story-state.ts'
-import { isWhole } from '../../../model/protocol/view/signs.ts'
+import { selectArmedTool, selectPlaybackMode } from '../../session/machines/modes.ts'
+import {
+  useApp,
+  useMode,
+  useSession,
+  useWorldWithoutTimers,
+  useStory,
+} from '../../session/session-context.tsx'
+import { isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { getStoryMode } from '../../session/machines/story-state.ts'
+import { isFullDetail } from '../../../model/protocol/view/layers.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
-import { missingRules } from '../../../model/recording/missing-rules.ts'
-import type { EntryAt } from '../../scene/entry-at.ts'
-import type { StageSize } from '../../scene/free-space.ts'
+import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
+import type { EntryLookup } from '../../scene/entry-lookup.ts'
+import type { StageSize } from '../../scene/layout-constraints.ts'
 import type { StageTarget } from '../../scene/selection.ts'
-import { drawnScene, flightInput, planStage, type StillInput } from '../../scene/stage-scene.ts'
-import { asLessonsShow } from '../../scene/writes.ts'
-import type { Selection } from '../../session/store/app-state.ts'
-import { entryKey } from '../../session/store/entry-texts.ts'
-import { localPoint } from '../kit/local-point.ts'
-import { useLight } from '../kit/use-light.ts'
-import { HAND, useMedia } from '../kit/use-media.ts'
-import { useSize } from '../kit/use-size.ts'
-import { ArmedBar } from './ArmedBar.tsx'
-import { targetAt } from './hit.ts'
-import { ActionRow } from './late-parts.ts'
-import { DiscButtons } from './DiscButtons.tsx'
-import { MovingCanvas } from './MovingCanvas.tsx'
-import { isDocked } from './narrow.ts'
-import { sceneTexts } from './scene-words.ts'
-import { isRush } from './rush.ts'
-import { offerScene } from './shown-scene.ts'
+import {
+  buildSceneFromPlan,
+  toFlightDrawInput,
+  planStage,
+  type StaticSceneInput,
+} from '../../scene/stage-scene.ts'
+import { simplifyCommitsForLesson } from '../../scene/write-ring.ts'
+import type { AppSelection } from '../../session/store/app-state.ts'
+import { entryKey } from '../../session/store/entry-store.ts'
+import { toLocalPoint } from '../kit/local-point.ts'
+import { useHighlights } from '../kit/use-highlights.ts'
+import { HANDHELD_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { useElementSize } from '../kit/use-size.ts'
+import { ToolPrompt } from './ToolPrompt.tsx'
+import { hitTestStage } from './hit-test.ts'
+import { SelectionToolbar } from './lazy-controls.ts'
+import { CrashToggleButtons } from './CrashToggleButtons.tsx'
+import { AnimationCanvas } from './AnimationCanvas.tsx'
+import { shouldDockToolbar } from './stage-breakpoints.ts'
+import { sceneTexts } from './scene-texts.ts'
+import { isWriteBurst } from './write-burst.ts'
+import { registerSceneSource } from './scene-capture.ts'
 import styles from './Stage.module.css'
-import { StageFoot, stageTarget } from './StageFoot.tsx'
+import { StageFooter, toStageTarget } from './StageFooter.tsx'
 import { MessageButtons, StageTargets } from './StageTargets.tsx'
-import { StageTools, toolBoxes } from './StageTools.tsx'
-import { StillLayers } from './StillLayers.tsx'
-import { useGlide } from './use-glide.ts'
-import { useStageKeys } from './use-stage-keys.ts'
+import { StageTools, toolButtonBoxes } from './StageTools.tsx'
+import { StaticLayers } from './StaticLayers.tsx'
+import { useLayoutTransition } from './use-layout-transition.ts'
+import { useStageShortcuts } from './use-stage-shortcuts.ts'
 
-/** Width of the embed's own link at the top right corner. */
+/** Width in pixels of the link in an embed's top right corner. */
 const EMBED_CORNER = 154
 
-/** The cluster, as large as its container. `isHalf`: one of two that are to look alike, so no corner of it is taken by other things. */
+/**
+ * Draws the cluster, filling its container. `isHalf` marks one side of a comparison: no corner is reserved, so that
+ * both sides get the same layout.
+ */
 export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
-  const hall = useApp(({ view }) => view.present)
-  const { ref, size: own } = useSize<HTMLDivElement>()
-  const size = useMemo(() => (hall ? { ...own, hall } : own), [own, hall])
+  const isPresenting = useApp(({ view }) => view.present)
+  const { ref, size: measured } = useElementSize<HTMLDivElement>()
+  const size = useMemo(
+    () => (isPresenting ? { ...measured, isPresenting } : measured),
+    [measured, isPresenting],
+  )
   const embed = useApp(({ view }) => view.embed !== null)
   const world = useShownWorld()
   const selected = useApp(({ view }) => view.selection)
-  // A selection keeps its row where it is: the picture moves for it, and must not move back.
-  const [docked, dock] = useState<Selection | null>(null)
-  const low = size.width > 0 && world !== null && isDocked(size.width, world.members.length)
-  const apart = useMedia(HAND) && !embed
-  const under = apart || low || (docked !== null && docked === selected)
+  // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
+  const [docked, dock] = useState<AppSelection | null>(null)
+  const low = size.width > 0 && world !== null && shouldDockToolbar(size.width, world.members.length)
+  const isHandheld = useMediaQuery(HANDHELD_QUERY) && !embed
+  const shouldDock = isHandheld || low || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
       <div ref={ref} className={styles.stage} data-testid="stage">
         {world !== null && size.width > 80 && size.height > 40 && (
-          <Picture
+          <StageScene
             world={world}
             size={size}
             isHalf={isHalf}
-            docked={under}
+            docked={shouldDock}
             onCrowded={() => dock(selected)}
           />
         )}
       </div>
-      {!apart && <StageFoot docked={under} />}
+      {!isHandheld && <StageFooter docked={shouldDock} />}
     </div>
   )
 }
 
-/** A story does without the reader's own client until it has asked for something. */
+/** Returns the world to draw. During a story, clients that have sent no requests are hidden. */
 function useShownWorld(): World | null {
-  const still = useStillWorld()
-  const shown = useApp(({ view }) => view.shown)
-  const world = useMemo(() => (still === null ? null : asLessonsShow(still, shown)), [still, shown])
-  const told = useStory(({ context }) => mannerOf(context) === 'story')
+  const still = useWorldWithoutTimers()
+  const shown = useApp(({ view }) => view.detail)
+  const world = useMemo(
+    () => (still === null ? null : simplifyCommitsForLesson(still, shown)),
+    [still, shown],
+  )
+  const isInStory = useStory(({ context }) => getStoryMode(context) === 'story')
   return useMemo(
     () =>
-      world === null || !told
+      world === null || !isInStory
         ? world
         : { ...world, clients: world.clients.filter(({ requests }) => requests.length > 0) },
-    [world, told],
+    [world, isInStory],
   )
 }
 
-function Picture({
+function StageScene({
   world,
   size,
   isHalf,
@@ -96,14 +116,14 @@ function Picture({
   readonly world: World
   readonly size: StageSize
   readonly isHalf: boolean
-  /** The selection's row stands under the picture. */
+  /** Whether the selection toolbar is docked under the stage. */
   readonly docked: boolean
   readonly onCrowded: () => void
 }) {
   const t = useT()
   const session = useSession()
-  const [shown, entries] = useApp(({ view, run }) => [view.shown, run.entries])
-  const entryAt = useMemo<EntryAt>(
+  const [detail, entries] = useApp(({ view, run }) => [view.detail, run.entries])
+  const entryAt = useMemo<EntryLookup>(
     () => (index, term, member) => entries.get(entryKey(index, term), member),
     [entries],
   )
@@ -114,61 +134,74 @@ function Picture({
     view.embed,
     view.present,
   ])
-  const isLed = useApp(({ view }) => view.opening !== null)
-  const armed = useMode(armedTool)
-  const mode = useMode(playbackOf)
+  const isInTour = useApp(({ view }) => view.tour !== null)
+  const armed = useMode(selectArmedTool)
+  const mode = useMode(selectPlaybackMode)
   const locked = embed?.lock === 'act' || embed?.lock === 'all'
-  // While a story speaks, or a whole room looks on, there is the picture, and what was selected.
-  const speaks = useStory(speaking)
-  const whole = isWhole(shown)
-  const tools = whole && !present && !speaks && !locked && (embed === null || embed.controls === 'full')
+  // Hide the tools during a story or a presentation, leaving only the stage and the selection.
+  const isStoryActive = useStory(isStoryNarrating)
+  const hasFullDetail = isFullDetail(detail)
+  const tools =
+    hasFullDetail && !present && !isStoryActive && !locked && (embed === null || embed.controls === 'full')
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const texts = useMemo(
-    () => sceneTexts(t, config === null || isHalf ? [] : missingRules(config), shown),
-    [t, config, isHalf, shown],
+    () => sceneTexts(t, config === null || isHalf ? [] : getDisabledRules(config), detail),
+    [t, config, isHalf, detail],
   )
   const corner = !present && !isHalf && embed !== null && embed.controls !== 'none' ? EMBED_CORNER : 0
-  const touch = useMedia('(pointer: coarse)')
+  const touch = useMediaQuery('(pointer: coarse)')
   const reserved = useMemo(
-    () => (tools ? toolBoxes(size, t, corner, touch) : cornerBox(size, corner)),
+    () => (tools ? toolButtonBoxes(size, t, corner, touch) : cornerBox(size, corner)),
     [tools, size, t, corner, touch],
   )
   const planned = useMemo(() => plannedGroups(armed, world), [armed, world])
-  const selection = useMemo(() => stageTarget(selected), [selected])
-  const hover = useMemo(() => stageTarget(hovered) ?? memberOf(selected), [hovered, selected])
-  const light = useLight()
-  const rush = useApp(({ moment }) =>
-    moment === null ? false : isRush(moment.events, moment.pos.at, session),
+  const selection = useMemo(() => toStageTarget(selected), [selected])
+  const hover = useMemo(() => toStageTarget(hovered) ?? memberOf(selected), [hovered, selected])
+  const highlights = useHighlights()
+  const isBurst = useApp(({ moment }) =>
+    moment === null ? false : isWriteBurst(moment.events, moment.pos.at, session),
   )
-  const input = useMemo<StillInput>(
-    () => ({ world, size, reserved, planned, selection, hover, light, rush, texts, shown, entryAt }),
-    [world, size, reserved, planned, selection, hover, light, rush, texts, shown, entryAt],
+  const input = useMemo<StaticSceneInput>(
+    () => ({
+      world,
+      size,
+      reserved,
+      plannedGroups: planned,
+      selection,
+      hover,
+      highlights,
+      isHighRate: isBurst,
+      texts,
+      detail,
+      entryAt,
+    }),
+    [world, size, reserved, planned, selection, hover, highlights, isBurst, texts, detail, entryAt],
   )
-  const plan = useGlide(
+  const plan = useLayoutTransition(
     useMemo(() => planStage(input), [input]),
     motion === 'reduced',
   )
-  useStageKeys(world, armed, selected, locked, whole)
+  useStageShortcuts(world, armed, selected, locked, hasFullDetail)
   const section = useRef<HTMLElement>(null)
   const drawnNow = useEffectEvent(() => {
     const element = section.current
     if (element === null) return null
     const { moment, run } = session.store.getState()
     const moving = {
-      // With the timers as they are.
+      // Use the live world, so that the timers are current.
       world: moment?.world ?? world,
       flights: [...run.flights.values()],
       at: session.playhead(),
       electionMicros: (run.recording?.config.electionMs ?? 1000) * 1000,
       viewMs: (time: number) => session.viewMs(time),
     }
-    return { marks: drawnScene({ ...input, ...moving }, plan), size, element }
+    return { marks: buildSceneFromPlan({ ...input, ...moving }, plan), size, element }
   })
-  useEffect(() => offerScene(() => drawnNow()), [])
+  useEffect(() => registerSceneSource(() => drawnNow()), [])
 
-  const choose = (event: React.MouseEvent<HTMLElement>): void => {
-    if (event.target !== event.currentTarget || !whole) return
-    const point = localPoint(event, event.currentTarget)
+  const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
+    if (event.target !== event.currentTarget || !hasFullDetail) return
+    const point = toLocalPoint(event, event.currentTarget)
     const all = [...session.store.getState().run.flights.values()]
     const moving = {
       world,
@@ -178,53 +211,55 @@ function Picture({
       viewMs: (time: number) => session.viewMs(time),
       selection: null,
       hover: null,
-      light: null,
+      highlights: null,
       texts,
     }
-    session.select(targetAt(point, plan, all, flightInput(moving, plan)))
+    session.select(hitTestStage(point, plan, all, toFlightDrawInput(moving, plan)))
   }
   const targets = { world, plan, selection: selected, armed }
   return (
     <section
       ref={section}
-      className={`${styles.layer} ${styles.ground} ${embed === null ? '' : styles.left} ${isLed ? styles.grows : ''}`}
+      className={`${styles.layer} ${styles.ground} ${embed === null ? '' : styles.left} ${isInTour ? styles.grows : ''}`}
       aria-label={t('stage.picture')}
-      onClick={choose}
+      onClick={handleClick}
     >
-      <StillLayers input={input} plan={plan}>
-        <MovingCanvas plan={plan} selection={selection} hover={hover} light={light} texts={texts} />
-      </StillLayers>
-      {whole || armed !== null ? (
+      <StaticLayers input={input} plan={plan}>
+        <AnimationCanvas plan={plan} selection={selection} hover={hover} light={highlights} texts={texts} />
+      </StaticLayers>
+      {hasFullDetail || armed !== null ? (
         <StageTargets {...targets} />
       ) : (
-        !locked && <DiscButtons world={world} layout={plan.layout} />
+        !locked && <CrashToggleButtons world={world} layout={plan.layout} />
       )}
-      {whole && mode === 'paused' && <MessageButtons {...targets} input={input} />}
+      {hasFullDetail && mode === 'paused' && <MessageButtons {...targets} input={input} />}
       {tools && <StageTools world={world} selection={selected} armed={armed} size={size} />}
-      {armed !== null && !docked && embed !== null && <ArmedBar world={world} armed={armed} place="armed" />}
+      {armed !== null && !docked && embed !== null && (
+        <ToolPrompt world={world} armed={armed} placement="armed" />
+      )}
       {selection !== null && armed === null && !locked && !docked && (
-        <ActionRow world={world} plan={plan} target={selection} texts={texts} onCrowded={onCrowded} />
+        <SelectionToolbar world={world} plan={plan} target={selection} texts={texts} onCrowded={onCrowded} />
       )}
     </section>
   )
 }
 
-/** An entry or a file that is looked at elsewhere links to its member here. */
-function memberOf(selection: Selection | null): StageTarget | null {
+/** Maps an entry or file selected in a panel to its member, so that the stage can highlight it. */
+function memberOf(selection: AppSelection | null): StageTarget | null {
   return selection?.kind === 'entry' || selection?.kind === 'file'
     ? { kind: 'member', member: selection.member }
     : null
 }
 
-/** The groups that an armed partition tool would draw; null while nobody is picked. */
-function plannedGroups(armed: ArmedTool | null, world: World): StillInput['planned'] {
+/** Returns the groups that the partition tool would create, or null if no member is picked yet. */
+function plannedGroups(armed: ArmedTool | null, world: World): StaticSceneInput['plannedGroups'] {
   if (armed?.kind !== 'partition' || armed.side.length === 0) return null
   const rest = world.members.map((member) => member.name).filter((name) => !armed.side.includes(name))
   return [rest, armed.side]
 }
 
-/** The link out of an embed; on a narrow one it is a sign. */
-function cornerBox(size: StageSize, corner: number): StillInput['reserved'] {
+/** Returns the box reserved for an embed's link. In a small embed, the link is only an icon. */
+function cornerBox(size: StageSize, corner: number): StaticSceneInput['reserved'] {
   if (corner === 0) return []
   return size.width < 400 || size.height < 220
     ? [{ x: size.width - 50, y: 6, width: 44, height: 44 }]

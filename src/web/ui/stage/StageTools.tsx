@@ -2,20 +2,23 @@ import { Wrench } from 'lucide-react'
 
 import { useT } from '../../i18n/use-t.ts'
 import type { ArmedTool } from '../../session/machines/mode-events.ts'
-import { areToolsOffered } from '../../session/machines/modes.ts'
+import { isToolbarOpen } from '../../session/machines/modes.ts'
 import { useApp, useMode, useSession } from '../../session/session-context.tsx'
-import type { T } from '../../i18n/texts.ts'
+import type { Translator } from '../../i18n/translator.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { Box } from '../../scene/geometry.ts'
-import type { StageSize } from '../../scene/free-space.ts'
-import { textWidth } from '../../scene/text-width.ts'
-import type { Selection } from '../../session/store/app-state.ts'
-import { NARROW } from './narrow.ts'
-import { cutBoth } from './stage-inputs.ts'
+import type { StageSize } from '../../scene/layout-constraints.ts'
+import { estimateTextWidth } from '../../scene/text-width.ts'
+import type { AppSelection } from '../../session/store/app-state.ts'
+import { NARROW_STAGE_WIDTH } from './stage-breakpoints.ts'
+import { cutLinkInputs } from './stage-inputs.ts'
 import styles from './Stage.module.css'
-import { actAll, useArm } from './use-tool.ts'
+import { sendInputs, useToggleTool } from './use-tool.ts'
 
-/** The stage's buttons: they act on the selection, and with none they arm and ask for a target. */
+/**
+ * The stage's fault injection buttons. They act on the selection or, if there is none, activate a tool that asks for a
+ * target.
+ */
 export function StageTools({
   world,
   selection,
@@ -23,15 +26,15 @@ export function StageTools({
   size,
 }: {
   readonly world: World
-  readonly selection: Selection | null
+  readonly selection: AppSelection | null
   readonly armed: ArmedTool | null
   readonly size: StageSize
 }) {
   const t = useT()
   const session = useSession()
-  const open = useMode(areToolsOffered)
+  const open = useMode(isToolbarOpen)
   const embed = useApp(({ view }) => view.embed !== null)
-  if (size.width >= NARROW) {
+  if (size.width >= NARROW_STAGE_WIDTH) {
     return (
       <div className={styles.tools} role="toolbar" aria-label={t('stage.tools')}>
         <ToolButtons world={world} selection={selection} armed={armed} />
@@ -45,7 +48,7 @@ export function StageTools({
         className={styles.toggle}
         aria-label={t('stage.toolsOpen')}
         aria-expanded={open}
-        onClick={() => session.offerTools(!open)}
+        onClick={() => session.setToolbarOpen(!open)}
       >
         <Wrench size={20} aria-hidden />
       </button>
@@ -54,7 +57,7 @@ export function StageTools({
           className={`${styles.row} ${styles.foot}`}
           role="toolbar"
           aria-label={t('stage.tools')}
-          onClick={() => session.offerTools(false)}
+          onClick={() => session.setToolbarOpen(false)}
         >
           <ToolButtons world={world} selection={selection} armed={armed} />
         </div>
@@ -63,9 +66,14 @@ export function StageTools({
   )
 }
 
-/** The boxes that these buttons cover, for the scene to keep clear. */
-export function toolBoxes(size: StageSize, t: T, corner: number, touch: boolean): readonly Box[] {
-  if (size.width < NARROW) return [{ x: size.width - 52, y: 4, width: 48, height: 48 }]
+/** Returns the boxes that the tool buttons occupy, so that the scene layout can avoid them. */
+export function toolButtonBoxes(
+  size: StageSize,
+  t: Translator,
+  corner: number,
+  touch: boolean,
+): readonly Box[] {
+  if (size.width < NARROW_STAGE_WIDTH) return [{ x: size.width - 52, y: 4, width: 48, height: 48 }]
   const labels = [
     t('stage.crash'),
     t('stage.pause'),
@@ -73,9 +81,9 @@ export function toolBoxes(size: StageSize, t: T, corner: number, touch: boolean)
     t('stage.partition'),
     t('stage.heal'),
   ]
-  // For a finger the buttons are higher.
+  // Buttons are taller on touch screens.
   const height = touch ? 46 : 34
-  const width = labels.reduce((sum, label) => sum + textWidth(label, 14, 560) + 25, 0)
+  const width = labels.reduce((sum, label) => sum + estimateTextWidth(label, 14, 560) + 25, 0)
   return corner > 0
     ? [
         { x: 12, y: 10, width, height },
@@ -90,28 +98,28 @@ export function ToolButtons({
   armed,
 }: {
   readonly world: World
-  readonly selection: Selection | null
+  readonly selection: AppSelection | null
   readonly armed: ArmedTool | null
 }) {
   const t = useT()
   const session = useSession()
-  const arm = useArm(armed)
+  const arm = useToggleTool(armed)
   const member =
     selection?.kind === 'member' ? world.members.find((one) => one.name === selection.member) : undefined
-  const broken = world.links.groups !== null || world.links.cuts.length > 0
+  const hasNetworkFault = world.links.groups !== null || world.links.cuts.length > 0
   const cut = (): void => {
-    if (selection?.kind === 'link') void actAll(session, cutBoth(selection.a, selection.b))
+    if (selection?.kind === 'link') void sendInputs(session, cutLinkInputs(selection.a, selection.b))
     else arm({ kind: 'cut', from: member?.name ?? null })
   }
   return (
     <>
-      {/* First: the others stand at the right and do not move when it comes and goes. */}
-      {broken && (
+      {/* Heal comes first, so that the right-aligned buttons after it do not shift when it appears or disappears. */}
+      {hasNetworkFault && (
         <button
           type="button"
           className={styles.tool}
           onClick={({ currentTarget }) => {
-            // The button goes with what it did; the keys stay among the tools.
+            // The button is about to disappear, so move keyboard focus to the next tool.
             if (currentTarget.matches(':focus-visible'))
               (currentTarget.nextElementSibling as HTMLElement | null)?.focus()
             void session.act({ kind: 'heal' })
@@ -136,10 +144,10 @@ export function ToolButtons({
   )
 }
 
-/** Of a selected member these stand in its own row. */
+/** The Crash and Pause tool buttons. A selected member has these actions in its own toolbar instead. */
 function ArmButtons({ armed }: { readonly armed: ArmedTool | null }) {
   const t = useT()
-  const arm = useArm(armed)
+  const arm = useToggleTool(armed)
   return (['crash', 'pause'] as const).map((kind) => (
     <button
       key={kind}

@@ -1,49 +1,51 @@
-import { playbackOf } from '../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import type { Session } from '../../session/session.ts'
 import { END_OF_INSTANT } from '../../../model/position.ts'
-import { frameIndexAt } from '../../session/store/reduce.ts'
-import { onFrame, restMs } from '../kit/frames.ts'
-import { BEAT_MS } from '../kit/use-playhead.ts'
+import { frameIndexAt } from '../../session/store/reducers.ts'
+import { onFrame, setFrameLoopDelay } from '../kit/frame-loop.ts'
+import { PLAYHEAD_UPDATE_MS } from '../kit/use-playhead.ts'
 
-/** Nothing moves, or what happens next is not known yet. */
-const STILL_MS = 50
-/** Between two looks while another thread paints: what happens in less is seen together. */
-const LEAST_MS = 100
+/** Polling interval while nothing moves or the next frame is not loaded yet. */
+const IDLE_POLL_MS = 50
+/** Minimum time between main-thread updates while the paint worker is active. Closer events are shown together. */
+const MIN_SLEEP_MS = 100
 
 /**
- * Moves playback once a frame, then lets the painter look. `paint` is called when the playhead has moved, begins or
- * ceases to move by itself, the world is another one or more messages are known; it answers whether another thread
- * paints: then the page itself rests until the next thing happens, or the next beat. Returns what stops it.
+ * Advances playback once per animation frame, and returns a function that stops the loop.
+ *
+ * `paint` is called when the playhead, the playing state, the world or the flights have changed. It returns true if the
+ * paint worker is drawing, in which case the main thread sleeps until the next event or periodic tick.
  */
-export function runFrames(session: Session, paint: (at: number, nowMs: number) => boolean): () => void {
+export function startFrameLoop(session: Session, paint: (at: number, nowMs: number) => boolean): () => void {
   let [last, moved, world, flights]: [number, boolean, unknown, unknown] = [Number.NaN, false, null, null]
-  let elsewhere = false
+  let isWorkerPainting = false
   return onFrame((nowMs) => {
     session.frame(nowMs)
     const at = session.playhead()
     const { moment, run } = session.store.getState()
-    const { moves } = session.clock()
-    if (at !== last || moves !== moved || moment?.world !== world || run.flights !== flights) {
-      ;[last, moved, world, flights] = [at, moves, moment?.world, run.flights]
-      elsewhere = paint(at, nowMs)
+    const { isAdvancing } = session.clock()
+    if (at !== last || isAdvancing !== moved || moment?.world !== world || run.flights !== flights) {
+      ;[last, moved, world, flights] = [at, isAdvancing, moment?.world, run.flights]
+      isWorkerPainting = paint(at, nowMs)
     }
-    if (moves) restMs(elsewhere ? restOf(session, nowMs) : null)
-    else restMs(playbackOf(session.modes.getSnapshot()) === 'scrubbing' ? null : STILL_MS)
+    if (isAdvancing) setFrameLoopDelay(isWorkerPainting ? sleepDuration(session, nowMs) : null)
+    else
+      setFrameLoopDelay(selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing' ? null : IDLE_POLL_MS)
   }, 'move')
 }
 
-function restOf(session: Session, nowMs: number): number {
-  const beat = BEAT_MS - (nowMs % BEAT_MS)
-  const due = Math.max(LEAST_MS, nextMs(session))
-  return Math.min(due, beat < LEAST_MS ? beat + BEAT_MS : beat)
+function sleepDuration(session: Session, nowMs: number): number {
+  const beat = PLAYHEAD_UPDATE_MS - (nowMs % PLAYHEAD_UPDATE_MS)
+  const due = Math.max(MIN_SLEEP_MS, msUntilNextFrame(session))
+  return Math.min(due, beat < MIN_SLEEP_MS ? beat + PLAYHEAD_UPDATE_MS : beat)
 }
 
-/** Viewer's ms until the playhead comes to the next frame. */
-function nextMs(session: Session): number {
+/** Returns the real time in ms until the playhead reaches the next simulation frame. */
+function msUntilNextFrame(session: Session): number {
   const { at, speed, tempo } = session.clock()
   const { frames } = session.store.getState().run
   const next = frames[frameIndexAt(frames, { at: Math.floor(at), seq: END_OF_INSTANT }) + 1]
-  if (next === undefined) return STILL_MS
+  if (next === undefined) return IDLE_POLL_MS
   return speed === 'director'
     ? (session.viewMs(next.pos.at) - session.viewMs(at)) / tempo
     : (next.pos.at - at) / (1000 * speed)

@@ -1,22 +1,22 @@
-import type { Mark, ShapeMark, TextMark, ColourToken } from '../../scene/mark.ts'
-import type { StageSize } from '../../scene/free-space.ts'
-import type { PlainPalette } from './painter/messages.ts'
+import type { Mark, ShapeMark, TextMark, ColorToken } from '../../scene/mark.ts'
+import type { StageSize } from '../../scene/layout-constraints.ts'
+import type { SerializedPalette } from './painter/messages.ts'
 
-/** Of the page, or of another thread. */
+/** A 2D context on the main thread or in a worker. */
 type Ctx = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
-/** The page's colours and fonts as a canvas takes them. */
-export interface Palette {
-  color(token: ColourToken): string
+/** The page's colors and fonts, resolved to values that a canvas accepts. */
+export interface CanvasPalette {
+  color(token: ColorToken): string
   readonly ui: string
   readonly mono: string
 }
 
-/** Reads the tokens as they hold for this element now; read anew when the theme changes. */
-export function readPalette(element: Element): Palette {
+/** Resolves the CSS color and font tokens that apply to an element. Call it again when the theme changes. */
+export function readPalette(element: Element): CanvasPalette {
   const style = getComputedStyle(element)
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim()
-  const known = new Map<ColourToken, string>()
+  const known = new Map<ColorToken, string>()
   return {
     color: (token) => {
       const color = known.get(token) ?? read(token)
@@ -28,7 +28,7 @@ export function readPalette(element: Element): Palette {
   }
 }
 
-const STILL_TOKENS = [
+const FIXED_TOKENS = [
   'bg0',
   'bg1',
   'bg2',
@@ -45,21 +45,21 @@ const STILL_TOKENS = [
   'bad',
 ] as const
 
-/** The same as plain data, for a thread that has no styles. */
-export function plainPalette(palette: Palette): PlainPalette {
+/** Converts a palette to plain data for a worker, which has no access to styles. */
+export function serializePalette(palette: CanvasPalette): SerializedPalette {
   const { ui, mono } = palette
-  const tokens: ColourToken[] = [...STILL_TOKENS]
+  const tokens: ColorToken[] = [...FIXED_TOKENS]
   for (let n = 1; n <= 8; n++) tokens.push(`t${n}`, `f${n}`)
   return { byToken: Object.fromEntries(tokens.map((token) => [token, palette.color(token)])), ui, mono }
 }
 
-/** Clears the canvas and paints the marks in their order. */
+/** Clears the canvas and paints the marks in order. */
 export function paintCanvas(
   ctx: Ctx,
   marks: readonly Mark[],
   size: StageSize,
   pixelRatio: number,
-  palette: Palette,
+  palette: CanvasPalette,
 ): void {
   ctx.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0)
   ctx.clearRect(0, 0, size.width, size.height)
@@ -75,33 +75,35 @@ export function paintCanvas(
 }
 
 const SOLID: number[] = []
-const PATHS_KEPT = 512
+const MAX_CACHED_PATHS = 512
 const paths = new Map<string, Path2D>()
-/** The font that a canvas has. Setting one is dear, even when it is the same. */
+/** The current font of each context. Setting `ctx.font` is slow even when the value is unchanged. */
 const fonts = new WeakMap<Ctx, string>()
 
-/** Resizing forgets the font; one that comes late must be asked for again. */
-export function forgetFont(canvas: HTMLCanvasElement): void {
+/**
+ * Invalidates a canvas's cached font. Needed after a resize, which resets the font, and after a font finishes loading.
+ */
+export function resetCanvasFontCache(canvas: HTMLCanvasElement): void {
   const ctx = canvas.getContext('2d')
-  if (ctx !== null) forgetFontOf(ctx)
+  if (ctx !== null) resetContextFontCache(ctx)
 }
 
-export function forgetFontOf(ctx: Ctx): void {
+export function resetContextFontCache(ctx: Ctx): void {
   fonts.delete(ctx)
 }
 
-/** Glyphs move, their outlines do not. */
-function pathOf(d: string): Path2D {
+/** Returns a cached `Path2D` for SVG path data. Glyphs move between frames, but their outlines do not change. */
+function getPath(d: string): Path2D {
   const known = paths.get(d)
   if (known !== undefined) return known
-  if (paths.size >= PATHS_KEPT) paths.clear()
+  if (paths.size >= MAX_CACHED_PATHS) paths.clear()
   const path = new Path2D(d)
   paths.set(d, path)
   return path
 }
 
-function paintShape(ctx: Ctx, mark: ShapeMark, palette: Palette): void {
-  const path = pathOf(mark.d)
+function paintShape(ctx: Ctx, mark: ShapeMark, palette: CanvasPalette): void {
+  const path = getPath(mark.d)
   if (mark.fill !== null) {
     ctx.fillStyle = palette.color(mark.fill)
     ctx.fill(path)
@@ -115,7 +117,7 @@ function paintShape(ctx: Ctx, mark: ShapeMark, palette: Palette): void {
   ctx.stroke(path)
 }
 
-function paintText(ctx: Ctx, mark: TextMark, palette: Palette): void {
+function paintText(ctx: Ctx, mark: TextMark, palette: CanvasPalette): void {
   const font = `${mark.weight} ${mark.size}px ${mark.mono ? palette.mono : palette.ui}`
   if (fonts.get(ctx) !== font) {
     ctx.font = font

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 
-import { texts } from '../../i18n/texts.ts'
-import { aMember, aWorld, calmWorld } from '../../../../tests/support/worlds.ts'
-import { actionsOn } from './stage-actions.ts'
-import { SLOW_MICROS, wallInput } from './stage-inputs.ts'
+import { getTranslator } from '../../i18n/translator.ts'
+import { aMember, aWorld, healthyWorld } from '../../../../tests/support/worlds.ts'
+import { getStageActions } from './stage-actions.ts'
+import { SLOW_FSYNC_MICROS, partitionInput } from './stage-inputs.ts'
 
-const t = texts('en')
-const labels = (...args: Parameters<typeof actionsOn>): string[] =>
-  actionsOn(...args).map((action) => action.label)
+const t = getTranslator('en')
+const labels = (...args: Parameters<typeof getStageActions>): string[] =>
+  getStageActions(...args).map((action) => action.label)
 
-test('a member’s first action is to crash it, and to restart it when it is down', () => {
+test("a member's first action is Crash, or Restart if it is down", () => {
   const world = aWorld([aMember('n1'), aMember('n2', { role: 'leader' }), aMember('n3', { status: 'down' })])
   const on = (member: string): string[] => labels({ kind: 'member', member }, world, t, 4000)
   expect(on('n1')).toEqual(['Crash', 'Pause', 'Isolate', 'Write…', 'Campaign', 'Slow disk', 'Server log'])
@@ -17,21 +17,21 @@ test('a member’s first action is to crash it, and to restart it when it is dow
   expect(on('n3')).toEqual(['Restart', 'Isolate', 'Slow disk', 'Server log'])
 })
 
-test('a member whose etcd is not the newest is offered the next one, until it has it', () => {
-  const calm = calmWorld(2)
+test('a member on an older release is offered an upgrade to the next one', () => {
+  const calm = healthyWorld(2)
   const standing = (name: string, release: '3.6.17' | '3.7.4') => ({
     name,
-    standing: 'voter' as const,
+    membership: 'voter' as const,
     unstarted: false,
     release,
     peerURLs: [],
     connectedSince: null,
     countsAfter: null,
   })
-  const standings = [standing('n1', '3.6.17'), standing('n2', '3.7.4')]
-  const world = { ...calm, cluster: { ...calm.cluster, standings, version: '3.6.0' } }
+  const memberships = [standing('n1', '3.6.17'), standing('n2', '3.7.4')]
+  const world = { ...calm, cluster: { ...calm.cluster, memberships, version: '3.6.0' } }
   const upgrade = (member: string) =>
-    actionsOn({ kind: 'member', member }, world, t, 4000).find(({ id }) => id === 'upgrade')
+    getStageActions({ kind: 'member', member }, world, t, 4000).find(({ id }) => id === 'upgrade')
   expect(upgrade('n1')).toMatchObject({
     label: 'Upgrade to 3.7',
     inputs: [{ kind: 'upgrade', member: 'n1', release: '3.7.4' }],
@@ -39,7 +39,7 @@ test('a member whose etcd is not the newest is offered the next one, until it ha
   expect(upgrade('n2')).toBeUndefined()
 })
 
-test('a paused member can be resumed, a slow disk made normal, a lonely member let back', () => {
+test('a paused, slow and isolated member offers Resume, Normal disk and Heal', () => {
   const disk = { fsyncMicros: 100_000, sync: null, walBytes: 0, durableBytes: 0 }
   const world = aWorld([aMember('n1', { status: 'paused', disk }), aMember('n2'), aMember('n3')], {
     links: { groups: [['n2', 'n3'], ['n1']], cuts: [], lossPermille: 0 },
@@ -53,24 +53,24 @@ test('a paused member can be resumed, a slow disk made normal, a lonely member l
   ])
 })
 
-test('a link is cut both ways first, and what is cut is mended', () => {
-  const whole = calmWorld(3)
+test("a link's first action cuts both directions, and a cut link can be restored", () => {
+  const connected = healthyWorld(3)
   const link = { kind: 'link', a: 'n1', b: 'n3' } as const
-  expect(actionsOn(link, whole, t, 4000)[0]).toMatchObject({
+  expect(getStageActions(link, connected, t, 4000)[0]).toMatchObject({
     label: 'Cut both',
     inputs: [
       { kind: 'cut', from: 'n1', to: 'n3' },
       { kind: 'cut', from: 'n3', to: 'n1' },
     ],
   })
-  const half = aWorld(whole.members, {
+  const half = aWorld(connected.members, {
     links: { groups: null, cuts: [{ from: 'n1', to: 'n3' }], lossPermille: 0 },
   })
   expect(labels(link, half, t, 4000)).toEqual(['Mend', 'Mend n1 → n3', 'Cut n3 → n1'])
 })
 
-test('a wall puts the picked members on one side and everybody else on the other', () => {
-  expect(wallInput(calmWorld(5), ['n2', 'n4'])).toEqual({
+test('a partition separates the picked members from all the others', () => {
+  expect(partitionInput(healthyWorld(5), ['n2', 'n4'])).toEqual({
     kind: 'partition',
     groups: [
       ['n1', 'n3', 'n5'],
@@ -79,11 +79,11 @@ test('a wall puts the picked members on one side and everybody else on the other
   })
 })
 
-test('a member that was added is started, and of one that was removed only the log can be read', () => {
-  const calm = calmWorld(3)
+test('an added member can only be started, and a removed member only shows its log', () => {
+  const calm = healthyWorld(3)
   const standing = (name: string, over: object) => ({
     name,
-    standing: 'voter' as const,
+    membership: 'voter' as const,
     unstarted: false,
     release: '3.7.4' as const,
     peerURLs: [],
@@ -91,8 +91,8 @@ test('a member that was added is started, and of one that was removed only the l
     countsAfter: null,
     ...over,
   })
-  const standings = [standing('n2', { unstarted: true }), standing('n3', { standing: 'removed' as const })]
-  const world = { ...calm, cluster: { ...calm.cluster, standings } }
+  const memberships = [standing('n2', { unstarted: true }), standing('n3', { standing: 'removed' as const })]
+  const world = { ...calm, cluster: { ...calm.cluster, memberships } }
   expect(labels({ kind: 'member', member: 'n2' }, world, t, 4000)).toEqual(['Start n2'])
   expect(labels({ kind: 'member', member: 'n3' }, world, t, 4000)).toEqual(['Server log'])
 })
@@ -104,14 +104,16 @@ test('every action on a member or a message sends the input that its label names
     aMember('n2', { status: 'paused', disk }),
     aMember('n3', { status: 'down' }),
   ])
-  const inputs = (target: Parameters<typeof actionsOn>[0]) =>
-    Object.fromEntries(actionsOn(target, world, t, 4000).map(({ label, inputs: [input] }) => [label, input]))
+  const inputs = (target: Parameters<typeof getStageActions>[0]) =>
+    Object.fromEntries(
+      getStageActions(target, world, t, 4000).map(({ label, inputs: [input] }) => [label, input]),
+    )
   expect(inputs({ kind: 'member', member: 'n1' })).toMatchObject({
     Crash: { kind: 'crash', member: 'n1' },
     Pause: { kind: 'pause', member: 'n1' },
     Isolate: { kind: 'partition', groups: [['n2', 'n3'], ['n1']] },
     Campaign: { kind: 'campaign', member: 'n1' },
-    'Slow disk': { kind: 'slow-disk', member: 'n1', micros: SLOW_MICROS },
+    'Slow disk': { kind: 'slow-disk', member: 'n1', micros: SLOW_FSYNC_MICROS },
   })
   expect(inputs({ kind: 'member', member: 'n2' })).toMatchObject({
     Resume: { kind: 'resume', member: 'n2' },

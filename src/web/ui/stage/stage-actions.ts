@@ -1,31 +1,31 @@
-import { usualPatch } from '../../../model/releases/releases.ts'
-import type { T } from '../../i18n/texts.ts'
-import { nextUpgrade } from '../../../model/protocol/view/next-upgrade.ts'
+import { defaultPatchRelease } from '../../../model/releases/releases.ts'
+import type { Translator } from '../../i18n/translator.ts'
+import { planRollingUpgrade } from '../../../model/protocol/view/next-upgrade.ts'
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
-import { READER } from '../../../model/input/client-name.ts'
+import { USER_CLIENT } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
-import { isOpen } from '../../../model/protocol/view/reach.ts'
+import { isLinkOpen } from '../../../model/protocol/view/reachability.ts'
 import type { StageTarget } from '../../scene/selection.ts'
-import { cutBoth, slowDisk, SLOW_MICROS, wallInput } from './stage-inputs.ts'
+import { cutLinkInputs, slowDiskInput, SLOW_FSYNC_MICROS, partitionInput } from './stage-inputs.ts'
 
-/** One thing that can be done to what is selected: a label and the Inputs it stands for, or what it opens. */
+/** An action on a stage selection: a label, and either the inputs to send or the view to open. */
 export interface StageAction {
   readonly id: string
   readonly label: string
   readonly inputs: readonly Input[]
-  /** Opens the server log of this member. */
+  /** The member whose server log the action opens. */
   readonly log?: Name
-  /** Opens this client's form, to write to that member. */
+  /** The client whose form the action opens, and the member to send the write to. */
   readonly write?: { readonly client: Name; readonly to: Name }
 }
 
 const DELAY_MICROS = 50_000
 
-/** What can be done to a target now, the first thing first. */
-export function actionsOn(
+/** Returns the actions currently available for a stage target, primary action first. */
+export function getStageActions(
   target: StageTarget,
   world: World,
-  t: T,
+  t: Translator,
   fsyncMicros: number,
 ): readonly StageAction[] {
   switch (target.kind) {
@@ -56,38 +56,43 @@ export function actionsOn(
   }
 }
 
-/** Crash, or Restart for a member that is down. */
-export function crashAction({ name, status }: MemberView, t: T): StageAction {
+/** Returns the Crash action, or Restart for a member that is down. */
+export function crashAction({ name, status }: MemberView, t: Translator): StageAction {
   return status === 'down'
     ? { id: 'restart', label: t('stage.restart'), inputs: [{ kind: 'restart', member: name }] }
     : { id: 'crash', label: t('stage.crash'), inputs: [{ kind: 'crash', member: name }] }
 }
 
-/** Pause, or Resume for a member that is paused. */
-export function pauseAction({ name, status }: MemberView, t: T): StageAction {
+/** Returns the Pause action, or Resume for a member that is paused. */
+export function pauseAction({ name, status }: MemberView, t: Translator): StageAction {
   return status === 'paused'
     ? { id: 'resume', label: t('stage.resume'), inputs: [{ kind: 'resume', member: name }] }
     : { id: 'pause', label: t('stage.pause'), inputs: [{ kind: 'pause', member: name }] }
 }
 
-function memberActions(member: MemberView, world: World, t: T, fsyncMicros: number): readonly StageAction[] {
+function memberActions(
+  member: MemberView,
+  world: World,
+  t: Translator,
+  fsyncMicros: number,
+): readonly StageAction[] {
   const { name, status } = member
-  const view = world.cluster.standings.find((one) => one.name === name)
+  const view = world.cluster.memberships.find((one) => one.name === name)
   const log: StageAction = { id: 'log', label: t('stage.serverLog'), inputs: [], log: name }
-  if (view?.standing === 'removed') return [log]
+  if (view?.membership === 'removed') return [log]
   if (view?.unstarted === true) {
     return [
       { id: 'start', label: t('stage.startMember', { name }), inputs: [{ kind: 'start', member: name }] },
     ]
   }
-  const slow = member.disk.fsyncMicros >= SLOW_MICROS / 2 && member.disk.fsyncMicros > fsyncMicros
-  const alone = world.links.groups?.some((group) => group.length === 1 && group[0] === name) ?? false
+  const slow = member.disk.fsyncMicros >= SLOW_FSYNC_MICROS / 2 && member.disk.fsyncMicros > fsyncMicros
+  const isIsolated = world.links.groups?.some((group) => group.length === 1 && group[0] === name) ?? false
   return [
     crashAction(member, t),
     ...(status === 'down' ? [] : [pauseAction(member, t)]),
-    alone
+    isIsolated
       ? { id: 'isolate', label: t('stage.heal'), inputs: [{ kind: 'heal' }] as const }
-      : { id: 'isolate', label: t('stage.isolate'), inputs: [wallInput(world, [name])] },
+      : { id: 'isolate', label: t('stage.isolate'), inputs: [partitionInput(world, [name])] },
     ...writeAction(member, t),
     ...(status === 'running' && member.role !== 'leader'
       ? [
@@ -99,33 +104,33 @@ function memberActions(member: MemberView, world: World, t: T, fsyncMicros: numb
         ]
       : []),
     slow
-      ? { id: 'disk', label: t('stage.normalDisk'), inputs: [slowDisk(name, fsyncMicros)] }
-      : { id: 'disk', label: t('stage.slowDisk'), inputs: [slowDisk(name, SLOW_MICROS)] },
+      ? { id: 'disk', label: t('stage.normalDisk'), inputs: [slowDiskInput(name, fsyncMicros)] }
+      : { id: 'disk', label: t('stage.slowDisk'), inputs: [slowDiskInput(name, SLOW_FSYNC_MICROS)] },
     ...upgradeAction(member, world, t),
     log,
   ]
 }
 
-/** In the turn of an upgrade. */
-function upgradeAction({ name }: MemberView, world: World, t: T): readonly StageAction[] {
-  const upgrade = nextUpgrade(world)
-  if (upgrade === null || !upgrade.mayGoOn || upgrade.done.includes(name)) return []
+/** Returns the upgrade action if a rolling upgrade can continue with this member, or else nothing. */
+function upgradeAction({ name }: MemberView, world: World, t: Translator): readonly StageAction[] {
+  const upgrade = planRollingUpgrade(world)
+  if (upgrade === null || !upgrade.canProceed || upgrade.done.includes(name)) return []
   const { to } = upgrade
   return [
     {
       id: 'upgrade',
       label: t('stage.upgradeTo', { release: to }),
-      inputs: [{ kind: 'upgrade', member: name, release: usualPatch(to) }],
+      inputs: [{ kind: 'upgrade', member: name, release: defaultPatchRelease(to) }],
     },
   ]
 }
 
-function writeAction({ name, status }: MemberView, t: T): readonly StageAction[] {
+function writeAction({ name, status }: MemberView, t: Translator): readonly StageAction[] {
   if (status !== 'running') return []
-  return [{ id: 'write', label: t('stage.write'), inputs: [], write: { client: READER, to: name } }]
+  return [{ id: 'write', label: t('stage.write'), inputs: [], write: { client: USER_CLIENT, to: name } }]
 }
 
-function linkActions(a: Name, b: Name, world: World, t: T): readonly StageAction[] {
+function linkActions(a: Name, b: Name, world: World, t: Translator): readonly StageAction[] {
   const { links } = world
   const cut = (from: Name, to: Name): boolean => links.cuts.some((one) => one.from === from && one.to === to)
   const one = (from: Name, to: Name): StageAction =>
@@ -136,17 +141,17 @@ function linkActions(a: Name, b: Name, world: World, t: T): readonly StageAction
           inputs: [{ kind: 'mend', from, to }],
         }
       : { id: `${from}-${to}`, label: t('stage.cutThere', { from, to }), inputs: [{ kind: 'cut', from, to }] }
-  const walled = !cut(a, b) && !isOpen(links, a, b)
-  if (walled) return [{ id: 'heal', label: t('stage.heal'), inputs: [{ kind: 'heal' }] }]
+  const isPartitioned = !cut(a, b) && !isLinkOpen(links, a, b)
+  if (isPartitioned) return [{ id: 'heal', label: t('stage.heal'), inputs: [{ kind: 'heal' }] }]
   const anyCut = cut(a, b) || cut(b, a)
-  const mend: readonly Input[] = [
+  const restoreInputs: readonly Input[] = [
     ...(cut(a, b) ? [{ kind: 'mend', from: a, to: b } as const] : []),
     ...(cut(b, a) ? [{ kind: 'mend', from: b, to: a } as const] : []),
   ]
   return [
     anyCut
-      ? { id: 'both', label: t('stage.mend'), inputs: mend }
-      : { id: 'both', label: t('stage.cutBoth'), inputs: cutBoth(a, b) },
+      ? { id: 'both', label: t('stage.mend'), inputs: restoreInputs }
+      : { id: 'both', label: t('stage.cutBoth'), inputs: cutLinkInputs(a, b) },
     one(a, b),
     one(b, a),
   ]

@@ -2,31 +2,31 @@ import { useEffect, useRef, useState, type RefObject } from 'react'
 
 import { startPaintThread, type PaintThread } from './painter/paint-thread.ts'
 
-/** The first second of a run that plays belongs to the page itself. */
-const AFTER_MS = 1000
+/** Delay between the start of playback and starting the paint worker. The main thread paints until then. */
+const START_DELAY_MS = 1000
 
 /**
- * A canvas that a thread of its own paints, and that thread once it runs; null before anything played, and where the browser has none
- * (an opaque origin, a file): then the page goes on painting.
+ * Returns refs to a canvas for the paint worker and to the worker's handle. The handle is null until playback has
+ * started, and where workers are unavailable (an opaque origin or a file URL), in which case the main thread paints.
  */
 export function usePaintThread(
-  plays: boolean,
+  isPlaying: boolean,
 ): readonly [RefObject<HTMLCanvasElement | null>, RefObject<PaintThread | null>] {
   const canvas = useRef<HTMLCanvasElement>(null)
   const thread = useRef<PaintThread | null>(null)
-  const [wanted, setWanted] = useState(plays)
-  if (plays && !wanted) setWanted(true)
+  const [wanted, setWanted] = useState(isPlaying)
+  if (isPlaying && !wanted) setWanted(true)
   useEffect(() => {
     if (!wanted) return
-    let left = false
+    let isCanceled = false
     const begin = async (): Promise<void> => {
-      const started = left || canvas.current === null ? null : await startPaintThread(canvas.current)
-      if (left) started?.stop()
+      const started = isCanceled || canvas.current === null ? null : await startPaintThread(canvas.current)
+      if (isCanceled) started?.stop()
       else thread.current = started
     }
-    const timer = setTimeout(() => void begin().catch(() => undefined), AFTER_MS)
+    const timer = setTimeout(() => void begin().catch(() => undefined), START_DELAY_MS)
     return () => {
-      left = true
+      isCanceled = true
       clearTimeout(timer)
       thread.current?.stop()
       thread.current = null

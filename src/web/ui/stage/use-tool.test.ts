@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 
 import type { ArmedTool } from '../../session/machines/mode-events.ts'
 import type { Session } from '../../session/session.ts'
-import { calmWorld } from '../../../../tests/support/worlds.ts'
-import { chooseMember, drawWall } from './use-tool.ts'
+import { healthyWorld } from '../../../../tests/support/worlds.ts'
+import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
 
-const world = calmWorld(3)
+const world = healthyWorld(3)
 
-/** What a choice calls, in order. */
+/** Returns the session methods that `run` calls, with their arguments, in order. */
 function calls(run: (session: Session) => void): unknown[] {
   const seen: unknown[] = []
   const spy =
@@ -21,13 +21,13 @@ function calls(run: (session: Session) => void): unknown[] {
 }
 
 const chosen = (armed: ArmedTool | null, name: string): unknown[] =>
-  calls((session) => chooseMember(session, world, armed, name))
+  calls((session) => handleMemberClick(session, world, armed, name))
 
-test('with no tool in hand a member is selected', () => {
+test('with no active tool, clicking a member selects it', () => {
   expect(chosen(null, 'n2')).toEqual([['select', { kind: 'member', member: 'n2' }]])
 })
 
-test('an armed tool acts on the member that is chosen, and is put down', () => {
+test('an active tool acts on the clicked member and is then deactivated', () => {
   expect(chosen({ kind: 'crash' }, 'n2')).toEqual([
     ['arm', null],
     ['select', { kind: 'member', member: 'n2' }],
@@ -35,7 +35,7 @@ test('an armed tool acts on the member that is chosen, and is put down', () => {
   ])
 })
 
-test('a link is cut between two members that are chosen one after the other', () => {
+test('the cut tool cuts the link between two members clicked in turn', () => {
   expect(chosen({ kind: 'cut', from: null }, 'n1')).toEqual([['arm', { kind: 'cut', from: 'n1' }]])
   expect(chosen({ kind: 'cut', from: 'n1' }, 'n3').slice(0, 3)).toEqual([
     ['arm', null],
@@ -44,7 +44,7 @@ test('a link is cut between two members that are chosen one after the other', ()
   ])
 })
 
-test('choosing moves a member across the planned wall and back, but never everybody', () => {
+test("the partition tool toggles a member's side, but never picks all members", () => {
   expect(chosen({ kind: 'partition', side: ['n1'] }, 'n2')).toEqual([
     ['arm', { kind: 'partition', side: ['n1', 'n2'] }],
   ])
@@ -54,10 +54,11 @@ test('choosing moves a member across the planned wall and back, but never everyb
   expect(chosen({ kind: 'partition', side: ['n1', 'n2'] }, 'n3')).toEqual([])
 })
 
-test('a wall is drawn only when somebody stands behind it', () => {
-  expect(calls((session) => drawWall(session, world, { kind: 'partition', side: [] }))).toEqual([])
-  expect(calls((session) => drawWall(session, world, { kind: 'partition', side: ['n3'] })).at(-1)).toEqual([
-    'act',
-    { kind: 'partition', groups: [['n1', 'n2'], ['n3']] },
-  ])
+test('a partition is applied only if at least one member is picked', () => {
+  expect(calls((session) => applyPickedPartition(session, world, { kind: 'partition', side: [] }))).toEqual(
+    [],
+  )
+  expect(
+    calls((session) => applyPickedPartition(session, world, { kind: 'partition', side: ['n3'] })).at(-1),
+  ).toEqual(['act', { kind: 'partition', groups: [['n1', 'n2'], ['n3']] }])
 })

@@ -1,87 +1,96 @@
 import { Check, Circle, RotateCcw } from 'lucide-react'
 import { useState, type ReactNode } from 'react'
 
-import { duration } from '../../i18n/part.ts'
-import { proseParts } from '../../i18n/prose-parts.ts'
+import { formatLocalizedDuration } from '../../i18n/text-part.ts'
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { StoryState } from '../../session/machines/story-machine.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
 import type { Prose } from '../../../model/story/page.ts'
-import { RULE_NAMES } from '../../../model/recording/config.ts'
+import { SAFETY_RULES } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
-import { settingText } from '../../../model/recording/settings.ts'
+import { formatSetting } from '../../../model/recording/settings.ts'
 import { copyText } from '../kit/copy-text.ts'
 import controls from '../kit/controls.module.css'
-import { GUIDE } from '../kit/guide-texts.ts'
-import { Parts } from '../kit/Parts.tsx'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { RichText } from '../kit/RichText.tsx'
 import styles from './ExerciseStrip.module.css'
-import { following } from './go-on.ts'
+import { findNextStory } from './story-navigation.ts'
 import { PLAYGROUND, storyRoute } from '../../session/route.ts'
 
-interface Tried {
+interface ExerciseProps {
   readonly now: StoryState
   readonly guide: Guide | null
 }
 
-/** The task, and what was reached of it. `children`: what the run says meanwhile, for the reader plays it himself. */
-export function ExerciseStrip({ now, guide, children }: Tried & { readonly children: ReactNode }) {
-  const t = useT(GUIDE)
-  const { hints: opened, story, problem, solved: at, parts, facts, otherwise } = now.context
-  const [stop] = story?.stops ?? []
+/** Strip with an exercise's instructions and goal progress. `children` is the live narration of the user's run. */
+export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readonly children: ReactNode }) {
+  const t = useT(GUIDE_TEXTS)
+  const { hints: opened, story, problem, solved: at, goalsReached, captionValues, setupDiffers } = now.context
+  const [stop] = story?.steps ?? []
   const { goals = [], hints = [], solved = [], free = [] } = story?.task ?? {}
   const failed = now.matches('failed')
   const isSolved = now.matches('solved')
-  const words = (prose: Prose | null | undefined) => (
-    <Parts parts={proseParts(prose ?? [], { ...stop?.facts, ...facts }, story?.lang ?? t.lang)} />
+  const renderProse = (prose: Prose | null | undefined) => (
+    <RichText
+      parts={proseToTextParts(prose ?? [], { ...stop?.values, ...captionValues }, story?.lang ?? t.lang)}
+    />
   )
   const isUntouched =
-    useApp(({ run }) => run.acts.length === 0) &&
+    useApp(({ run }) => run.userActions.length === 0) &&
     now.matches('trying') &&
     now.context.source?.kind === 'story'
-  const isNoticed = useApp(({ notice }) => notice !== null)
-  // There the run says nothing.
-  const isCalm = useApp(({ view }) => view.shown.stand !== undefined)
-  const [isFolded, fold] = useFolded(failed || isSolved || isCalm)
+  const hasNotice = useApp(({ notice }) => notice !== null)
+  // The simplified layout has no live narration.
+  const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
+  const [isFolded, fold] = useCollapsedInstructions(failed || isSolved || isSimple)
   return (
     <section
       className={styles.exercise}
       aria-label={t('exercise')}
       data-exercise={now.value}
       data-folded={isFolded || undefined}
-      data-calm={(isCalm && !isNoticed) || undefined}
-      data-noticed={isNoticed || undefined}
+      data-calm={(isSimple && !hasNotice) || undefined}
+      data-noticed={hasNotice || undefined}
     >
       <div className={styles.task}>
-        <div className={styles.read}>
-          <p className={styles.said} aria-live="polite" data-said="">
+        <div className={styles.instructions}>
+          <p className={styles.caption} aria-live="polite" data-said="">
             {failed ? (
               t('failed')
             ) : isSolved ? (
               <>
-                <b>{t('solvedSaid')}</b> {words(solved[0])}
+                <b>{t('solvedSaid')}</b> {renderProse(solved[0])}
               </>
             ) : (
-              words(stop?.say)
+              renderProse(stop?.say)
             )}
           </p>
           {!failed && !now.hasTag('tried') && <p className={styles.hint}>{t('staging')}</p>}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
-          {now.matches('trying') && (otherwise || opened > 0 || stop?.note != null) && (
+          {now.matches('trying') && (setupDiffers || opened > 0 || stop?.note != null) && (
             <p className={styles.hint} aria-live="polite">
               {opened > 0 && <small>{t('hintOf', { n: opened, of: hints.length })}</small>}
-              {otherwise ? t('otherwise') : words(opened > 0 ? hints[opened - 1] : stop?.note)}
+              {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : stop?.note)}
             </p>
           )}
           {isUntouched && <p className={styles.hint}>{t('touchOne')}</p>}
-          {isSolved && at !== null ? <Proof at={at} /> : free.map((key) => <Setting key={key} name={key} />)}
+          {isSolved && at !== null ? (
+            <SolutionActions at={at} />
+          ) : (
+            free.map((key) => <AdjustableSetting key={key} name={key} />)
+          )}
         </div>
         {!isSolved && (
-          <Goals words={goals.map(({ text, zh }) => (story?.lang === 'zh' ? zh : text))} reached={parts} />
+          <GoalChecklist
+            labels={goals.map(({ text, zh }) => (story?.lang === 'zh' ? zh : text))}
+            reached={goalsReached}
+          />
         )}
       </div>
       <div className={styles.run}>{children}</div>
-      <Ways now={now} guide={guide}>
+      <ExerciseNav now={now} guide={guide}>
         {fold !== null && (
           <button
             type="button"
@@ -93,26 +102,26 @@ export function ExerciseStrip({ now, guide, children }: Tried & { readonly child
             {t(isFolded ? 'showTask' : 'hideTask')}
           </button>
         )}
-      </Ways>
+      </ExerciseNav>
     </section>
   )
 }
 
-/** Each part of the goal, ticked while it is true: all have to be at one moment. */
-function Goals({
-  words,
+/** Checklist of the goal's conditions. Each is checked while it holds, and all must hold at the same moment. */
+function GoalChecklist({
+  labels,
   reached,
 }: {
-  readonly words: readonly string[]
+  readonly labels: readonly string[]
   readonly reached: readonly boolean[]
 }) {
-  const t = useT(GUIDE)
+  const t = useT(GUIDE_TEXTS)
   return (
     <ul className={styles.goals}>
-      {/* A part that two goals have stands there once. */}
-      {words.map(
+      {/* List a condition shared by two goals only once. */}
+      {labels.map(
         (one, i) =>
-          words.lastIndexOf(one) === i && (
+          labels.lastIndexOf(one) === i && (
             <li key={i} data-reached={reached[i] ?? false}>
               {reached[i] === true ? (
                 <Check size={18} role="img" aria-label={t('goalReached')} />
@@ -127,18 +136,18 @@ function Goals({
   )
 }
 
-/** Where *Back* and *Next* stand in a lesson: from the start again, and the next hint or exercise. */
-function Ways({ now, guide, children }: Tried & { readonly children: ReactNode }) {
-  const t = useT(GUIDE)
+/** Exercise buttons, in the position of a lesson's Back and Next: restart, and the next hint or exercise. */
+function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly children: ReactNode }) {
+  const t = useT(GUIDE_TEXTS)
   const session = useSession()
   const { hints: opened, story, source } = now.context
   const isSolved = now.matches('solved')
   const hasHint = !isSolved && opened < (story?.task?.hints.length ?? 0)
-  // Somebody's own task leads to no other.
+  // A user-written assignment has no next exercise.
   const isAlone = source?.kind === 'story' && !isSolved && !hasHint
-  const next = source === null ? null : following(source, guide)
+  const next = source === null ? null : findNextStory(source, guide)
   return (
-    <div className={styles.ways}>
+    <div className={styles.nav}>
       <button
         type="button"
         className={`${controls.button} ${styles.back}`}
@@ -174,13 +183,13 @@ function Ways({ now, guide, children }: Tried & { readonly children: ReactNode }
   )
 }
 
-/** Where the goal was reached, and the link for whoever judges it. */
-function Proof({ at }: { readonly at: Pos }) {
-  const t = useT(GUIDE)
+/** Buttons to copy a solution link for grading and to seek to the moment when the goal was reached. */
+function SolutionActions({ at }: { readonly at: Pos }) {
+  const t = useT(GUIDE_TEXTS)
   const session = useSession()
   const copy = (): void => {
     const link = session.link(at)
-    void copyText(link).then((done) => session.say('news', done ? t('solutionCopied') : link))
+    void copyText(link).then((done) => session.showNotice('news', done ? t('solutionCopied') : link))
   }
   return (
     <div className={styles.proof}>
@@ -195,36 +204,36 @@ function Proof({ at }: { readonly at: Pos }) {
           void session.seek(at)
         }}
       >
-        {t('proof', { at: duration(at.at, t.lang) })}
+        {t('proof', { at: formatLocalizedDuration(at.at, t.lang) })}
       </button>
     </div>
   )
 }
 
 /**
- * In a narrow place there is room for the task or for what the run says, so the task folds when the reader acts; null: it stays. Where
- * there is room for both, the style sheet shows both.
+ * Collapses the instructions whenever the user acts, since a narrow strip fits only them or the narration. The toggle
+ * is null if they must stay. On wide strips the CSS shows both.
  */
-function useFolded(stays: boolean): readonly [isFolded: boolean, fold: (() => void) | null] {
-  const acts = useApp(({ run }) => run.acts.length)
+function useCollapsedInstructions(stays: boolean): readonly [isFolded: boolean, fold: (() => void) | null] {
+  const acts = useApp(({ run }) => run.userActions.length)
   const [readAt, setReadAt] = useState(0)
   if (stays) return [false, null]
   const isFolded = acts !== readAt
   return [isFolded, () => setReadAt(isFolded ? acts : -1)]
 }
 
-/** A setting that the reader may change: the start is played again with it. */
-function Setting({ name }: { readonly name: string }) {
-  const t = useT(GUIDE)
+/** Control for an adjustable setting. Changing it restarts the exercise with the new value. */
+function AdjustableSetting({ name }: { readonly name: string }) {
+  const t = useT(GUIDE_TEXTS)
   const page = useT()
   const session = useSession()
-  const value = useApp(({ run }) => (run.recording === null ? '' : settingText(run.recording.config, name)))
+  const value = useApp(({ run }) => (run.recording === null ? '' : formatSetting(run.recording.config, name)))
   const set = (to: string): void => {
     if (to !== value) session.story.send({ type: 'SET', key: name, value: to })
   }
   const choices: readonly (readonly [value: string, words: string])[] =
     name === 'rulesOff'
-      ? [['', t('none')], ...RULE_NAMES.map((one) => [one, page(`rules.${one}`)] as const)]
+      ? [['', t('none')], ...SAFETY_RULES.map((one) => [one, page(`rules.${one}`)] as const)]
       : value === 'true' || value === 'false'
         ? [
             ['true', t('yes')],
@@ -232,7 +241,7 @@ function Setting({ name }: { readonly name: string }) {
           ]
         : []
   return (
-    <label className={styles.free}>
+    <label className={styles.setting}>
       <span>{name === 'rulesOff' ? t('freeRulesOff') : name === 'preVote' ? t('freePreVote') : name}</span>
       {choices.length === 0 ? (
         <input

@@ -1,70 +1,70 @@
 import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { asks } from '../../session/machines/story-machine.ts'
-import { mannerOf, stepOf } from '../../session/machines/story-state.ts'
+import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
+import { getStoryMode, getCurrentStep } from '../../session/machines/story-state.ts'
 import { useApp, useStory } from '../../session/session-context.tsx'
 import type { EmbedSettings } from '../../session/store/app-state.ts'
-import { GUIDE } from '../kit/guide-texts.ts'
-import { Beside } from './Beside.tsx'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { CaptionExtras } from './CaptionExtras.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
-import { isCounted } from './is-counted.ts'
-import { More } from './More.tsx'
-import { placesOf } from './places.ts'
-import { Said } from './Said.tsx'
-import { Steps } from './Steps.tsx'
+import { canShowFigure } from './can-show-figure.ts'
+import { FollowUpsButton } from './FollowUpsButton.tsx'
+import { buildStoryNavItems } from './nav-items.ts'
+import { StoryCaption } from './StoryCaption.tsx'
+import { StepProgress } from './StepProgress.tsx'
 import styles from './StoryStrip.module.css'
-import { useOtherStories } from './use-other-stories.ts'
-import { Ways } from './Ways.tsx'
+import { useGuideForNavigation } from './use-guide-for-navigation.ts'
+import { StepNav } from './StepNav.tsx'
 
 /**
- * The story that is open: one thing said at a time, and the way on, always in the same place. `children`: what stands there while the
- * reader plays alone. Its name is in the header (`StoryTitle`).
+ * Strip for the open story, with one caption at a time and navigation in a fixed position. `children` are shown while
+ * the user explores freely.
  */
 export function StoryStrip({ children }: { readonly children: ReactNode }) {
-  const t = useT(GUIDE)
-  const guide = useOtherStories()
+  const t = useT(GUIDE_TEXTS)
+  const guide = useGuideForNavigation()
   const now = useStory((state) => state)
   const embed = useApp(({ view }) => view.embed)
   const { context } = now
   const { source } = context
   if (source === null) return <section className={styles.story} aria-label={t('story')} />
-  if (mannerOf(context) === 'exercise')
+  if (getStoryMode(context) === 'exercise')
     return (
       <ExerciseStrip now={now} guide={guide}>
         {children}
       </ExerciseStrip>
     )
-  const isAsked = asks(now)
-  const hasAsides = isAsked && embed === null && (stepOf(context)?.asides.length ?? 0) > 0
-  const ways = (
-    <Ways now={now} source={source} guide={guide}>
-      {hasAsides && <More context={context} />}
-    </Ways>
+  const isQuiz = isAwaitingQuizAnswer(now)
+  const hasAsides = isQuiz && embed === null && (getCurrentStep(context)?.asides.length ?? 0) > 0
+  const nav = (
+    <StepNav now={now} source={source} guide={guide}>
+      {hasAsides && <FollowUpsButton context={context} />}
+    </StepNav>
   )
   return (
     <section
       className={styles.story}
       aria-label={t('story')}
       data-story={now.value}
-      data-asks={isAsked || undefined}
+      data-asks={isQuiz || undefined}
       data-framed={embed !== null || undefined}
     >
-      {/* In a frame Next does not take the focus by itself, so it is the first that Tab finds. */}
-      {embed !== null && canGoOn(embed) && ways}
-      <div className={styles.words}>
-        {/* In a frame its page answers for it; an address alone does not. */}
+      {/* In an embed, Next is not focused automatically, so put it first in tab order. */}
+      {embed !== null && allowsNavigation(embed) && nav}
+      <div className={styles.content}>
+        {/* Warn about a user-written story only outside an iframe, where no host page vouches for it. */}
         {embed !== null && source.kind === 'story' && window.top === window && <small>{t('stranger')}</small>}
-        {now.matches('away') ? children : <Said now={now} />}
+        {now.matches('away') ? children : <StoryCaption now={now} />}
       </div>
-      {isCounted(now) && <Beside now={now} guide={guide} />}
-      {embed === null && ways}
-      {embed === null && <Steps places={placesOf(context, guide)} />}
+      {canShowFigure(now) && <CaptionExtras now={now} guide={guide} />}
+      {embed === null && nav}
+      {embed === null && <StepProgress items={buildStoryNavItems(context, guide)} />}
     </section>
   )
 }
 
-/** In somebody's page its author decides whether the reader may move in time. */
-function canGoOn(embed: EmbedSettings): boolean {
+/** Returns whether an embed's settings allow story navigation. */
+function allowsNavigation(embed: EmbedSettings): boolean {
   return embed.controls !== 'none' && embed.lock !== 'seek' && embed.lock !== 'all'
 }

@@ -2,44 +2,44 @@ import { Check, ChevronDown, X } from 'lucide-react'
 import { useId, useRef, useState, type ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { mannerOf, type StoryContext } from '../../session/machines/story-state.ts'
+import { getStoryMode, type StoryContext } from '../../session/machines/story-state.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
-import { ENOUGH } from '../../../model/story/questions/names.ts'
-import { GUIDE } from '../kit/guide-texts.ts'
-import { standBy } from '../kit/stand-by.ts'
-import { placesOf, type NamedPlace } from './places.ts'
-import { SetUpDialog } from './SetUpDialog.tsx'
+import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { positionPopover } from '../kit/position-popover.ts'
+import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
+import { StorySourceDialog } from './StorySourceDialog.tsx'
 import styles from './StoryTitle.module.css'
-import { useOtherStories } from './use-other-stories.ts'
+import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { PLAYGROUND } from '../../session/route.ts'
 
-/** In the header: what is open and how far it is; behind its name, everything that can be done with it. */
+/** Header title of the open story, with its progress and a menu of steps and actions. */
 export function StoryTitle({ phone }: { readonly phone: boolean }) {
-  const t = useT(GUIDE)
+  const t = useT(GUIDE_TEXTS)
   const session = useSession()
-  const guide = useOtherStories()
+  const guide = useGuideForNavigation()
   const context = useStory((state) => state.context)
   const id = useId()
   const menu = useRef<HTMLDivElement>(null)
-  const [isSetUp, showSetUp] = useState(false)
-  const { source, story, text, behind } = context
+  const [isSourceOpen, setSourceOpen] = useState(false)
+  const { source, story, text, suspended } = context
   if (source === null) return <div className={styles.title} />
   const toGuide = (): void => {
     session.navigate(PLAYGROUND)
-    session.show({ lens: 'guide' })
+    session.setView({ panel: 'guide' })
   }
   const leave = (): void => {
     session.navigate(PLAYGROUND)
-    // The story's lens was out of sight: the picture keeps its room.
-    if (phone) session.show({ lens: 'log' })
+    // The story's panel was hidden on the phone, so switch to one that leaves the stage its size.
+    if (phone) session.setView({ panel: 'log' })
   }
   const choose = (act: () => void) => (): void => {
     menu.current?.hidePopover()
     act()
   }
-  const places = placesOf(context, guide)
-  const title = (behind?.story ?? story)?.title ?? ''
-  const hasHandout = story !== null && story.task === null && behind === null
+  const navItems = buildStoryNavItems(context, guide)
+  const title = (suspended?.story ?? story)?.title ?? ''
+  const hasHandout = story !== null && story.task === null && suspended === null
   return (
     <div className={styles.title}>
       {phone ? (
@@ -60,46 +60,48 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
         <button
           type="button"
           popoverTarget={id}
-          onClick={(event) => standBy(menu.current, event.currentTarget, 'top', 'left')}
+          onClick={(event) => positionPopover(menu.current, event.currentTarget, 'top', 'left')}
         >
           <span>{title}</span>
           <ChevronDown size={16} aria-hidden="true" />
         </button>
       </h2>
-      <span className={styles.count}>{progressOf(context, places, t)}</span>
-      {/* On a phone a task has said it on its first screen. */}
+      <span className={styles.count}>{formatProgress(context, navItems, t)}</span>
+      {/* On a phone, an assignment's start screen has already shown this warning. */}
       {source.kind === 'story' && !(phone && story?.task != null) && (
-        <span className={styles.stranger}>{t('stranger')}</span>
+        <span className={styles.untrusted}>{t('stranger')}</span>
       )}
       <div id={id} ref={menu} popover="auto" className={styles.menu} aria-label={title}>
-        {places.length > 0 && (
+        {navItems.length > 0 && (
           <ol>
-            {places
+            {navItems
               .filter(({ name }) => name !== null)
-              .map(({ id, name, isHere, go }, place) => (
+              .map(({ id, name, isCurrent, event }, index) => (
                 <li key={id}>
-                  <Choice isHere={isHere} onClick={choose(() => go(session))}>
-                    <i>{place + 1}</i> {name}
-                  </Choice>
+                  <MenuItem isHere={isCurrent} onClick={choose(() => event(session))}>
+                    <i>{index + 1}</i> {name}
+                  </MenuItem>
                 </li>
               ))}
           </ol>
         )}
-        {story !== null && <Choice onClick={choose(() => showSetUp(true))}>{t('script')}</Choice>}
+        {story !== null && <MenuItem onClick={choose(() => setSourceOpen(true))}>{t('script')}</MenuItem>}
         {hasHandout && (
-          <Choice onClick={choose(() => session.show({ handout: true }))}>{t('handout')}</Choice>
+          <MenuItem onClick={choose(() => session.setView({ handout: true }))}>{t('handout')}</MenuItem>
         )}
-        <Choice onClick={choose(leave)}>
+        <MenuItem onClick={choose(leave)}>
           {t('leave')} <kbd>Esc</kbd>
-        </Choice>
-        <Choice onClick={choose(toGuide)}>{t('leaveStory')}</Choice>
+        </MenuItem>
+        <MenuItem onClick={choose(toGuide)}>{t('leaveStory')}</MenuItem>
       </div>
-      {isSetUp && story !== null && <SetUpDialog text={text} onClose={() => showSetUp(false)} />}
+      {isSourceOpen && story !== null && (
+        <StorySourceDialog text={text} onClose={() => setSourceOpen(false)} />
+      )}
     </div>
   )
 }
 
-function Choice({
+function MenuItem({
   isHere = false,
   onClick,
   children,
@@ -116,15 +118,15 @@ function Choice({
   )
 }
 
-/** `4 of 8`; of a playlist, the scene's place in it. */
-function progressOf(
+/** Formats the progress label, such as `4 of 8`. In a playlist, it counts stories instead of steps. */
+function formatProgress(
   context: StoryContext,
-  places: readonly NamedPlace[],
-  t: ReturnType<typeof useT<typeof GUIDE.en>>,
+  navItems: readonly StoryNavItem[],
+  t: ReturnType<typeof useT<typeof GUIDE_TEXTS.en>>,
 ): string {
-  if (mannerOf(context) === 'exercise') return t(context.solved === null ? 'yourTurn' : 'isSolved')
-  if (context.drawn !== null) return t('inARow', { n: context.streak, of: ENOUGH })
-  return places.length === 0
+  if (getStoryMode(context) === 'exercise') return t(context.solved === null ? 'yourTurn' : 'isSolved')
+  if (context.randomQuestion !== null) return t('inARow', { n: context.streak, of: REQUIRED_STREAK })
+  return navItems.length === 0
     ? ''
-    : t('step', { n: places.findIndex(({ isHere }) => isHere) + 1, of: places.length })
+    : t('step', { n: navItems.findIndex(({ isCurrent }) => isCurrent) + 1, of: navItems.length })
 }

@@ -3,28 +3,31 @@ import { useId, useRef, type ReactNode, type MouseEvent } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession, useStory } from '../../session/session-context.tsx'
-import { asks } from '../../session/machines/story-machine.ts'
+import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import controls from '../kit/controls.module.css'
-import { standBy } from '../kit/stand-by.ts'
-import { PHONE, useMedia } from '../kit/use-media.ts'
+import { positionPopover } from '../kit/position-popover.ts'
+import { PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { BranchRows } from './branches/BranchRows.tsx'
-import styles from './Deck.module.css'
+import styles from './PlaybackControls.module.css'
 import { JumpRows } from './JumpRows.tsx'
 
-/** On until something has come, or to the previous or next election, refused vote, commit, fault or violation. A popover: Escape and a click outside close it. */
+/**
+ * A popover for running until a condition holds, or jumping to the previous or next election, rejected vote, commit,
+ * fault or violation. Escape or an outside click closes it.
+ */
 export function JumpMenu({
   small = false,
   children = null,
 }: {
-  /** Its button is a sign alone. */
+  /** Whether the button shows only an icon. */
   readonly small?: boolean
   readonly children?: ReactNode
 }) {
   const t = useT()
   const id = useId()
   const isForked = useApp(({ run }) => run.branches.length > 0)
-  // Behind a question lies its answer.
-  const isHidden = useStory(asks)
+  // Disabled while a story asks a question, because jumping ahead would reveal the answer.
+  const isHidden = useStory(isAwaitingQuizAnswer)
   const menu = useRef<HTMLDivElement>(null)
   return (
     <>
@@ -35,7 +38,9 @@ export function JumpMenu({
         popoverTarget={id}
         disabled={isHidden}
         aria-keyshortcuts="j"
-        onClick={(event) => standBy(menu.current, event.currentTarget, 'bottom', small ? 'left' : 'right')}
+        onClick={(event) =>
+          positionPopover(menu.current, event.currentTarget, 'bottom', small ? 'left' : 'right')
+        }
       >
         {!small && <span className={styles.jumpWord}>{t('tape.jump')}</span>}
         <Ellipsis
@@ -47,7 +52,7 @@ export function JumpMenu({
       </button>
       <div id={id} ref={menu} popover="auto" className={styles.menu}>
         <div className={styles.menuUnit}>{children}</div>
-        <GoOnRows />
+        <RunUntilButtons />
         <CompareRow />
         <JumpRows />
         {isForked && <BranchRows />}
@@ -56,14 +61,14 @@ export function JumpMenu({
   )
 }
 
-/** On a phone the header has no room for *Compare*. */
+/** The *Compare* action, shown here on phones because the header has no room for it. */
 function CompareRow() {
   const t = useT()
   const session = useSession()
-  const phone = useMedia(PHONE)
-  const isWhole = useApp(({ view }) => view.embed === null)
+  const phone = useMediaQuery(PHONE_QUERY)
+  const isFullPage = useApp(({ view }) => view.embed === null)
   const isExercise = useStory(({ context }) => context.story?.task != null)
-  if (!phone || !isWhole || isExercise) return null
+  if (!phone || !isFullPage || isExercise) return null
   return (
     <div className={styles.goOn}>
       <button type="button" className={controls.quiet} onClick={() => session.compare()}>
@@ -73,32 +78,35 @@ function CompareRow() {
   )
 }
 
-/** What one can wait for: as lab script says it, at the reader's pace. */
-const GOALS = ['leader', 'committed', 'healthy'] as const
+/** Conditions that the user can run until, named as in the lab script's `wait until`. */
+const WAIT_CONDITIONS = ['leader', 'committed', 'healthy'] as const
 
-/** Time goes on until something has come, and stands there. */
-function GoOnRows() {
+/** Buttons that play until a condition holds and then pause. */
+function RunUntilButtons() {
   const t = useT()
   const session = useSession()
-  const isLed = useApp(({ moment }) => moment?.world.cluster.leaderHasQuorum === true)
-  const goOn = async (goal: (typeof GOALS)[number], { currentTarget }: MouseEvent): Promise<void> => {
+  const hasLeader = useApp(({ moment }) => moment?.world.cluster.leaderHasQuorum === true)
+  const runUntil = async (
+    condition: (typeof WAIT_CONDITIONS)[number],
+    { currentTarget }: MouseEvent,
+  ): Promise<void> => {
     currentTarget.closest<HTMLElement>('[popover]')?.hidePopover()
     session.pause()
-    const { exit, stderr } = await session.line(`wait until ${goal}`, true)
-    if (exit === 1) session.say('refusal', stderr.trim())
+    const { exit, stderr } = await session.runLine(`wait until ${condition}`, true)
+    if (exit === 1) session.showNotice('refusal', stderr.trim())
   }
   return (
     <div className={styles.goOn} role="group" aria-label={t('jump.goOn')}>
       <span>{t('jump.goOn')}</span>
-      {GOALS.map((goal) => (
+      {WAIT_CONDITIONS.map((condition) => (
         <button
-          key={goal}
+          key={condition}
           type="button"
           className={controls.quiet}
-          disabled={goal === 'leader' && isLed}
-          onClick={(event) => void goOn(goal, event)}
+          disabled={condition === 'leader' && hasLeader}
+          onClick={(event) => void runUntil(condition, event)}
         >
-          {t(`jump.until ${goal}`)}
+          {t(`jump.until ${condition}`)}
         </button>
       ))}
     </div>

@@ -4,37 +4,37 @@ import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Landmark } from '../../../model/protocol/messages.ts'
 import controls from '../kit/controls.module.css'
-import styles from './Deck.module.css'
-import { SIGN } from './Transport.tsx'
+import styles from './PlaybackControls.module.css'
+import { TRANSPORT_ICON_PROPS } from './TransportButtons.tsx'
 
 const LANDMARKS: readonly Landmark[] = ['election', 'refusal', 'commit', 'fault', 'violation']
 
-/** Every landmark with its two buttons. */
+/** One menu row for each kind of landmark event, with Previous and Next buttons. */
 export function JumpRows() {
   const t = useT()
-  return LANDMARKS.map((what) => (
-    <div key={what} className={styles.menuRow}>
-      <JumpButton what={what} direction="previous" />
-      <span>{t(`jump.${what}`)}</span>
-      <JumpButton what={what} direction="next" />
+  return LANDMARKS.map((landmark) => (
+    <div key={landmark} className={styles.menuRow}>
+      <JumpButton landmark={landmark} direction="previous" />
+      <span>{t(`jump.${landmark}`)}</span>
+      <JumpButton landmark={landmark} direction="next" />
     </div>
   ))
 }
 
 function JumpButton({
-  what,
+  landmark,
   direction,
 }: {
-  readonly what: Landmark
+  readonly landmark: Landmark
   readonly direction: 'next' | 'previous'
 }) {
   const t = useT()
   const session = useSession()
-  const name = t(`jump.${direction} ${what}`)
-  /** What was not found is said where the menu stands. */
+  const name = t(`jump.${direction} ${landmark}`)
+  /** Seeks to the landmark. If there is none, closes the menu so that it does not cover the notice. */
   const jump = async (menu: HTMLElement | null): Promise<void> => {
     const { notice } = session.store.getState()
-    await session.seekLandmark(direction, what)
+    await session.seekLandmark(direction, landmark)
     if (session.store.getState().notice !== notice) menu?.hidePopover()
   }
   return (
@@ -45,7 +45,11 @@ function JumpButton({
       title={name}
       onClick={(event) => void jump(event.currentTarget.closest('[popover]'))}
     >
-      {direction === 'next' ? <StepForward {...SIGN} /> : <StepBack {...SIGN} />}
+      {direction === 'next' ? (
+        <StepForward {...TRANSPORT_ICON_PROPS} />
+      ) : (
+        <StepBack {...TRANSPORT_ICON_PROPS} />
+      )}
     </button>
   )
 }

@@ -1,5 +1,5 @@
 import type { LaneSpan } from '../../scene/timeline/lanes.ts'
-import { termFill, termLine } from '../kit/term-paint.ts'
+import { termFillCss, termLineCss } from '../kit/term-colors.ts'
 
 interface BarProps {
   readonly x1: number
@@ -7,16 +7,19 @@ interface BarProps {
   readonly y: number
   readonly pitch: number
   readonly span: LaneSpan
-  /** All members on one line: only who leads or stands is drawn. */
+  /** Whether all members share one lane, in which case only leaders and candidates are drawn. */
   readonly collapsed?: boolean
-  /** In the space–time strip a leader is a band between two rules, so that message lines stay visible on it. */
-  readonly open?: boolean
+  /** Whether a leader is drawn as an outlined band, so that message lines stay visible on it in the detail strip. */
+  readonly outlined?: boolean
 }
 
-/** One stretch of a lane: leader solid, follower a thin line, candidate striped, down dotted. */
-export function LaneBar({ x1, x2, y, pitch, span, collapsed = false, open = false }: BarProps) {
+/**
+ * Draws one span of a member's lane: solid for a leader, thin for a follower, striped for a candidate, and dotted while
+ * down.
+ */
+export function LaneBar({ x1, x2, y, pitch, span, collapsed = false, outlined = false }: BarProps) {
   if (x2 - x1 < 0.4) return null
-  const line = termLine(span.term)
+  const line = termLineCss(span.term)
   const rule = `M${x1.toFixed(1)} ${y.toFixed(1)}H${x2.toFixed(1)}`
   if (span.status === 'down') {
     return collapsed ? null : (
@@ -25,10 +28,10 @@ export function LaneBar({ x1, x2, y, pitch, span, collapsed = false, open = fals
   }
   const paused = span.status === 'paused' ? 0.45 : 1
   if (span.role === 'leader') {
-    const half = Math.max(2, Math.min(open ? 5 : 6, pitch * (open ? 0.25 : 0.4)))
-    return open ? (
+    const half = Math.max(2, Math.min(outlined ? 5 : 6, pitch * (outlined ? 0.25 : 0.4)))
+    return outlined ? (
       <g opacity={paused}>
-        <rect x={x1} y={y - half} width={x2 - x1} height={half * 2} fill={termFill(span.term)} />
+        <rect x={x1} y={y - half} width={x2 - x1} height={half * 2} fill={termFillCss(span.term)} />
         <path
           d={`M${x1.toFixed(1)} ${(y - half).toFixed(1)}H${x2.toFixed(1)}M${x1.toFixed(1)} ${(y + half).toFixed(1)}H${x2.toFixed(1)}`}
           stroke={line}
@@ -55,15 +58,15 @@ export function LaneBar({ x1, x2, y, pitch, span, collapsed = false, open = fals
   if (collapsed) return null
   return (
     <g opacity={paused}>
-      {!open && pitch >= 12 && (
-        <rect x={x1} y={y} width={x2 - x1} height={pitch * 0.28} fill={termFill(span.term)} />
+      {!outlined && pitch >= 12 && (
+        <rect x={x1} y={y} width={x2 - x1} height={pitch * 0.28} fill={termFillCss(span.term)} />
       )}
       <path
         d={rule}
         stroke={line}
-        strokeWidth={open ? 2 : pitch < 7 ? 1.6 : 1.5}
+        strokeWidth={outlined ? 2 : pitch < 7 ? 1.6 : 1.5}
         fill="none"
-        opacity={open ? 0.75 : 0.9}
+        opacity={outlined ? 0.75 : 0.9}
       />
     </g>
   )

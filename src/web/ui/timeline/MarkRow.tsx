@@ -1,35 +1,43 @@
 import { bisector } from 'd3'
 import { memo, useRef, type KeyboardEvent, useLayoutEffect, type RefObject } from 'react'
 
-import { inputMark, inputSign } from '../../i18n/captions/input.ts'
-import { newsMark, newsSign } from '../../i18n/captions/news-mark.ts'
-import { rulesOffWords } from '../../i18n/captions/rules-off.ts'
-import type { T } from '../../i18n/texts.ts'
+import { inputTimelineLabel, inputIconPath } from '../../i18n/captions/input.ts'
+import { notableEventLabel, notableEventIconPath } from '../../i18n/captions/notable-event.ts'
+import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
+import type { Translator } from '../../i18n/translator.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import type { TapeMark } from '../../../model/protocol/view/tape.ts'
+import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import type { OverviewScale } from '../../scene/timeline/axis.ts'
-import { labelWidth, placeMarks, type PlacedMark, type PointMark } from '../../scene/timeline/marks.ts'
-import type { TapeLayout } from '../../scene/timeline/tape-layout.ts'
-import { focusPlay } from '../kit/focus-play.ts'
-import { termLine } from '../kit/term-paint.ts'
-import { useMedia } from '../kit/use-media.ts'
+import {
+  timelineLabelWidth,
+  placeTimelineMarks,
+  type PlacedTimelineMark,
+  type TimelinePointMark,
+} from '../../scene/timeline/marks.ts'
+import type { TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
+import { focusPlayButton } from '../kit/focus-play.ts'
+import { termLineCss } from '../kit/term-colors.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { usePlayhead } from '../kit/use-playhead.ts'
-import { spokenTime } from './clock-text.ts'
-import styles from './Tape.module.css'
+import { formatSpokenTime } from './clock-text.ts'
+import styles from './Timeline.module.css'
 
 interface RowProps {
-  readonly layout: TapeLayout
-  readonly marks: readonly TapeMark[]
+  readonly layout: TimelineLayout
+  readonly marks: readonly TimelineMark[]
   readonly x: OverviewScale
 }
 
-/** Elections, actions and violations with their words; only what was seen, and fainter what the playhead is before. */
-export const MarkRow = memo(function MarkRow(props: RowProps) {
+/**
+ * Draws the labeled marks for elections, actions and violations in the part of the run played so far. Marks after the
+ * playhead are dimmed.
+ */
+export const TimelineMarkRow = memo(function TimelineMarkRow(props: RowProps) {
   const { layout } = props
   const placed = usePlaced(props)
   const row = useRef<SVGGElement>(null)
-  useAhead(row)
+  useDimAfterPlayhead(row)
   const { top, height } = layout.marks
   const middle = top + height / 2
   const bottom = layout.lanes.top + layout.lanes.pitch * layout.lanes.count
@@ -58,16 +66,19 @@ export const MarkRow = memo(function MarkRow(props: RowProps) {
   return <g ref={row}>{marks}</g>
 })
 
-/** Each mark and its words as a button that goes to its very step. One Tab stop; arrows walk along the row. */
-export const MarkButtons = memo(function MarkButtons(props: RowProps) {
+/**
+ * A button over each timeline mark that seeks to its step. The row is a single tab stop, and the arrow keys move
+ * between marks.
+ */
+export const TimelineMarkButtons = memo(function TimelineMarkButtons(props: RowProps) {
   const { layout } = props
   const [, to = 0] = props.x.range()
   const t = useT()
   const session = useSession()
   const placed = usePlaced(props)
-  const least = useMedia('(pointer: coarse)') ? 44 : 24
-  const top = Math.max(0, layout.marks.top + layout.marks.height / 2 - least / 2)
-  const walk = (event: KeyboardEvent<HTMLElement>): void => {
+  const minSize = useMediaQuery('(pointer: coarse)') ? 44 : 24
+  const top = Math.max(0, layout.marks.top + layout.marks.height / 2 - minSize / 2)
+  const handleKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const { target, key } = event
     if (!(target instanceof HTMLElement) || (key !== 'ArrowLeft' && key !== 'ArrowRight')) return
     event.preventDefault()
@@ -75,22 +86,22 @@ export const MarkButtons = memo(function MarkButtons(props: RowProps) {
     if (next instanceof HTMLElement) next.focus()
   }
   return (
-    <div role="group" aria-label={t('tape.marks')} onKeyDown={walk}>
+    <div role="group" aria-label={t('tape.marks')} onKeyDown={handleKeyDown}>
       {placed.map(({ mark, x, label, count }, i) => {
-        const words = markText(mark, t)
-        const wide = label === null ? 0 : labelWidth(label) + 14
-        const left = Math.min(Math.max(0, x - least / 2), to - least)
+        const text = timelineMarkLabel(mark, t)
+        const wide = label === null ? 0 : timelineLabelWidth(label) + 14
+        const left = Math.min(Math.max(0, x - minSize / 2), to - minSize)
         return (
           <button
             key={`${mark.id}:${mark.kind}`}
             type="button"
             className={styles.mark}
-            style={{ left, top, width: Math.max(least, least / 2 + wide), height: least }}
+            style={{ left, top, width: Math.max(minSize, minSize / 2 + wide), height: minSize }}
             tabIndex={i === placed.length - 1 ? 0 : -1}
-            aria-label={t('tape.goToMark', { words, time: spokenTime(mark.at), more: count - 1 })}
+            aria-label={t('tape.goToMark', { words: text, time: formatSpokenTime(mark.at), more: count - 1 })}
             onClick={(event) => {
-              // Keys walk on along the row from here.
-              if (event.detail > 0) focusPlay()
+              // After a pointer click, move the focus to the play button. Keyboard users keep it on the row.
+              if (event.detail > 0) focusPlayButton()
               if (mark.kind !== 'rules-off') session.select({ kind: 'event', id: mark.id })
               void session.seek({ at: mark.at, seq: mark.seq })
             }}
@@ -101,23 +112,24 @@ export const MarkButtons = memo(function MarkButtons(props: RowProps) {
   )
 })
 
-function usePlaced({ marks, x }: RowProps): readonly PlacedMark[] {
+function usePlaced({ marks, x }: RowProps): readonly PlacedTimelineMark[] {
   const t = useT()
   const session = useSession()
   const seen = useApp(({ run, moment }) => byTime.right(run.marks, Math.max(run.seenTo, moment?.pos.at ?? 0)))
-  return placeMarks(
+  return placeTimelineMarks(
     marks.slice(0, seen),
     (mark) => x(session.viewMs(mark.at)),
-    (mark) => markText(mark, t),
+    (mark) => timelineMarkLabel(mark, t),
     x.range()[1] ?? 0,
   )
 }
 
-const byTime = bisector((mark: TapeMark) => mark.at)
+const byTime = bisector((mark: TimelineMark) => mark.at)
 
-/** A sign on a casing in the ground's colour: the playhead's line goes behind it. */
-function MarkGlyph({ mark }: { readonly mark: PointMark }) {
-  if (mark.kind === 'elected') return <rect x="-4" y="-5" width="8" height="10" fill={termLine(mark.term)} />
+/** A mark's icon, with a background-colored outline so that the playhead line passes behind it. */
+function MarkGlyph({ mark }: { readonly mark: TimelinePointMark }) {
+  if (mark.kind === 'elected')
+    return <rect x="-4" y="-5" width="8" height="10" fill={termLineCss(mark.term)} />
   if (mark.kind === 'violation') {
     return (
       <g stroke="var(--bad)" strokeWidth="2" fill="none">
@@ -126,35 +138,37 @@ function MarkGlyph({ mark }: { readonly mark: PointMark }) {
       </g>
     )
   }
-  const sign =
+  const iconPath =
     mark.kind === 'rules-off'
       ? 'M0-6L6 5H-6ZM0-2V1.5'
       : mark.kind === 'news'
-        ? newsSign(mark.event)
-        : inputSign(mark.input)
+        ? notableEventIconPath(mark.event)
+        : inputIconPath(mark.input)
   return (
     <g fill="none" strokeLinejoin="round">
-      <path d={sign} stroke="var(--bg1)" strokeWidth="6" />
-      <path d={sign} stroke="var(--i1)" strokeWidth="2" />
+      <path d={iconPath} stroke="var(--bg1)" strokeWidth="6" />
+      <path d={iconPath} stroke="var(--i1)" strokeWidth="2" />
     </g>
   )
 }
 
-export function markText(mark: PointMark, t: T): string {
+export function timelineMarkLabel(mark: TimelinePointMark, t: Translator): string {
   if (mark.kind === 'elected') return t('tape.elected', { member: mark.member, term: mark.term })
-  if (mark.kind === 'rules-off') return rulesOffWords(mark.rules, t)[1] ?? ''
-  if (mark.kind === 'news') return newsMark(mark.event, t.lang)
-  return mark.kind === 'violation' ? t('tape.broken', { claim: mark.claim }) : inputMark(mark.input, t.lang)
+  if (mark.kind === 'rules-off') return formatDisabledRules(mark.rules, t)[1] ?? ''
+  if (mark.kind === 'news') return notableEventLabel(mark.event, t.lang)
+  return mark.kind === 'violation'
+    ? t('tape.broken', { claim: mark.claim })
+    : inputTimelineLabel(mark.input, t.lang)
 }
 
-/** Marks what within `box` carries its time (`data-at`, µs) as lying ahead of the playhead, as a whole. */
-function useAhead(box: RefObject<Element | null>): void {
+/** Sets `data-ahead` on the elements in `box` whose `data-at` time (simulated microseconds) is after the playhead. */
+function useDimAfterPlayhead(box: RefObject<Element | null>): void {
   const session = useSession()
-  const look = (at: number): void => {
+  const update = (at: number): void => {
     for (const dated of box.current?.querySelectorAll('[data-at]') ?? []) {
       dated.toggleAttribute('data-ahead', Number(dated.getAttribute('data-at')) > at)
     }
   }
-  usePlayhead(look)
-  useLayoutEffect(() => look(session.playhead()))
+  usePlayhead(update)
+  useLayoutEffect(() => update(session.playhead()))
 }

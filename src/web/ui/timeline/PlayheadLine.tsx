@@ -1,8 +1,8 @@
 import type { Ref } from 'react'
 
-import styles from './Tape.module.css'
+import styles from './Timeline.module.css'
 
-/** The moment shown: a line with a head on top, which its owner slides. */
+/** The playhead marker: a vertical line with a triangle on top. Its parent positions it. */
 export function PlayheadLine({
   ref,
   top,

@@ -1,12 +1,15 @@
 import type { KeyboardEvent, RefObject } from 'react'
 
-import { spokenTime } from './clock-text.ts'
+import { formatSpokenTime } from './clock-text.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { usePlayhead } from '../kit/use-playhead.ts'
-import { seenFrom } from './use-follow.ts'
+import { furthestPlayedTime } from './use-follow-playhead.ts'
 
-/** The playhead as a slider, for keys and for readers of the screen. Its values are written by hand: time is no state. */
+/**
+ * Exposes the playhead as a slider for keyboards and screen readers. Its ARIA values are set directly on the DOM,
+ * because time is not React state.
+ */
 export function TimeSlider({
   slider,
   className,
@@ -19,12 +22,12 @@ export function TimeSlider({
   const t = useT()
   const session = useSession()
   usePlayhead((at) => {
-    const seen = seenFrom(session, at)
-    const say = (name: string, value: string | number): void =>
+    const seen = furthestPlayedTime(session, at)
+    const setAria = (name: string, value: string | number): void =>
       slider.current?.setAttribute(`aria-${name}`, String(value))
-    say('valuemax', Math.round(seen / 1000))
-    say('valuenow', Math.round(at / 1000))
-    say('valuetext', t('tape.sliderValue', { time: spokenTime(at), seen: spokenTime(seen) }))
+    setAria('valuemax', Math.round(seen / 1000))
+    setAria('valuenow', Math.round(at / 1000))
+    setAria('valuetext', t('tape.sliderValue', { time: formatSpokenTime(at), seen: formatSpokenTime(seen) }))
   }, 2)
   return (
     <div

@@ -1,7 +1,7 @@
 import type { SimMicros } from '../../../model/position.ts'
 
-/** `00:12.462`: minutes, seconds, milliseconds; hours in front when there are any. */
-export function clockText(at: SimMicros): string {
+/** Formats a simulated time as `00:12.462` (minutes, seconds, milliseconds), with hours in front if nonzero. */
+export function formatClock(at: SimMicros): string {
   const millis = Math.floor(at / 1000)
   const two = (n: number): string => String(n).padStart(2, '0')
   const hours = Math.floor(millis / 3_600_000)
@@ -9,12 +9,12 @@ export function clockText(at: SimMicros): string {
   return hours === 0 ? clock : `${hours}:${clock}`
 }
 
-/** `0.01×`, `0.5×`, `10×`: two figures that matter. */
-export function speedText(speed: number): string {
+/** Formats a playback speed as `0.01×`, `0.5×` or `10×`, with two significant digits below 10. */
+export function formatSpeed(speed: number): string {
   return `${speed >= 10 ? Math.round(speed) : Number(speed.toPrecision(2))}×`
 }
 
-/** `12.462 s` for one who hears it. */
-export function spokenTime(at: SimMicros): string {
+/** Formats a simulated time for screen readers: `12.462 s`. */
+export function formatSpokenTime(at: SimMicros): string {
   return `${(at / 1_000_000).toFixed(3)} s`
 }

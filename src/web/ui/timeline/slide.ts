@@ -1,40 +1,42 @@
-/** A place along the tape for an element, in pixels; `scaleX` stretches it from its left edge. */
-export interface Slide {
+/** An element's horizontal position on the timeline, in pixels. `scaleX` stretches it from its left edge. */
+export interface SlidePosition {
   readonly element: HTMLElement | null
   readonly x: number
   readonly scaleX?: number
 }
 
 /**
- * Puts elements in their places: the first of `course` now. The others are where the same elements will be, evenly over
- * the next `ms`; the compositor takes them there by itself: nothing is laid out, painted or called meanwhile. Those that
- * stand get whole half pixels, so that text is sharp.
+ * Moves elements to the positions in `keyframes[0]`, then animates them evenly through the remaining keyframes over
+ * `ms`.
+ *
+ * The animation runs on the compositor, without layout, paint or script. Stationary elements snap to half pixels to
+ * keep text sharp.
  */
-export function slide(course: readonly (readonly Slide[])[], ms: number): void {
-  for (const [i, { element, ...from }] of (course[0] ?? []).entries()) {
+export function slideElements(keyframes: readonly (readonly SlidePosition[])[], ms: number): void {
+  for (const [i, { element, ...from }] of (keyframes[0] ?? []).entries()) {
     if (element === null) continue
-    const way = course.map((places) => places[i] ?? from)
-    if (way.every(({ x, scaleX }) => Math.abs(x - from.x) < 0.01 && scaleX === from.scaleX))
-      stand(element, from)
-    else glide(element, way.map(move), ms)
+    const path = keyframes.map((positions) => positions[i] ?? from)
+    if (path.every(({ x, scaleX }) => Math.abs(x - from.x) < 0.01 && scaleX === from.scaleX))
+      setStatic(element, from)
+    else startAnimation(element, path.map(toTransform), ms)
   }
 }
 
-const gliding = new WeakMap<HTMLElement, Animation>()
+const animations = new WeakMap<HTMLElement, Animation>()
 
-function glide(element: HTMLElement, transform: string[], duration: number): void {
-  const before = gliding.get(element)
-  gliding.set(element, element.animate({ transform }, { duration, fill: 'forwards' }))
+function startAnimation(element: HTMLElement, transform: string[], duration: number): void {
+  const before = animations.get(element)
+  animations.set(element, element.animate({ transform }, { duration, fill: 'forwards' }))
   before?.cancel()
 }
 
-function stand(element: HTMLElement, { x, scaleX = 1 }: Omit<Slide, 'element'>): void {
-  const value = move({ x: Math.round(x * 2) / 2, scaleX })
+function setStatic(element: HTMLElement, { x, scaleX = 1 }: Omit<SlidePosition, 'element'>): void {
+  const value = toTransform({ x: Math.round(x * 2) / 2, scaleX })
   if (element.style.transform !== value) element.style.transform = value
-  gliding.get(element)?.cancel()
-  gliding.delete(element)
+  animations.get(element)?.cancel()
+  animations.delete(element)
 }
 
-function move({ x, scaleX = 1 }: Omit<Slide, 'element'>): string {
+function toTransform({ x, scaleX = 1 }: Omit<SlidePosition, 'element'>): string {
   return `translateX(${x.toFixed(2)}px) scaleX(${scaleX.toFixed(4)})`
 }

@@ -1,8 +1,8 @@
 import { useRef, type KeyboardEvent, type PointerEvent, type RefObject } from 'react'
 
-import { playbackOf } from '../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { localPoint } from '../kit/local-point.ts'
+import { toLocalPoint } from '../kit/local-point.ts'
 
 export interface ScrubHandlers {
   readonly onPointerDown: (event: PointerEvent<HTMLDivElement>) => void
@@ -12,10 +12,10 @@ export interface ScrubHandlers {
   readonly onKeyDown: (event: KeyboardEvent<HTMLDivElement>) => void
 }
 
-/** A hand that moved less was clicking. */
+/** Pointer movement up to this many pixels counts as a click rather than a drag. */
 const CLICK_PX = 4
 
-/** Viewer's ms that a key moves. */
+/** How far each key moves the playhead, in ms of viewer time. */
 const KEY_MS: Readonly<Record<string, number>> = {
   ArrowLeft: -1000,
   ArrowDown: -1000,
@@ -25,14 +25,17 @@ const KEY_MS: Readonly<Record<string, number>> = {
   PageUp: 10_000,
 }
 
-/** Drag and keys on the tape. `msAt` tells the viewer's ms under a point of the element; what was not run is no aim. */
+/**
+ * Returns pointer and keyboard handlers for scrubbing the timeline. `msAt` maps a point in the element to viewer time
+ * in ms. Scrubbing is limited to the played part of the run.
+ */
 export function useScrub(
   ref: RefObject<HTMLElement | null>,
   msAt: (x: number, y: number) => number,
 ): ScrubHandlers {
   const session = useSession()
-  const scrubs = (): boolean => playbackOf(session.modes.getSnapshot()) === 'scrubbing'
-  /** Where a hand went down on a mark: going there, or dragging from there. */
+  const isScrubbing = (): boolean => selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing'
+  /** The x coordinate of a pointer press on a mark, which becomes either a click or a drag. Null otherwise. */
   const pressed = useRef<number | null>(null)
   const lockedNow = (): boolean => {
     const lock = session.store.getState().view.embed?.lock
@@ -41,7 +44,7 @@ export function useScrub(
   const seenTo = (): number => Math.max(session.playhead(), session.store.getState().run.seenTo)
   const to = (event: PointerEvent): void => {
     if (ref.current === null) return
-    const { x, y } = localPoint(event, ref.current)
+    const { x, y } = toLocalPoint(event, ref.current)
     session.scrub(Math.min(seenTo(), session.atViewMs(msAt(x, y))))
   }
   const start = (event: PointerEvent<HTMLDivElement>): void => {
@@ -52,7 +55,7 @@ export function useScrub(
   }
   const end = (event: PointerEvent<HTMLDivElement>): void => {
     pressed.current = null
-    if (!scrubs()) return
+    if (!isScrubbing()) return
     event.currentTarget.releasePointerCapture(event.pointerId)
     session.scrubEnd()
   }
@@ -63,7 +66,7 @@ export function useScrub(
       else start(event)
     },
     onPointerMove: (event) => {
-      if (scrubs()) to(event)
+      if (isScrubbing()) to(event)
       else if (pressed.current !== null && Math.abs(event.clientX - pressed.current) > CLICK_PX) start(event)
     },
     onPointerUp: end,
@@ -72,7 +75,7 @@ export function useScrub(
       if (lockedNow() || event.ctrlKey || event.metaKey || event.altKey) return
       const now = session.playhead()
       const by = KEY_MS[event.key]
-      const aim =
+      const target =
         event.key === 'Home'
           ? 0
           : event.key === 'End'
@@ -80,11 +83,11 @@ export function useScrub(
             : by === undefined
               ? null
               : session.atViewMs(Math.max(0, session.viewMs(now) + by))
-      if (aim === null) return
+      if (target === null) return
       event.preventDefault()
       event.stopPropagation()
       session.scrubStart()
-      session.scrub(Math.max(0, Math.min(seenTo(), aim)))
+      session.scrub(Math.max(0, Math.min(seenTo(), target)))
       session.scrubEnd()
     },
   }

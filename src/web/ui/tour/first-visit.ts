@@ -1,6 +1,9 @@
-import { knowsAll } from './show-all.ts'
+import { hasCompletedTour } from './tour-mode.ts'
 
-/** Whether this visit begins with the opening, and not with all of the page, a story, or a run of the reader's own. */
-export function beginsWithOpening(): boolean {
-  return location.hash.length < 2 && !knowsAll()
+/**
+ * Returns whether this visit starts with the tour: the URL is empty, the tour was not completed before and there is no
+ * run to restore.
+ */
+export function shouldStartTour(): boolean {
+  return location.hash.length < 2 && !hasCompletedTour()
 }

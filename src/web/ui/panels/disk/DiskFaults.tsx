@@ -6,13 +6,13 @@ import { BACKUP_FILE } from '../../../../model/input/client-name.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import controls from '../../kit/controls.module.css'
 import { diskTexts } from './disk-texts.ts'
-import styles from './DiskLens.module.css'
-import { useLocked } from './shown-member.ts'
+import styles from './DiskPanel.module.css'
+import { useActionsLocked } from './displayed-member.ts'
 
 const SLOW_MICROS = 200_000
 const LENGTH_BYTES = 8
 
-/** What can happen to this disk, and to the process on it. */
+/** Buttons that inject faults into a member's disk and process. */
 export function DiskFaults({ disk, member }: { readonly disk: DiskFilesView; readonly member: MemberView }) {
   const t = useT(diskTexts)
   const session = useSession()
@@ -20,58 +20,58 @@ export function DiskFaults({ disk, member }: { readonly disk: DiskFilesView; rea
     (moment?.world.members ?? []).some((one) => one.status === 'running' && one.name !== member.name),
   )
   const configured = session.recording().config.fsyncMs * 1000
-  if (useLocked() || member.unstarted) return null
+  if (useActionsLocked() || member.unstarted) return null
   const { name } = member
   const down = member.status === 'down'
   const slow = disk.fsyncMicros >= SLOW_MICROS && disk.fsyncMicros > configured
   const flip = flipInput(disk, name)
   const record = disk.card?.kind === 'record' ? disk.card.record.item.entry : null
   const act = (input: Input): void => void session.act(input)
-  /** As a script says it. */
-  const type = async (line: string, news: string | null): Promise<void> => {
-    const { stderr, exit } = await session.line(line, false)
-    if (exit !== 0 && stderr !== '') session.say('refusal', stderr)
-    else if (exit === 0 && news !== null) session.say('news', news)
+  /** Runs a lab-script line, and shows its error or the success message. */
+  const runLine = async (line: string, successMessage: string | null): Promise<void> => {
+    const { stderr, exit } = await session.runLine(line, false)
+    if (exit !== 0 && stderr !== '') session.showNotice('refusal', stderr)
+    else if (exit === 0 && successMessage !== null) session.showNotice('news', successMessage)
   }
   return (
     <div className={styles.faults} role="group" aria-label={t('faults')}>
       {down ? (
-        <Fault label={t('restart')} onPress={() => act({ kind: 'restart', member: name })} />
+        <FaultButton label={t('restart')} onPress={() => act({ kind: 'restart', member: name })} />
       ) : (
         <>
-          <Fault label={t('crash')} onPress={() => act({ kind: 'crash', member: name })} />
-          <Fault label={t('stop')} onPress={() => act({ kind: 'stop', member: name })} />
-          <Fault
-            label={t(disk.tears ? 'tears' : 'tear')}
-            disabled={disk.tears}
+          <FaultButton label={t('crash')} onPress={() => act({ kind: 'crash', member: name })} />
+          <FaultButton label={t('stop')} onPress={() => act({ kind: 'stop', member: name })} />
+          <FaultButton
+            label={t(disk.tearsNextWrite ? 'tears' : 'tear')}
+            disabled={disk.tearsNextWrite}
             onPress={() => act({ kind: 'torn-write', member: name })}
           />
         </>
       )}
-      <Fault
+      <FaultButton
         label={record === null ? t('flip') : t('flipOf', { index: record.index })}
         hint={flip === null ? t('flipHint') : undefined}
         disabled={flip === null}
         onPress={() => flip !== null && act(flip)}
       />
-      <Fault
+      <FaultButton
         label={t(disk.full ? 'notFull' : 'full')}
         onPress={() => act({ kind: 'disk-full', member: name, full: !disk.full })}
       />
-      <Fault
-        label={t(disk.lies ? 'honest' : 'lies')}
-        onPress={() => act({ kind: 'fsync-lies', member: name, lies: !disk.lies })}
+      <FaultButton
+        label={t(disk.fsyncLies ? 'honest' : 'lies')}
+        onPress={() => act({ kind: 'fsync-lies', member: name, lies: !disk.fsyncLies })}
       />
-      <Fault
+      <FaultButton
         label={t(slow ? 'notSlow' : 'slow')}
         onPress={() => act({ kind: 'slow-disk', member: name, micros: slow ? configured : SLOW_MICROS })}
       />
-      <Fault
+      <FaultButton
         label={t('copy')}
-        onPress={() => act({ kind: 'copy-dir', member: name, as: nextCopy(disk.copies) })}
+        onPress={() => act({ kind: 'copy-dir', member: name, as: nextCopyName(disk.copies) })}
       />
       {disk.copies.map((copy) => (
-        <Fault
+        <FaultButton
           key={copy}
           label={t('putBack', { copy })}
           disabled={!down}
@@ -80,21 +80,23 @@ export function DiskFaults({ disk, member }: { readonly disk: DiskFilesView; rea
         />
       ))}
       {down ? (
-        <Fault
+        <FaultButton
           label={t('restoreBackup')}
           disabled={!disk.backup}
           hint={disk.backup ? undefined : t('noBackup')}
-          onPress={() => void type(`restore ${name} from ${BACKUP_FILE}`, othersRun ? t('othersRun') : null)}
+          onPress={() =>
+            void runLine(`restore ${name} from ${BACKUP_FILE}`, othersRun ? t('othersRun') : null)
+          }
         />
       ) : (
-        <Fault
+        <FaultButton
           label={t('saveBackup')}
           onPress={() =>
-            void type(`etcdctl snapshot save ${BACKUP_FILE}`, t('savedBackup', { file: BACKUP_FILE }))
+            void runLine(`etcdctl snapshot save ${BACKUP_FILE}`, t('savedBackup', { file: BACKUP_FILE }))
           }
         />
       )}
-      <Fault
+      <FaultButton
         label={t('wipe')}
         disabled={!down}
         hint={down ? undefined : t('onlyDown')}
@@ -104,7 +106,7 @@ export function DiskFaults({ disk, member }: { readonly disk: DiskFilesView; rea
   )
 }
 
-function Fault({
+function FaultButton({
   label,
   hint,
   disabled = false,
@@ -122,7 +124,10 @@ function Fault({
   )
 }
 
-/** The last byte of the chosen record's data, so that its frame is still whole; of a file, one in the middle. */
+/**
+ * Builds the input that corrupts one byte: the last data byte of the selected record, which leaves its frame intact, or
+ * the middle byte of the selected file.
+ */
 function flipInput({ card, files }: DiskFilesView, member: string): Input | null {
   if (card === null) return null
   if (card.kind === 'record') {
@@ -138,8 +143,8 @@ function flipInput({ card, files }: DiskFilesView, member: string): Input | null
   return bytes === 0 ? null : { kind: 'flip-byte', member, file: card.path, offset: Math.floor(bytes / 2) }
 }
 
-/** `A`, `B`, … */
-function nextCopy(copies: readonly string[]): string {
+/** Returns the first unused name for a data dir copy: `A`, `B`, and so on. */
+function nextCopyName(copies: readonly string[]): string {
   for (let i = 0; i < 26; i++) {
     const name = String.fromCharCode(65 + i)
     if (!copies.includes(name)) return name

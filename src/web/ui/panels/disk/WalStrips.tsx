@@ -2,31 +2,33 @@ import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { RecordItem, StripView } from '../../../../model/protocol/view/bytes.ts'
-import type { DiskFilesView, FileReason } from '../../../../model/protocol/view/disk.ts'
-import type { Selection } from '../../../session/store/app-state.ts'
+import type { WalRecordItem, WalStripView } from '../../../../model/protocol/view/bytes.ts'
+import type { DiskFilesView, FileRole } from '../../../../model/protocol/view/disk.ts'
+import type { AppSelection } from '../../../session/store/app-state.ts'
 import { bytesTexts } from '../../bytes/bytes-texts.ts'
-import { fileName, RecordStrip } from '../../bytes/RecordStrip.tsx'
-import { scaleBeside, SCALES } from '../../bytes/strip-shape.ts'
+import { baseName, WalRecordStrip } from '../../bytes/WalRecordStrip.tsx'
+import { nextZoomLevel, ZOOM_LEVELS } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
-import { Term } from '../../kit/Term.tsx'
-import { firstEntryOf, diskTexts } from './disk-texts.ts'
-import { DimmedZeros } from './FileTree.tsx'
+import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
+import { parseSegmentFirstIndex, diskTexts } from './disk-texts.ts'
+import { HexFileName } from './FileTree.tsx'
 import styles from './WalStrips.module.css'
 
 interface WalStripsProps {
   readonly disk: DiskFilesView
   readonly member: string
   readonly scale: number
-  /** null: as it fits. */
+  /** Sets the zoom level in pixels per byte. Pass null to fit the width. */
   readonly onScale: (scale: number | null) => void
-  readonly selection: Selection | null
-  readonly onChoose: (path: string, item: RecordItem) => void
-  readonly onWindow: (path: string, from: number | null) => void
+  readonly selection: AppSelection | null
+  readonly onSelect: (path: string, item: WalRecordItem) => void
+  readonly onLoadFrom: (path: string, from: number | null) => void
 }
 
-/** The segments as strips at one scale, oldest first, the CRC chain running from each into the next. */
-export function WalStrips({ disk, member, scale, onScale, selection, onChoose, onWindow }: WalStripsProps) {
+/**
+ * Draws a member's WAL segments as strips at a common scale, oldest first, with the CRC chain linking each to the next.
+ */
+export function WalStrips({ disk, member, scale, onScale, selection, onSelect, onLoadFrom }: WalStripsProps) {
   const t = useT(diskTexts)
   const b = useT(bytesTexts)
   const session = useSession()
@@ -40,14 +42,14 @@ export function WalStrips({ disk, member, scale, onScale, selection, onChoose, o
     <div className={styles.strips} role="group" aria-label={t('wal')}>
       <div className={styles.zoom}>
         <span>
-          <Term about="write-ahead-log">{t('wal')}</Term>
+          <GlossaryTerm about="write-ahead-log">{t('wal')}</GlossaryTerm>
         </span>
         <button
           type="button"
           className={controls.quiet}
           aria-label={b('zoomOut')}
-          disabled={scale <= SCALES[0]}
-          onClick={() => onScale(scaleBeside(scale, -1))}
+          disabled={scale <= ZOOM_LEVELS[0]}
+          onClick={() => onScale(nextZoomLevel(scale, -1))}
         >
           −
         </button>
@@ -55,8 +57,8 @@ export function WalStrips({ disk, member, scale, onScale, selection, onChoose, o
           type="button"
           className={controls.quiet}
           aria-label={b('zoomIn')}
-          disabled={scale >= (SCALES.at(-1) ?? scale)}
-          onClick={() => onScale(scaleBeside(scale, 1))}
+          disabled={scale >= (ZOOM_LEVELS.at(-1) ?? scale)}
+          onClick={() => onScale(nextZoomLevel(scale, 1))}
         >
           +
         </button>
@@ -72,17 +74,17 @@ export function WalStrips({ disk, member, scale, onScale, selection, onChoose, o
             why={files.find(({ path }) => path === strip.path)?.why ?? null}
             explained={i === 0}
           />
-          <RecordStrip
+          <WalRecordStrip
             strip={strip}
             scale={scale}
-            chosen={chosen?.path === strip.path ? chosen.item.offset : null}
+            selectedOffset={chosen?.path === strip.path ? chosen.item.offset : null}
             linked={linked}
-            reveal={revealed?.path === strip.path ? revealed.offset : null}
-            growing={i === strips.length - 1 && disk.running}
-            onChoose={(item) => onChoose(strip.path, item)}
-            onUnfold={(offset) => {
+            revealOffset={revealed?.path === strip.path ? revealed.offset : null}
+            isPreallocated={i === strips.length - 1 && disk.running}
+            onSelect={(item) => onSelect(strip.path, item)}
+            onExpandGroup={(offset) => {
               setRevealed({ path: strip.path, offset })
-              onScale(scaleBeside(scale, 1))
+              onScale(nextZoomLevel(scale, 1))
             }}
             onHover={(item) => {
               const entry = item?.entry ?? null
@@ -91,7 +93,7 @@ export function WalStrips({ disk, member, scale, onScale, selection, onChoose, o
                 entry === null ? null : { kind: 'entry', member, index: entry.index, term: entry.term },
               )
             }}
-            onWindow={(from) => onWindow(strip.path, from)}
+            onLoadFrom={(from) => onLoadFrom(strip.path, from)}
           />
         </div>
       ))}
@@ -107,20 +109,26 @@ function StripHead({
   why,
   explained,
 }: {
-  readonly strip: StripView
-  readonly why: FileReason | null
+  readonly strip: WalStripView
+  readonly why: FileRole | null
   readonly explained: boolean
 }) {
   const t = useT(diskTexts)
   const { broken, seq } = strip
-  const first = firstEntryOf(fileName(strip.path))
-  const going = why?.kind === 'released' && why.goes
+  const first = parseSegmentFirstIndex(baseName(strip.path))
+  const willBePurged = why?.kind === 'released' && why.willBePurged
   return (
-    <p className={styles.head} data-going={going || undefined}>
+    <p className={styles.head} data-going={willBePurged || undefined}>
       <code>
-        <DimmedZeros name={fileName(strip.path)} />
+        <HexFileName name={baseName(strip.path)} />
       </code>{' '}
-      <span>{explained ? <Term about="segment">{t('segment', { seq })}</Term> : t('segment', { seq })}</span>
+      <span>
+        {explained ? (
+          <GlossaryTerm about="segment">{t('segment', { seq })}</GlossaryTerm>
+        ) : (
+          t('segment', { seq })
+        )}
+      </span>
       {first !== null && <span> · {t('fromEntry', { index: first })}</span>}
       {why?.kind === 'released' && <span> · {t('released')}</span>}
       {broken !== null && <strong> {t('brokenAt', broken)}</strong>}

@@ -1,47 +1,52 @@
 import { format } from 'd3'
 
-import type { AreaT } from '../../../i18n/catalogue.ts'
+import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import { disk as en } from './en.ts'
 import { disk as zh } from './zh.ts'
-import type { FileView, FileReason } from '../../../../model/protocol/view/disk.ts'
+import type { FileView, FileRole } from '../../../../model/protocol/view/disk.ts'
 import type { SimMicros } from '../../../../model/position.ts'
-import { printMicros } from '../../../../model/position-text.ts'
+import { formatSimTime } from '../../../../model/position-text.ts'
 
 export const diskTexts = { en, zh }
 
-export type DiskT = AreaT<typeof en>
+export type DiskT = CatalogTranslator<typeof en>
 
-/** `64,000,000`, the same in every browser. */
-export const grouped = format(',')
+/** Formats a number with comma separators (`64,000,000`), regardless of the browser's locale. */
+export const formatThousands = format(',')
 
-/** The entry that a log file begins with: its name says so, in hexadecimal. null for any other file. */
-export function firstEntryOf(name: string): number | null {
+/** Returns the index of a WAL segment's first entry, parsed from its hexadecimal file name, or null for other files. */
+export function parseSegmentFirstIndex(name: string): number | null {
   const named = /^[0-9a-f]{16}-([0-9a-f]{16})\.wal$/.exec(name)?.[1]
   return named === undefined ? null : Math.max(1, Number.parseInt(named, 16))
 }
 
-export function sizeText({ bytes, size }: FileView, t: DiskT): string {
-  if (bytes === size) return t('bytes', { bytes: grouped(bytes) })
-  return t('bytesOf', { bytes: grouped(bytes), size: grouped(size) })
+export function formatFileSize({ bytes, size }: FileView, t: DiskT): string {
+  if (bytes === size) return t('bytes', { bytes: formatThousands(bytes) })
+  return t('bytesOf', { bytes: formatThousands(bytes), size: formatThousands(size) })
 }
 
-export function reasonText(why: FileReason, t: DiskT): string {
+export function describeFileRole(why: FileRole, t: DiskT): string {
   switch (why.kind) {
     case 'needed':
       return why.since === 0 ? t('needed') : t('neededSince', { since: why.since })
     case 'released':
-      if (!why.goes) return why.most === 0 ? t('releasedAll') : t('releasedStays', { most: why.most })
-      return why.purgeAt === null ? t('releasedGoesSoon') : t('releasedGoes', { at: purgeText(why.purgeAt) })
+      if (!why.willBePurged)
+        return why.maxFiles === 0 ? t('releasedAll') : t('releasedStays', { most: why.maxFiles })
+      return why.purgeAt === null
+        ? t('releasedGoesSoon')
+        : t('releasedGoes', { at: formatPurgeTime(why.purgeAt) })
     case 'ready':
       return t('ready', { seq: String(why.seq) })
     case 'snapshot':
       return t('snapshotNewest', why.at)
     case 'old-snapshot':
-      if (!why.goes)
-        return why.most === 0 ? t('snapshotAll', why.at) : t('snapshotStays', { ...why.at, most: why.most })
+      if (!why.willBePurged)
+        return why.maxFiles === 0
+          ? t('snapshotAll', why.at)
+          : t('snapshotStays', { ...why.at, most: why.maxFiles })
       return why.purgeAt === null
         ? t('snapshotGoesSoon', why.at)
-        : t('snapshotGoes', { ...why.at, at: purgeText(why.purgeAt) })
+        : t('snapshotGoes', { ...why.at, at: formatPurgeTime(why.purgeAt) })
     case 'saving':
       return t('saving', why.at)
     case 'received':
@@ -51,6 +56,6 @@ export function reasonText(why: FileReason, t: DiskT): string {
   }
 }
 
-function purgeText(at: SimMicros): string {
-  return printMicros(at - (at % 1000))
+function formatPurgeTime(at: SimMicros): string {
+  return formatSimTime(at - (at % 1000))
 }

@@ -17,7 +17,7 @@ export const disk = {
   older: (p: { n: number }) => `${files(p.n)}: show more`,
   none: 'Nothing is on this disk yet.',
   noneAction: 'Play',
-  // why a file is there
+  // Reasons why etcd keeps a file
   tail: 'being written',
   needed: 'needed: holds what follows the start',
   neededSince: (p: { since: number }) => `needed: holds what follows snapshot ${p.since}`,
@@ -40,7 +40,7 @@ export const disk = {
   received: (p: { index: number }) => `the leader’s key space at entry ${p.index}, until it is applied`,
   broken: 'kept beside what was repaired',
   other: 'nothing reads it',
-  // strips
+  // WAL strips
   wal: 'Write-ahead log',
   segment: (p: { seq: number }) => `segment ${p.seq}`,
   released: 'released',
@@ -49,11 +49,11 @@ export const disk = {
   unsynced: (p: { bytes: string }) => `${p.bytes} B wait for the fsync`,
   brokenAt: (p: { offset: number; message: string }) => `reading ends at byte ${p.offset}: ${p.message}`,
   pick: 'Choose a record to see its bytes.',
-  // the steps of a cut
+  // Steps of a WAL cut
   cut: 'cut',
   cutDone: 'The last cut, in etcd’s steps',
   cutNow: 'A cut is under way: one fsync here stands for etcd’s three',
-  // cards
+  // File detail cards
   snapTitle: (p: Point) => `Snapshot at entry ${p.index}, term ${p.term}`,
   snapCrc: (p: { crc: string }) => `${p.crc}, holds`,
   snapRefused: (p: { crc: string; error: string }) => `${p.crc}: ${p.error}`,
@@ -73,7 +73,7 @@ export const disk = {
   dbIndexDown: (p: { index: number }) => `${p.index}`,
   dbBuckets: 'rows by bucket',
   size: 'size',
-  // dials
+  // Settings
   dials: 'Settings of the disk',
   fsync: 'fsync',
   segmentBytes: 'segment size',
@@ -83,7 +83,7 @@ export const disk = {
   ms: (p: { ms: string }) => `${p.ms} ms`,
   otherRun: 'Plays the same run again with this setting, up to this moment.',
   thisMember: (p: { member: string }) => `Of ${p.member}’s disk, from its next fsync on.`,
-  // faults
+  // Fault buttons
   faults: 'Faults',
   crash: 'Crash',
   restart: 'Restart',
@@ -111,7 +111,7 @@ export const disk = {
   onlyDown: 'Only while the member is down.',
   died: (p: { member: string }) => `${p.member} died with this line:`,
   why: 'why?',
-  // if it lost power now
+  // Power loss preview
   power: 'If it lost power now',
   powerHead: (p: { member: string }) => `If ${p.member} lost power now,`,
   startHead: (p: { member: string }) => `If ${p.member} were started now,`,
@@ -142,7 +142,7 @@ export const disk = {
     ` Entry ${p.index} is committed; voters that still hold it: ${p.copies}, the quorum is ${p.quorum}.`,
   committedLost: (p: { index: number; copies: number; quorum: number }) =>
     ` Entry ${p.index} is committed and would be on ${p.copies} ${p.copies === 1 ? 'disk' : 'disks'}, fewer than the quorum of ${p.quorum}: a write that a client was told is done could be lost.`,
-  // replay
+  // WAL replay
   replay: 'Replay',
   replayOpen: 'Show what a start reads',
   replayOpenDid: 'Show what the last start read',
@@ -178,7 +178,7 @@ export const disk = {
     `It starts: last entry ${p.last.index} of term ${p.last.term}, committed up to ${p.commit}.`,
   verdictRepaired: ' A torn tail was cut off; the old file is kept as .broken.',
   verdictDies: 'It ends with this line:',
-  // download
+  // Data dir download
   download: 'Download data dir',
   downloadOf: (p: { member: string }) => `Of ${p.member}`,
   downloadAll: 'Of all members',

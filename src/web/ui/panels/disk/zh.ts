@@ -1,7 +1,7 @@
-import type { Catalogue } from '../../../i18n/catalogue.ts'
+import type { TranslatedCatalog } from '../../../i18n/catalog.ts'
 import type { disk as en } from './en.ts'
 
-export const disk: Catalogue<typeof en> = {
+export const disk: TranslatedCatalog<typeof en> = {
   member: '看谁的磁盘',
   tree: (p) => `${p.dir} 的文件`,
   file: (p) => `${p.name}，${p.bytes}，${p.why}`,

@@ -1,18 +1,18 @@
 import { Check, ChevronDown, ChevronUp } from 'lucide-react'
 import { useId, useState } from 'react'
 
-import { titleOf } from '../../../i18n/story-texts.ts'
+import { getStoryTitle } from '../../../i18n/story-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession, useStory } from '../../../session/session-context.tsx'
-import { readProgress } from '../../../session/store/progress.ts'
+import { loadGuideProgress } from '../../../session/store/progress.ts'
 import type { Guide } from '../../../../model/story/guide.ts'
-import { isShelf, storyName, type StorySource } from '../../../../model/story/source.ts'
+import { isBugCatalog, storyKey, type StorySource } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
-import { GUIDE } from '../../kit/guide-texts.ts'
-import styles from './GuideLens.module.css'
-import { Stops } from './Stops.tsx'
+import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
+import styles from './GuidePanel.module.css'
+import { StoryStepList } from './StoryStepList.tsx'
 
-/** `beside`: its minutes, or among others what it is. */
+/** One story in the guide's list. `beside` is the secondary label: its duration or, in search results, its kind. */
 export function StoryRow({
   source,
   guide,
@@ -24,24 +24,24 @@ export function StoryRow({
   readonly seen: readonly string[]
   readonly beside: string
 }) {
-  const t = useT(GUIDE)
-  const open = useOpen()
-  const now = useStory(({ context }) => (context.source === null ? '' : storyName(context.source)))
-  const name = storyName(source)
+  const t = useT(GUIDE_TEXTS)
+  const open = useOpenStory()
+  const currentStory = useStory(({ context }) => (context.source === null ? '' : storyKey(context.source)))
+  const name = storyKey(source)
   const isSeen = seen.includes(name)
-  const [isUnfolded, unfold] = useState(false)
+  const [isExpanded, setExpanded] = useState(false)
   const id = useId()
-  const Fold = isUnfolded ? ChevronUp : ChevronDown
-  const isTold = (source.kind === 'scene' || source.kind === 'lesson') && !isShelf(source)
+  const Chevron = isExpanded ? ChevronUp : ChevronDown
+  const hasSteps = (source.kind === 'scene' || source.kind === 'lesson') && !isBugCatalog(source)
   return (
     <li className={styles.story}>
       <button
         type="button"
         className={styles.row}
-        aria-current={now === name ? 'step' : undefined}
+        aria-current={currentStory === name ? 'step' : undefined}
         onClick={() => open(source, 0)}
       >
-        <span id={id}>{titleOf(source, guide)}</span>
+        <span id={id}>{getStoryTitle(source, guide)}</span>
         {beside !== '' && !(source.kind === 'exercise' && isSeen) && <small>{beside}</small>}
         <small className={styles.seen}>
           {isSeen && (
@@ -54,43 +54,43 @@ export function StoryRow({
           )}
         </small>
       </button>
-      {isTold && (
+      {hasSteps && (
         <button
           type="button"
-          className={styles.unfold}
+          className={styles.expand}
           aria-label={t('steps')}
           aria-describedby={id}
           title={t('steps')}
-          aria-expanded={isUnfolded}
-          onClick={() => unfold(!isUnfolded)}
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
         >
-          <Fold size={16} aria-hidden="true" />
+          <Chevron size={16} aria-hidden="true" />
         </button>
       )}
-      {isUnfolded && <Stops source={source} open={(step) => open(source, step)} />}
+      {isExpanded && <StoryStepList source={source} open={(step) => open(source, step)} />}
     </li>
   )
 }
 
-export function useOpen(): (source: StorySource, step: number) => void {
+export function useOpenStory(): (source: StorySource, step: number) => void {
   const session = useSession()
   return (source, step) => session.openStory(source, step)
 }
 
-/** Read anew with every step of a story: it is what changes it. */
-export function useProgress(): ReturnType<typeof readProgress> {
+/** Returns the user's saved story progress, re-reading it whenever the story step changes. */
+export function useStoryProgress(): ReturnType<typeof loadGuideProgress> {
   useStory(({ value, context: { step, source } }) => `${source?.id ?? ''} ${step} ${value === 'solved'}`)
-  return readProgress()
+  return loadGuideProgress()
 }
 
-/** For whoever has disks, logs or an alert of a real etcd. */
-export function RealFiles() {
-  const t = useT(GUIDE)
+/** Link to the Inspect panel, for users who have data dirs, logs or an alert from a real etcd. */
+export function InspectFilesLink() {
+  const t = useT(GUIDE_TEXTS)
   const session = useSession()
   return (
     <p className={styles.files}>
       {t('realFiles')}{' '}
-      <button type="button" className={controls.link} onClick={() => session.show({ lens: 'inspect' })}>
+      <button type="button" className={controls.link} onClick={() => session.setView({ panel: 'inspect' })}>
         {t('inspectThem')}
       </button>
     </p>

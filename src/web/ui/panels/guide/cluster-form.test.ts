@@ -1,51 +1,52 @@
 import { expect, test } from 'vitest'
 
 import { assert } from '../../../../base/assert.ts'
-import { chooseRun, parseHash } from '../../../api/url-state.ts'
-import { OPENING } from '../../../../model/recording/opening.ts'
-import { NEWEST } from '../../../../model/releases/releases.ts'
-import { clusterOf, formOf } from './cluster-form.ts'
+import { resolveRunFromHash, parseHash } from '../../../api/url-state.ts'
+import { DEFAULT_RECORDING } from '../../../../model/recording/default-recordings.ts'
+import { DEFAULT_RELEASE } from '../../../../model/releases/releases.ts'
+import { parseClusterForm, recordingToClusterForm } from './cluster-form.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
-import { NOTHING_SHARED, writeHash } from '../../../session/store/share-state.ts'
-import { runInAddress } from '../../../session/store/short-address.ts'
+import { EMPTY_SHARE_STATE, formatUrlHash } from '../../../session/store/share-state.ts'
+import { runToUrlFields } from '../../../session/store/run-url-fields.ts'
 
-const FORM = { ...formOf(OPENING), release: NEWEST }
-const hashFor = (recording: Recording): string => writeHash({ ...NOTHING_SHARED, ...runInAddress(recording) })
+const FORM = { ...recordingToClusterForm(DEFAULT_RECORDING), release: DEFAULT_RELEASE }
+const hashFor = (recording: Recording): string =>
+  formatUrlHash({ ...EMPTY_SHARE_STATE, ...runToUrlFields(recording) })
 
-test('the address of a new cluster opens the run that was started', () => {
-  const made = clusterOf({ ...FORM, members: '7', seed: '40', workload: '0', electionMs: '2000' })
-  assert(made.ok, 'these settings go together')
-  expect(hashFor(made.value)).toContain('set.electionMs=2000')
-  const { state, notes, refusals } = parseHash(hashFor(made.value))
-  expect([notes, refusals]).toEqual([[], []])
-  expect(chooseRun(state).recording).toEqual(made.value)
-  expect(made.value.config).toMatchObject({ workload: 0, electionMs: 2000, heartbeatMs: 100 })
-  expect(made.value.config.initialCluster).toHaveLength(7)
+test('the URL of a new cluster opens the same run', () => {
+  const parsed = parseClusterForm({ ...FORM, members: '7', seed: '40', workload: '0', electionMs: '2000' })
+  assert(parsed.ok, 'these settings go together')
+  expect(hashFor(parsed.value)).toContain('set.electionMs=2000')
+  const { state, warnings, errors } = parseHash(hashFor(parsed.value))
+  expect([warnings, errors]).toEqual([[], []])
+  expect(resolveRunFromHash(state).recording).toEqual(parsed.value)
+  expect(parsed.value.config).toMatchObject({ workload: 0, electionMs: 2000, heartbeatMs: 100 })
+  expect(parsed.value.config.initialCluster).toHaveLength(7)
 })
 
-test('a new cluster runs the patch release that was chosen, also when its address is opened', () => {
-  const made = clusterOf({ ...FORM, release: '3.5.12' })
-  assert(made.ok, 'these settings go together')
-  expect(made.value.config.release).toBe('3.5.12')
-  expect(chooseRun(parseHash(hashFor(made.value)).state).recording).toEqual(made.value)
+test('a new cluster runs the chosen patch release, also when opened from its URL', () => {
+  const parsed = parseClusterForm({ ...FORM, release: '3.5.12' })
+  assert(parsed.ok, 'these settings go together')
+  expect(parsed.value.config.release).toBe('3.5.12')
+  expect(resolveRunFromHash(parseHash(hashFor(parsed.value)).state).recording).toEqual(parsed.value)
 })
 
-test('what the page has anyway is not in the address', () => {
-  const made = clusterOf(FORM)
-  assert(made.ok, 'the defaults are valid')
-  expect(hashFor(made.value)).toBe(`v=1&release=${NEWEST}&seed=12&members=5`)
+test('default settings are omitted from the URL', () => {
+  const parsed = parseClusterForm(FORM)
+  assert(parsed.ok, 'the defaults are valid')
+  expect(hashFor(parsed.value)).toBe(`v=1&release=${DEFAULT_RELEASE}&seed=12&members=5`)
 })
 
 test.each([
-  [{ heartbeatMs: '300' }, { why: 'too-short', least: 1500 }],
-  [{ electionMs: '499' }, { why: 'too-short', least: 500 }],
-  [{ workload: '' }, { why: 'not-whole', field: 'workload', least: 0, most: 1000 }],
-  [{ snapshotCount: '0' }, { why: 'not-whole', field: 'snapshotCount', least: 1, most: 1_000_000_000 }],
-  [{ seed: '1.5' }, { why: 'not-whole', field: 'seed', least: 0, most: 999_999_999 }],
-])('%o makes no cluster', (typed, problem) => {
-  expect(clusterOf({ ...FORM, ...typed })).toEqual({ ok: false, error: problem })
+  [{ heartbeatMs: '300' }, { why: 'too-short', min: 1500 }],
+  [{ electionMs: '499' }, { why: 'too-short', min: 500 }],
+  [{ workload: '' }, { why: 'not-whole', field: 'workload', min: 0, max: 1000 }],
+  [{ snapshotCount: '0' }, { why: 'not-whole', field: 'snapshotCount', min: 1, max: 1_000_000_000 }],
+  [{ seed: '1.5' }, { why: 'not-whole', field: 'seed', min: 0, max: 999_999_999 }],
+])('rejects %o', (typed, problem) => {
+  expect(parseClusterForm({ ...FORM, ...typed })).toEqual({ ok: false, error: problem })
 })
 
-test('time-outs that just fit together are taken', () => {
-  expect(clusterOf({ ...FORM, heartbeatMs: '200', electionMs: '1000' }).ok).toBe(true)
+test('accepts an election timeout of exactly five heartbeats', () => {
+  expect(parseClusterForm({ ...FORM, heartbeatMs: '200', electionMs: '1000' }).ok).toBe(true)
 })

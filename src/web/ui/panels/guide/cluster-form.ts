@@ -1,32 +1,41 @@
-import { ok, refuse, type Result } from '../../../../base/result.ts'
-import { pageConfig, type ClusterConfig } from '../../../../model/recording/config.ts'
+import { ok, err, type Result } from '../../../../base/result.ts'
+import { defaultPageConfig, type ClusterConfig } from '../../../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../../../model/recording/recording.ts'
 import type { Release } from '../../../../model/releases/releases.ts'
-import { applySetting, rangeOf, refusesConfig } from '../../../../model/recording/settings.ts'
+import { applySetting, settingRange, validateConfig } from '../../../../model/recording/settings.ts'
 
-/** Settings that a reader chooses by hand; an address takes all the others, too. */
-export const CHOSEN = ['workload', 'heartbeatMs', 'electionMs', 'snapshotCount', 'walSegmentBytes'] as const
-export type Chosen = (typeof CHOSEN)[number]
+/** The numeric settings that the new-cluster form offers. The others can be set only in the URL. */
+export const CLUSTER_FORM_SETTINGS = [
+  'workload',
+  'heartbeatMs',
+  'electionMs',
+  'snapshotCount',
+  'walSegmentBytes',
+] as const
+export type ClusterFormSetting = (typeof CLUSTER_FORM_SETTINGS)[number]
 
-/** As typed. */
-export type ClusterForm = Readonly<Record<Chosen | 'members' | 'seed', string>> & {
+/** Raw field values of the new-cluster form. */
+export type ClusterForm = Readonly<Record<ClusterFormSetting | 'members' | 'seed', string>> & {
   readonly release: Release
 }
 
-/** Why no cluster can be made of it. */
-export type FormProblem =
+/** A validation error of the new-cluster form. */
+export type ClusterFormError =
   | {
       readonly why: 'not-whole'
-      readonly field: Chosen | 'seed'
-      readonly least: number
-      readonly most: number
+      readonly field: ClusterFormSetting | 'seed'
+      readonly min: number
+      readonly max: number
     }
-  /** `least`: the shortest election time-out, in ms, that goes with the heartbeat. */
-  | { readonly why: 'too-short'; readonly least: number }
+  /** The election timeout is too short. `min` is the minimum for this heartbeat interval, in ms. */
+  | { readonly why: 'too-short'; readonly min: number }
 
-/** The cluster that is shown, to change what one wants to change. */
-export function formOf({ config, seed }: Recording): ClusterForm {
-  const chosen = Object.fromEntries(CHOSEN.map((key) => [key, String(config[key])])) as Record<Chosen, string>
+/** Prefills the new-cluster form from a recording's settings. */
+export function recordingToClusterForm({ config, seed }: Recording): ClusterForm {
+  const chosen = Object.fromEntries(CLUSTER_FORM_SETTINGS.map((key) => [key, String(config[key])])) as Record<
+    ClusterFormSetting,
+    string
+  >
   return {
     ...chosen,
     members: String(config.initialCluster.length),
@@ -36,21 +45,20 @@ export function formOf({ config, seed }: Recording): ClusterForm {
 }
 
 /** Builds the run that the New cluster form describes. */
-export function clusterOf(form: ClusterForm): Result<Recording, FormProblem> {
+export function parseClusterForm(form: ClusterForm): Result<Recording, ClusterFormError> {
   const members = Number(form.members)
   const { release } = form
-  let config: ClusterConfig = pageConfig(members, release)
-  for (const field of CHOSEN) {
+  let config: ClusterConfig = defaultPageConfig(members, release)
+  for (const field of CLUSTER_FORM_SETTINGS) {
     const next = applySetting(config, field, form[field])
-    const [least, most] = rangeOf(field)
-    if (!next.ok) return refuse({ why: 'not-whole', field, least, most })
+    const [min, max] = settingRange(field)
+    if (!next.ok) return err({ why: 'not-whole', field, min, max })
     config = next.value
   }
-  if (!/^\d{1,9}$/.test(form.seed))
-    return refuse({ why: 'not-whole', field: 'seed', least: 0, most: MOST_SEED })
-  // Numbers that are each right can only be wrong in this way together.
-  if (refusesConfig(config) !== null) return refuse({ why: 'too-short', least: 5 * config.heartbeatMs })
+  if (!/^\d{1,9}$/.test(form.seed)) return err({ why: 'not-whole', field: 'seed', min: 0, max: MAX_SEED })
+  // Each value is valid on its own, so the only possible conflict is an election timeout that is too short.
+  if (validateConfig(config) !== null) return err({ why: 'too-short', min: 5 * config.heartbeatMs })
   return ok({ version: RECORDING_VERSION, seed: Number(form.seed), config, inputs: [] })
 }
 
-export const MOST_SEED = 999_999_999
+export const MAX_SEED = 999_999_999

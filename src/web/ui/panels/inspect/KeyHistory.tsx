@@ -3,29 +3,29 @@ import { useState } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, KeyHistoryView } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
-import { termLine } from '../../kit/term-paint.ts'
+import { termLineCss } from '../../kit/term-colors.ts'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
-import styles from './InspectLens.module.css'
-import type { InspectSession } from './inspector.ts'
+import styles from './InspectPanel.module.css'
+import type { InspectSession } from './inspect-session.ts'
 import { inspectTexts } from './inspect-texts.ts'
 
-/** All revisions of one key: what the db still has, and what the WAL says of it. */
+/** Shows all revisions of one key: those still in the db, and the WAL entries that mention it. */
 export function KeyHistory({
   inspector,
-  number,
+  memberIndex,
   member,
-  asked,
-  onAsk,
+  searchedKey,
+  onSearch,
 }: {
   readonly inspector: InspectSession
-  readonly number: number
+  readonly memberIndex: number
   readonly member: InspectedMember
-  readonly asked: string
-  readonly onAsk: (key: string) => void
+  readonly searchedKey: string
+  readonly onSearch: (key: string) => void
 }) {
   const t = useT(inspectTexts)
-  const answer = useWorkerQuery({ about: 'key', member: number, key: asked }, (query) =>
-    inspector.ask(query),
+  const response = useWorkerQuery({ about: 'key', member: memberIndex, key: searchedKey }, (query) =>
+    inspector.query(query),
   ).data
   return (
     <>
@@ -34,7 +34,7 @@ export function KeyHistory({
         onSubmit={(event) => {
           event.preventDefault()
           const field = new FormData(event.currentTarget).get('key')
-          onAsk(typeof field === 'string' ? field : '')
+          onSearch(typeof field === 'string' ? field : '')
         }}
       >
         <label className={styles.grow}>
@@ -42,7 +42,7 @@ export function KeyHistory({
           <input
             className={styles.field}
             name="key"
-            defaultValue={asked}
+            defaultValue={searchedKey}
             title={t('historyHint')}
             spellCheck={false}
             autoCapitalize="off"
@@ -53,13 +53,13 @@ export function KeyHistory({
         </button>
       </form>
       {member.db === null && <p>{t('noDb')}</p>}
-      {answer?.ok === true && (
+      {response?.ok === true && (
         <History
-          history={answer.value.history}
+          history={response.value.history}
           inspector={inspector}
-          number={number}
-          isAsked={asked !== ''}
-          onAsk={onAsk}
+          memberIndex={memberIndex}
+          hasSearched={searchedKey !== ''}
+          onSearch={onSearch}
         />
       )}
     </>
@@ -69,32 +69,34 @@ export function KeyHistory({
 function History({
   history,
   inspector,
-  number,
-  isAsked,
-  onAsk,
+  memberIndex,
+  hasSearched,
+  onSearch,
 }: {
   readonly history: KeyHistoryView
   readonly inspector: InspectSession
-  readonly number: number
-  readonly isAsked: boolean
-  readonly onAsk: (key: string) => void
+  readonly memberIndex: number
+  readonly hasSearched: boolean
+  readonly onSearch: (key: string) => void
 }) {
   const t = useT(inspectTexts)
-  const { revisions, entries, near, compactRevision } = history
+  const { revisions, entries, similarKeys, compactRevision } = history
   return (
     <>
-      {isAsked && revisions.length === 0 && <p>{t('noKey')}</p>}
-      {near.length > 0 && (
+      {hasSearched && revisions.length === 0 && <p>{t('noKey')}</p>}
+      {similarKeys.length > 0 && (
         <div className={styles.near}>
           {t('near')}{' '}
-          {near.map((key) => (
-            <button key={key} type="button" className={controls.link} onClick={() => onAsk(key)}>
+          {similarKeys.map((key) => (
+            <button key={key} type="button" className={controls.link} onClick={() => onSearch(key)}>
               {key}
             </button>
           ))}
         </div>
       )}
-      {revisions.length > 0 && <Revisions history={history} inspector={inspector} number={number} />}
+      {revisions.length > 0 && (
+        <Revisions history={history} inspector={inspector} memberIndex={memberIndex} />
+      )}
       {revisions.length > 0 && compactRevision > 0 && (
         <p className={styles.note}>{t('compactedBelow', { n: compactRevision })}</p>
       )}
@@ -103,22 +105,22 @@ function History({
   )
 }
 
-/** What a value is; all that is in it when somebody asks. */
+/** Shows a summary of a value, with a button that loads and expands its full content. */
 function Value({
   inspector,
-  number,
+  memberIndex,
   at,
   text,
 }: {
   readonly inspector: InspectSession
-  readonly number: number
+  readonly memberIndex: number
   readonly at: { readonly main: number; readonly sub: number }
   readonly text: string
 }) {
   const t = useT(inspectTexts)
   const [open, setOpen] = useState(false)
-  const answer = useWorkerQuery(open ? { about: 'value', member: number, ...at } : null, (query) =>
-    inspector.ask(query),
+  const response = useWorkerQuery(open ? { about: 'value', member: memberIndex, ...at } : null, (query) =>
+    inspector.query(query),
   ).data
   return (
     <>
@@ -126,9 +128,9 @@ function Value({
       <button type="button" className={controls.link} aria-expanded={open} onClick={() => setOpen(!open)}>
         {t(open ? 'hideValue' : 'showValue')}
       </button>
-      {answer?.ok === true && (
+      {response?.ok === true && (
         <pre className={styles.value} tabIndex={0}>
-          {answer.value.text}
+          {response.value.text}
         </pre>
       )}
     </>
@@ -138,11 +140,11 @@ function Value({
 function Revisions({
   history: { revisions, key },
   inspector,
-  number,
+  memberIndex,
 }: {
   readonly history: KeyHistoryView
   readonly inspector: InspectSession
-  readonly number: number
+  readonly memberIndex: number
 }) {
   const t = useT(inspectTexts)
   return (
@@ -172,7 +174,11 @@ function Revisions({
             </th>
             <td>{deleted ? t('deleted') : `${t('put')} v${version}`}</td>
             <td>
-              {deleted ? '' : <Value inspector={inspector} number={number} at={{ main, sub }} text={value} />}
+              {deleted ? (
+                ''
+              ) : (
+                <Value inspector={inspector} memberIndex={memberIndex} at={{ main, sub }} text={value} />
+              )}
             </td>
             <td className={styles.number}>{deleted ? '' : valueBytes}</td>
             <td className={styles.number}>{deleted ? '' : create}</td>
@@ -207,7 +213,7 @@ function Entries({ history: { entries } }: { readonly history: KeyHistoryView })
                 {index}
               </th>
               <td>
-                <i className={styles.term} style={{ background: termLine(term) }} />
+                <i className={styles.term} style={{ background: termLineCss(term) }} />
                 {term}
               </td>
               <td>{kind}</td>

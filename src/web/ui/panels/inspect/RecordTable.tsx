@@ -2,56 +2,59 @@ import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, RecordFilter, RecordRow } from '../../../../model/protocol/view/inspect.ts'
-import { useMedia } from '../../kit/use-media.ts'
-import { termLine } from '../../kit/term-paint.ts'
+import { useMediaQuery } from '../../kit/use-media.ts'
+import { termLineCss } from '../../kit/term-colors.ts'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
-import styles from './InspectLens.module.css'
-import type { InspectSession } from './inspector.ts'
-import { placeOfRow, rowAtPlace, scrollHeight } from './row-places.ts'
+import styles from './InspectPanel.module.css'
+import type { InspectSession } from './inspect-session.ts'
+import { rowToScrollTop, scrollTopToRow, virtualScrollHeight } from './virtual-scroll.ts'
 import { inspectTexts } from './inspect-texts.ts'
 
-/** Rows beyond what is seen, so that a small scroll shows no gap. */
-const SPARE = 30
+/** Extra rows rendered beyond the viewport, so that a small scroll shows no gap. */
+const OVERSCAN_ROWS = 30
 
-/** Records as a list of any length, of which only what is seen is drawn and asked for. Arrows, Page and Home move the choice. */
+/**
+ * A virtualized table of WAL records that fetches and renders only the visible rows. The arrow, Page, Home and End keys
+ * move the selection.
+ */
 export function RecordTable({
   inspector,
-  number,
+  memberIndex,
   member,
   filter,
-  chosen,
-  onChoose,
+  selectedRow,
+  onSelect,
 }: {
   readonly inspector: InspectSession
-  readonly number: number
+  readonly memberIndex: number
   readonly member: InspectedMember
   readonly filter: RecordFilter
-  readonly chosen: number | null
-  readonly onChoose: (row: number) => void
+  readonly selectedRow: number | null
+  readonly onSelect: (row: number) => void
 }) {
   const t = useT(inspectTexts)
   const scroller = useRef<HTMLDivElement>(null)
-  const rowHeight = useMedia('(pointer: coarse)') ? 44 : 26
+  const rowHeight = useMediaQuery('(pointer: coarse)') ? 44 : 26
   const [top, setTop] = useState(0)
   const [height, setHeight] = useState(300)
-  const size = useWorkerQuery({ about: 'records', member: number, filter, from: 0, count: 0 }, (query) =>
-    inspector.ask(query),
+  const size = useWorkerQuery({ about: 'records', member: memberIndex, filter, from: 0, count: 0 }, (query) =>
+    inspector.query(query),
   ).data
   const total = size?.ok === true ? size.value.records.total : 0
-  const seen = Math.ceil(height / rowHeight)
-  const first = rowAtPlace(top, { total, seen, rowHeight })
-  const from = Math.max(0, Math.floor(first / SPARE - 1) * SPARE)
-  const answer = useWorkerQuery(
+  const visibleRows = Math.ceil(height / rowHeight)
+  const first = scrollTopToRow(top, { total, visibleRows, rowHeight })
+  const from = Math.max(0, Math.floor(first / OVERSCAN_ROWS - 1) * OVERSCAN_ROWS)
+  const response = useWorkerQuery(
     {
       about: 'records',
-      member: number,
+      member: memberIndex,
       filter,
       from,
-      count: seen + 3 * SPARE,
+      count: visibleRows + 3 * OVERSCAN_ROWS,
     },
-    (query) => inspector.ask(query),
+    (query) => inspector.query(query),
   ).data
-  const records = answer?.ok === true ? answer.value.records : null
+  const records = response?.ok === true ? response.value.records : null
   useLayoutEffect(() => {
     const box = scroller.current
     if (box === null) return
@@ -59,38 +62,44 @@ export function RecordTable({
     observer.observe(box)
     return () => observer.disconnect()
   }, [])
-  const at = records?.rows.findIndex(({ row }) => row === chosen) ?? -1
-  const place = at < 0 || records === null ? null : records.from + at
+  const at = records?.rows.findIndex(({ row }) => row === selectedRow) ?? -1
+  const position = at < 0 || records === null ? null : records.from + at
 
-  const choose = async (place: number): Promise<void> => {
-    const answer = await inspector.ask({ about: 'records', member: number, filter, from: place, count: 1 })
-    const row = answer.ok ? answer.value.records.rows[0] : undefined
-    if (row !== undefined) onChoose(row.row)
+  const selectAt = async (position: number): Promise<void> => {
+    const response = await inspector.query({
+      about: 'records',
+      member: memberIndex,
+      filter,
+      from: position,
+      count: 1,
+    })
+    const row = response.ok ? response.value.records.rows[0] : undefined
+    if (row !== undefined) onSelect(row.row)
   }
-  const move = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     const step = {
       ArrowDown: 1,
       ArrowUp: -1,
-      PageDown: seen - 1,
-      PageUp: 1 - seen,
+      PageDown: visibleRows - 1,
+      PageUp: 1 - visibleRows,
       Home: -total,
       End: total,
     }[event.key]
     if (step === undefined || total === 0) return
     event.preventDefault()
     event.stopPropagation()
-    const next = Math.max(0, Math.min(total - 1, (place ?? first - Math.sign(step)) + step))
-    void choose(next)
+    const next = Math.max(0, Math.min(total - 1, (position ?? first - Math.sign(step)) + step))
+    void selectAt(next)
     const box = scroller.current
     if (box === null) return
-    const y = next < first + 1 ? next : next > first + seen - 3 ? next - seen + 3 : null
-    if (y !== null) box.scrollTop = placeOfRow(Math.max(0, y), { total, seen, rowHeight })
+    const y = next < first + 1 ? next : next > first + visibleRows - 3 ? next - visibleRows + 3 : null
+    if (y !== null) box.scrollTop = rowToScrollTop(Math.max(0, y), { total, visibleRows, rowHeight })
   }
   const offset = top + (from - first) * rowHeight
   return (
     <>
       <p className={styles.found} role="status">
-        {answer === null ? t('asking') : t('found', { n: total, of: member.wal?.records ?? 0 })}
+        {response === null ? t('asking') : t('found', { n: total, of: member.wal?.records ?? 0 })}
       </p>
       <div
         className={styles.list}
@@ -99,9 +108,11 @@ export function RecordTable({
         tabIndex={0}
         aria-label={t('recordsOf', { dir: member.dir })}
         aria-rowcount={total + 1}
-        aria-activedescendant={place === null || chosen === null ? undefined : `inspect-row-${chosen}`}
+        aria-activedescendant={
+          position === null || selectedRow === null ? undefined : `inspect-row-${selectedRow}`
+        }
         onScroll={(event) => setTop(event.currentTarget.scrollTop)}
-        onKeyDown={move}
+        onKeyDown={handleKeyDown}
       >
         <div role="row" aria-rowindex={1} className={styles.listHead}>
           {([['index'], ['term'], ['kind'], ['says'], ['offset']] as const).map(([key]) => (
@@ -112,7 +123,7 @@ export function RecordTable({
         </div>
         <div
           role="presentation"
-          style={{ height: scrollHeight({ total, seen, rowHeight }) }}
+          style={{ height: virtualScrollHeight({ total, visibleRows, rowHeight }) }}
           className={styles.space}
         >
           {(records?.rows ?? []).map((row, i) => (
@@ -121,10 +132,10 @@ export function RecordTable({
               row={row}
               y={Math.max(0, offset) + i * rowHeight}
               height={rowHeight}
-              number={(records?.from ?? 0) + i}
-              chosen={row.row === chosen}
+              rowIndex={(records?.from ?? 0) + i}
+              isSelected={row.row === selectedRow}
               file={member.wal?.files[row.file]?.name ?? ''}
-              onChoose={() => onChoose(row.row)}
+              onSelect={() => onSelect(row.row)}
             />
           ))}
         </div>
@@ -137,18 +148,18 @@ function Row({
   row,
   y,
   height,
-  number,
-  chosen,
+  rowIndex,
+  isSelected,
   file,
-  onChoose,
+  onSelect,
 }: {
   readonly row: RecordRow
   readonly y: number
   readonly height: number
-  readonly number: number
-  readonly chosen: boolean
+  readonly rowIndex: number
+  readonly isSelected: boolean
   readonly file: string
-  readonly onChoose: () => void
+  readonly onSelect: () => void
 }) {
   const t = useT(inspectTexts)
   const { index, term, kind, text, offset, replaced } = row
@@ -156,17 +167,17 @@ function Row({
     <div
       id={`inspect-row-${row.row}`}
       role="row"
-      aria-rowindex={number + 2}
-      aria-selected={chosen}
+      aria-rowindex={rowIndex + 2}
+      aria-selected={isSelected}
       className={styles.line}
       data-replaced={replaced || undefined}
       style={{ top: y, height }}
       title={file}
-      onClick={onChoose}
+      onClick={onSelect}
     >
       <span role="gridcell">{index}</span>
       <span role="gridcell">
-        {term !== null && <i className={styles.term} style={{ background: termLine(term) }} />}
+        {term !== null && <i className={styles.term} style={{ background: termLineCss(term) }} />}
         {term}
       </span>
       <span role="gridcell">{kind}</span>

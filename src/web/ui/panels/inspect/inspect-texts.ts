@@ -1,9 +1,9 @@
-import { inspect as en } from '../../../i18n/en/inspect.ts'
-import { pasted as pastedEn } from '../../../i18n/en/pasted.ts'
-import { inspect as zh } from '../../../i18n/zh/inspect.ts'
-import { pasted as pastedZh } from '../../../i18n/zh/pasted.ts'
+import { inspectTexts as en } from '../../../i18n/en/inspect.ts'
+import { diagnosisTexts as pastedEn } from '../../../i18n/en/diagnosis.ts'
+import { inspectTexts as zh } from '../../../i18n/zh/inspect.ts'
+import { diagnosisTexts as pastedZh } from '../../../i18n/zh/diagnosis.ts'
 
-export type { InspectT } from '../../../i18n/inspect-words.ts'
+export type { InspectTranslator } from '../../../i18n/inspect-report.ts'
 
 export const inspectTexts = { en, zh }
-export const pastedTexts = { en: pastedEn, zh: pastedZh }
+export const diagnosisTexts = { en: pastedEn, zh: pastedZh }

@@ -1,12 +1,12 @@
 import { hierarchy, linkVertical, tree, type HierarchyPointNode } from 'd3'
 
 import { useT } from '../../../i18n/use-t.ts'
-import type { BranchView } from '../../../../model/protocol/view/pages.ts'
-import { useSize } from '../../kit/use-size.ts'
+import type { BranchPageView } from '../../../../model/protocol/view/pages.ts'
+import { useElementSize } from '../../kit/use-size.ts'
 import { keysTexts, type KeysT } from './keys-texts.ts'
-import styles from './PagesView.module.css'
+import styles from './BoltPagesView.module.css'
 
-/** A page of the tree, or `…` for those that are left out. */
+/** A node in the drawn B+tree: a page, or `…` for omitted pages. */
 interface PageNode {
   readonly id: string
   readonly label: string
@@ -14,35 +14,38 @@ interface PageNode {
   readonly children: readonly PageNode[]
 }
 
-const LEVEL = 42
-const BOX = 24
-const CHARACTER = 8.5
+const LEVEL_HEIGHT = 42
+const BOX_HEIGHT = 24
+const CHAR_WIDTH = 8.5
 
 const link = linkVertical<unknown, readonly [number, number]>()
 
-/** The branch pages from the root down to the leaf in focus, each over the pages it leads to, by their first row. */
-export function BranchTree({ branches }: { readonly branches: readonly BranchView[] }) {
+/**
+ * Draws the B+tree's branch pages from the root down to the focused leaf. Each child page is labeled with its first
+ * row.
+ */
+export function BranchTree({ branches }: { readonly branches: readonly BranchPageView[] }) {
   const t = useT(keysTexts)
-  const { ref, size } = useSize<HTMLDivElement>()
-  const pages = hierarchy(rootOf(branches, t), ({ children }) => children)
+  const { ref, size } = useElementSize<HTMLDivElement>()
+  const pages = hierarchy(buildTree(branches, t), ({ children }) => children)
   const widest = Math.max(...pages.leaves().map(({ data }) => boxWidth(data)))
   const width = Math.max(size.width, pages.leaves().length * (widest + 6))
-  const placed = tree<PageNode>().size([width, pages.height * LEVEL])(pages)
+  const placed = tree<PageNode>().size([width, pages.height * LEVEL_HEIGHT])(pages)
   return (
     <div ref={ref} className={styles.branches}>
       {size.width > 0 && (
         <svg
           width={width}
-          height={pages.height * LEVEL + BOX + 2}
+          height={pages.height * LEVEL_HEIGHT + BOX_HEIGHT + 2}
           role="img"
-          aria-label={branches.map((branch) => spoken(branch, t)).join('; ')}
+          aria-label={branches.map((branch) => branchAriaLabel(branch, t)).join('; ')}
         >
           {placed.links().map(({ source, target }) => (
             <path
               key={target.data.id}
               className={styles.branchLink}
               data-opened={target.data.opened || undefined}
-              d={link({ source: [source.x, source.y + BOX], target: [target.x, target.y] }) ?? ''}
+              d={link({ source: [source.x, source.y + BOX_HEIGHT], target: [target.x, target.y] }) ?? ''}
             />
           ))}
           {placed.descendants().map((node) => (
@@ -58,7 +61,7 @@ function Page({ node: { data, x, y } }: { readonly node: HierarchyPointNode<Page
   const width = boxWidth(data)
   return (
     <g className={styles.child} data-opened={data.opened || undefined} transform={`translate(${x} ${y + 1})`}>
-      <rect x={-width / 2} width={width} height={BOX} rx="4" />
+      <rect x={-width / 2} width={width} height={BOX_HEIGHT} rx="4" />
       <text y="17" textAnchor="middle">
         {data.label}
       </text>
@@ -67,10 +70,10 @@ function Page({ node: { data, x, y } }: { readonly node: HierarchyPointNode<Page
 }
 
 function boxWidth({ label }: PageNode): number {
-  return label.length * CHARACTER + 10
+  return label.length * CHAR_WIDTH + 10
 }
 
-function rootOf(branches: readonly BranchView[], t: KeysT): PageNode {
+function buildTree(branches: readonly BranchPageView[], t: KeysT): PageNode {
   const childrenOf = (depth: number): readonly PageNode[] => {
     const branch = branches[depth]
     if (branch === undefined) return []
@@ -93,6 +96,6 @@ function rootOf(branches: readonly BranchView[], t: KeysT): PageNode {
   return { id: 'root', label, opened: true, children: childrenOf(0) }
 }
 
-function spoken({ page, children, shown }: BranchView, t: KeysT): string {
+function branchAriaLabel({ page, children, shown }: BranchPageView, t: KeysT): string {
   return `${t('branch', { page, n: children })}: ${shown.map(({ first }) => first).join(', ')}`
 }

@@ -1,10 +1,10 @@
 import { useT } from '../../../i18n/use-t.ts'
-import type { PageFile, PageRun } from '../../../../model/protocol/view/pages.ts'
-import styles from './PagesView.module.css'
+import type { BoltFileView, PageRun } from '../../../../model/protocol/view/pages.ts'
+import styles from './BoltPagesView.module.css'
 import { keysTexts, type KeysT } from './keys-texts.ts'
 
-/** Squares that the map has at most: a larger file has several pages a square. */
-const SQUARES = 320
+/** Maximum number of squares in the page grid. In a larger file, each square represents several pages. */
+const MAX_SQUARES = 320
 const LETTERS: Readonly<Record<PageRun['kind'], string>> = {
   meta: 'M',
   branch: 'B',
@@ -21,15 +21,15 @@ interface Square {
   readonly ofKeys: boolean
 }
 
-/** Every page of the file, in order. */
-export function PageGrid({ file }: { readonly file: PageFile }) {
+/** Draws all pages of a bbolt file as a grid of squares, in file order. */
+export function PageGrid({ file }: { readonly file: BoltFileView }) {
   const t = useT(keysTexts)
   const pages = file.used + file.free
-  const each = Math.max(1, Math.ceil(pages / SQUARES))
+  const pagesPerSquare = Math.max(1, Math.ceil(pages / MAX_SQUARES))
   return (
     <>
       <ul className={styles.map} aria-label={t('map')}>
-        {squaresOf(file.runs, each).map(({ from, to, kind, ofKeys }) => (
+        {groupIntoSquares(file.runs, pagesPerSquare).map(({ from, to, kind, ofKeys }) => (
           <li
             key={from}
             data-kind={kind}
@@ -42,34 +42,34 @@ export function PageGrid({ file }: { readonly file: PageFile }) {
           </li>
         ))}
       </ul>
-      {each > 1 && <p className={styles.note}>{t('mapFold', { n: each })}</p>}
+      {pagesPerSquare > 1 && <p className={styles.note}>{t('mapFold', { n: pagesPerSquare })}</p>}
     </>
   )
 }
 
-/** Squares of `each` pages; a square is what most of its pages are. */
-function squaresOf(runs: readonly PageRun[], each: number): readonly Square[] {
+/** Groups pages into squares of `pagesPerSquare` pages. A square takes the most common kind among its pages. */
+function groupIntoSquares(runs: readonly PageRun[], pagesPerSquare: number): readonly Square[] {
   const squares: Square[] = []
   let counts = new Map<string, { run: PageRun; count: number }>()
   let begin = 0
   let filled = 0
   const close = (): void => {
-    const most = [...counts.values()].sort((a, b) => b.count - a.count)[0]
-    if (most === undefined) return
-    const { kind, ofKeys } = most.run
-    squares.push({ from: begin, to: begin + filled - 1, kind, ofKeys })
+    const dominant = [...counts.values()].sort((a, b) => b.count - a.count)[0]
+    if (dominant === undefined) return
+    const { kind, inKeyBucket } = dominant.run
+    squares.push({ from: begin, to: begin + filled - 1, kind, ofKeys: inKeyBucket })
     begin += filled
     filled = 0
     counts = new Map()
   }
   for (const run of runs)
     for (let left = run.count; left > 0;) {
-      const take = Math.min(left, each - filled)
-      const name = `${run.kind} ${run.ofKeys}`
+      const take = Math.min(left, pagesPerSquare - filled)
+      const name = `${run.kind} ${run.inKeyBucket}`
       counts.set(name, { run, count: (counts.get(name)?.count ?? 0) + take })
       filled += take
       left -= take
-      if (filled === each) close()
+      if (filled === pagesPerSquare) close()
     }
   close()
   return squares

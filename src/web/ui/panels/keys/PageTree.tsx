@@ -1,23 +1,26 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { LeafView, PageRow, TreeView } from '../../../../model/protocol/view/pages.ts'
+import type { LeafPageView, PageRow, BoltTreeView } from '../../../../model/protocol/view/pages.ts'
 import brackets from '../../kit/brackets.module.css'
 import controls from '../../kit/controls.module.css'
-import { Term } from '../../kit/Term.tsx'
-import { termLine } from '../../kit/term-paint.ts'
+import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
+import { termLineCss } from '../../kit/term-colors.ts'
 import { BranchTree } from './BranchTree.tsx'
-import { keyName, readable, shortened } from '../key-text.ts'
-import styles from './PagesView.module.css'
+import { formatKey, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
+import styles from './BoltPagesView.module.css'
 import { keysTexts } from './keys-texts.ts'
 
-/** The B+tree of the bucket `key` round the read line: its branches from the root down, and some leaves. */
+/**
+ * Shows the B+tree of the `key` bucket around the read line: the branch pages from the root down, and the nearby
+ * leaves.
+ */
 export function PageTree({
   tree,
   pointed,
   read,
   onRead,
 }: {
-  readonly tree: TreeView | null
+  readonly tree: BoltTreeView | null
   readonly pointed: string | null
   readonly read: number
   readonly onRead: (revision: number) => void
@@ -35,11 +38,11 @@ export function PageTree({
     <section aria-label={t('tree')}>
       <p className={styles.sizes}>
         <b>
-          <Term about="b-tree">{t('tree')}</Term>
+          <GlossaryTerm about="b-tree">{t('tree')}</GlossaryTerm>
         </b>
         <span>{t('treeSum', { rows, leaves })}</span>
-        <Term about="delta">{t('deltas')}</Term>
-        <Term about="main-sub-type">{t('order')}</Term>
+        <GlossaryTerm about="delta">{t('deltas')}</GlossaryTerm>
+        <GlossaryTerm about="main-sub-type">{t('order')}</GlossaryTerm>
       </p>
       {branches.length > 0 && <BranchTree branches={branches} />}
       <div className={styles.leaves}>
@@ -77,7 +80,7 @@ function Leaf({
   read,
   onRead,
 }: {
-  readonly leaf: LeafView
+  readonly leaf: LeafPageView
   readonly pointed: string | null
   readonly read: number
   readonly onRead: (revision: number) => void
@@ -130,21 +133,21 @@ function Row({
   const session = useSession()
   const selected = useApp(({ view }) => view.selection?.kind === 'key' && view.selection.key === row.key)
   const { main, sub, tombstone, key, value, term } = row
-  const name = shortened(keyName(key), 14)
+  const name = truncateMiddle(formatKey(key), 14)
   return (
     <tr
       data-selected={selected || undefined}
       data-past={past || undefined}
       data-pointed={pointed || undefined}
     >
-      <th scope="row" style={{ borderColor: termLine(term) }}>
+      <th scope="row" style={{ borderColor: termLineCss(term) }}>
         <button type="button" onClick={() => onRead(main)}>
           {`${main}_${sub}${tombstone ? ' t' : ''}`}
         </button>
       </th>
       <td>
         <button type="button" onClick={() => session.select(selected ? null : { kind: 'key', key })}>
-          {tombstone ? `${name} ×` : `${name}=${shortened(readable(value), 10)}`}
+          {tombstone ? `${name} ×` : `${name}=${truncateMiddle(bytesToDisplayText(value), 10)}`}
         </button>
         {pointed && <span className={`${brackets.brackets} ${brackets.linked}`} />}
       </td>

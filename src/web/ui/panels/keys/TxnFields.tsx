@@ -1,36 +1,36 @@
 import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
-import styles from './KeyForm.module.css'
-import type { CompareDraft, Draft, OpDraft } from './request-draft.ts'
-import { Text } from './Text.tsx'
+import styles from './KeyRequestForm.module.css'
+import type { TxnCompareDraft, RequestDraft, TxnOpDraft } from './request-draft.ts'
+import { TextField } from './TextField.tsx'
 import { keysTexts } from './keys-texts.ts'
 
-const TARGETS: readonly (readonly [CompareDraft['target'], string])[] = [
+const TARGETS: readonly (readonly [TxnCompareDraft['target'], string])[] = [
   ['VALUE', 'value'],
   ['VERSION', 'version'],
   ['CREATE', 'create'],
   ['MOD', 'mod'],
   ['LEASE', 'lease'],
 ]
-const RESULTS: readonly (readonly [CompareDraft['result'], string])[] = [
+const RESULTS: readonly (readonly [TxnCompareDraft['result'], string])[] = [
   ['EQUAL', '='],
   ['NOT_EQUAL', '≠'],
   ['LESS', '<'],
   ['GREATER', '>'],
 ]
-const OPS: readonly OpDraft['verb'][] = ['put', 'del', 'get', 'none']
+const OPS: readonly TxnOpDraft['verb'][] = ['put', 'del', 'get', 'none']
 
-/** If, then, else: what is done is one transaction, and makes one revision. */
+/** The If, Then and Else fields of a transaction. All its changes are applied in a single revision. */
 export function TxnFields({
   draft,
   set,
 }: {
-  readonly draft: Draft
-  readonly set: (change: Partial<Draft>) => void
+  readonly draft: RequestDraft
+  readonly set: (change: Partial<RequestDraft>) => void
 }) {
   const t = useT(keysTexts)
   const { compare } = draft
-  const change = (part: Partial<CompareDraft>): void => set({ compare: { ...compare, ...part } })
+  const change = (part: Partial<TxnCompareDraft>): void => set({ compare: { ...compare, ...part } })
   return (
     <div className={styles.txn}>
       <fieldset>
@@ -41,14 +41,14 @@ export function TxnFields({
           options={TARGETS}
           onChange={(target) => change({ target })}
         />
-        <Text label={t('key')} value={compare.key} onChange={(key) => change({ key })} />
+        <TextField label={t('key')} value={compare.key} onChange={(key) => change({ key })} />
         <Choice
           label={t('result')}
           value={compare.result}
           options={RESULTS}
           onChange={(result) => change({ result })}
         />
-        <Text label={t('compared')} value={compare.value} onChange={(value) => change({ value })} />
+        <TextField label={t('compared')} value={compare.value} onChange={(value) => change({ value })} />
       </fieldset>
       <Op name={t('thenDo')} op={draft.then} onChange={(then) => set({ then })} />
       <Op name={t('elseDo')} op={draft.else} onChange={(otherwise) => set({ else: otherwise })} />
@@ -62,8 +62,8 @@ function Op({
   onChange,
 }: {
   readonly name: string
-  readonly op: OpDraft
-  readonly onChange: (op: OpDraft) => void
+  readonly op: TxnOpDraft
+  readonly onChange: (op: TxnOpDraft) => void
 }) {
   const t = useT(keysTexts)
   return (
@@ -76,7 +76,7 @@ function Op({
         onChange={(verb) => onChange({ ...op, verb })}
       />
       {op.verb !== 'none' && (
-        <Text
+        <TextField
           label={t('key')}
           placeholder={op.verb === 'put' ? 'a=1 b=2' : 'a b'}
           value={op.keys}

@@ -1,4 +1,4 @@
-import { count } from '../../../i18n/part.ts'
+import { pluralize } from '../../../i18n/text-part.ts'
 
 export const keys = {
   title: 'Keys',
@@ -23,7 +23,7 @@ export const keys = {
     `${p.member} is down: its index was in memory and is gone. Its file is still on the disk.`,
   noMember: 'No member is there.',
   showPages: 'Show its pages',
-  table: (p: { n: number }) => `${p.n} ${count(p.n, 'key', 'keys')} and their revisions`,
+  table: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'key', 'keys')} and their revisions`,
   key: 'key',
   revisions: 'revisions',
   lane: (p: { key: string }) => `Revisions of ${p.key}`,
@@ -31,9 +31,9 @@ export const keys = {
     `revision ${p.revision}: ${p.key} = ${p.value}, version ${p.version}`,
   tombstone: (p: { key: string; revision: number }) => `revision ${p.revision}: ${p.key} deleted`,
   fold: (p: { key: string; first: number; last: number; puts: number; deletes: number }) =>
-    `revisions ${p.first} to ${p.last}: ${p.key} put ${p.puts} ${count(p.puts, 'time', 'times')}${p.deletes === 0 ? '' : `, deleted ${p.deletes} ${count(p.deletes, 'time', 'times')}`}`,
+    `revisions ${p.first} to ${p.last}: ${p.key} put ${p.puts} ${pluralize(p.puts, 'time', 'times')}${p.deletes === 0 ? '' : `, deleted ${p.deletes} ${pluralize(p.deletes, 'time', 'times')}`}`,
   compactedVersions: (p: { n: number }) =>
-    `${p.n} earlier ${count(p.n, 'version', 'versions')} compacted away`,
+    `${p.n} earlier ${pluralize(p.n, 'version', 'versions')} compacted away`,
   compacted: (p: { n: number }) => `compacted ${p.n}`,
   revision: (p: { n: number }) => `revision ${p.n}`,
   readLine: 'Read line',
@@ -58,10 +58,10 @@ export const keys = {
   watcher: (p: { n: number; key: string }) => `w${p.n} ${p.key}`,
   inStep: 'in step',
   behind: (p: { next: number; n: number }) =>
-    `behind: next ${p.next}, ${p.n} ${count(p.n, 'revision', 'revisions')} to go`,
+    `behind: next ${p.next}, ${p.n} ${pluralize(p.n, 'revision', 'revisions')} to go`,
   waitsFor: (p: { next: number }) => `waits for ${p.next}`,
   onItsWay: 'on its way',
-  heard: (p: { n: number }) => `${p.n} ${count(p.n, 'answer', 'answers')}`,
+  heard: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'answer', 'answers')}`,
   cancelled: (p: { text: string }) => `cancelled: ${p.text}`,
   overtaken: 'etcdserver: mvcc: required revision has been compacted',
   ended: 'ended',
@@ -70,7 +70,7 @@ export const keys = {
   leaseElsewhere: (p: { ttl: number }) => `${p.ttl} s, counted by the leader`,
   leaseKeys: (p: { keys: readonly string[]; more: number }) =>
     p.keys.length === 0 ? 'no key' : `${p.keys.join(', ')}${p.more === 0 ? '' : ` and ${p.more} more`}`,
-  moreLeases: (p: { n: number }) => `and ${p.n} more ${count(p.n, 'lease', 'leases')}`,
+  moreLeases: (p: { n: number }) => `and ${p.n} more ${pluralize(p.n, 'lease', 'leases')}`,
   act: 'Ask',
   ask: 'What to ask',
   form: (p: { member: string }) => `Ask ${p.member}`,
@@ -94,11 +94,11 @@ export const keys = {
   nothing: 'nothing',
   operation: 'Operation',
   listens: (p: { to: string; n: number }) =>
-    `listens at ${p.to}, ${p.n} ${count(p.n, 'answer', 'answers')} so far`,
+    `listens at ${p.to}, ${p.n} ${pluralize(p.n, 'answer', 'answers')} so far`,
   pausedWaits: (p: { to: string }) => `${p.to} will answer when time goes on: it is paused.`,
   waiting: (p: { to: string }) => `asked ${p.to}, no answer yet`,
   answer: 'Last answer',
-  // pages
+  // bbolt pages view
   noFile: 'There is no db file yet: the first change makes it.',
   brokenFile: (p: { text: string }) => `bbolt cannot read this file: ${p.text}`,
   file: (p: { pages: number; used: number; free: number }) =>
@@ -121,16 +121,17 @@ export const keys = {
   kindOverflowKey: 'overflow of bucket key',
   tree: 'B+tree of bucket key',
   treeSum: (p: { rows: number; leaves: number }) =>
-    `${p.rows} ${count(p.rows, 'row', 'rows')} in ${p.leaves} ${count(p.leaves, 'leaf', 'leaves')}`,
+    `${p.rows} ${pluralize(p.rows, 'row', 'rows')} in ${p.leaves} ${pluralize(p.leaves, 'leaf', 'leaves')}`,
   deltas: 'each a delta',
   order: 'by (main, sub, type)',
   treeEmpty: 'The bucket key is empty: no change was written to the file yet.',
-  branch: (p: { page: number; n: number }) => `branch ${p.page} · ${p.n} ${count(p.n, 'child', 'children')}`,
+  branch: (p: { page: number; n: number }) =>
+    `branch ${p.page} · ${p.n} ${pluralize(p.n, 'child', 'children')}`,
   leaf: (p: { page: number }) => `leaf ${p.page}`,
   inline: 'inline in the root',
-  rows: (p: { n: number }) => `${p.n} ${count(p.n, 'row', 'rows')}`,
+  rows: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'row', 'rows')}`,
   moreRows: (p: { n: number }) => `${p.n} more`,
-  moreLeaves: (p: { n: number }) => `${p.n} ${count(p.n, 'leaf', 'leaves')}`,
+  moreLeaves: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'leaf', 'leaves')}`,
   earlier: 'Earlier rows',
   later: 'Later rows',
   index: 'treeIndex',
@@ -138,5 +139,5 @@ export const keys = {
   indexMore: (p: { n: number }) => `${p.n} earlier,`,
   noIndex: 'no process, no index',
   lagging: (p: { n: number }) =>
-    `${p.n} newer ${count(p.n, 'revision is', 'revisions are')} in memory and not written to the file yet`,
+    `${p.n} newer ${pluralize(p.n, 'revision is', 'revisions are')} in memory and not written to the file yet`,
 } as const

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest'
 
-import { EMPTY_DRAFT, requestOf, type Draft } from './request-draft.ts'
+import { EMPTY_REQUEST_DRAFT, draftToRequest, type RequestDraft } from './request-draft.ts'
 
-function of(draft: Partial<Draft>, read = 0) {
-  return requestOf({ ...EMPTY_DRAFT, ...draft }, read)
+function of(draft: Partial<RequestDraft>, read = 0) {
+  return draftToRequest({ ...EMPTY_REQUEST_DRAFT, ...draft }, read)
 }
 
-test('a put needs a key, and may have a lease', () => {
+test('a put requires a key and accepts an optional lease', () => {
   expect(of({ value: '1' })).toBeNull()
   expect(of({ key: 'a', value: '' })).toEqual({ verb: 'put', key: 'a', value: '' })
   expect(of({ key: 'a', lease: 'A9D1' })).toMatchObject({ lease: 'a9d1' })
   expect(of({ key: 'a', lease: 'mine' })).toBeNull()
 })
 
-test('a compaction goes to the read line when no other revision is given', () => {
+test('a compaction defaults to the revision at the read line', () => {
   expect(of({ verb: 'compaction' })).toBeNull()
   expect(of({ verb: 'compaction' }, 8)).toEqual({ verb: 'compaction', revision: 8, physical: false })
   expect(of({ verb: 'compaction', number: '5' }, 8)).toMatchObject({ revision: 5 })
   expect(of({ verb: 'compaction', number: 'five' }, 8)).toBeNull()
 })
 
-test('a watch begins with the next revision, or with the one that is given', () => {
+test('a watch starts at the next revision unless one is given', () => {
   expect(of({ verb: 'watch', key: 'a', prefix: true })).toMatchObject({
     revision: 0,
     span: { kind: 'prefix' },
@@ -28,8 +28,8 @@ test('a watch begins with the next revision, or with the one that is given', () 
   expect(of({ verb: 'watch', key: 'a', number: '3' })).toMatchObject({ revision: 3 })
 })
 
-test('a transaction compares, then does several things in one revision', () => {
-  const draft: Partial<Draft> = {
+test('a txn has a comparison and can have several operations per branch', () => {
+  const draft: Partial<RequestDraft> = {
     verb: 'txn',
     compare: { target: 'VERSION', key: 'a', result: 'GREATER', value: ' 2 ' },
     then: { verb: 'put', keys: 'a=1  b=x=y' },
@@ -48,7 +48,7 @@ test('a transaction compares, then does several things in one revision', () => {
   expect(of({ ...draft, compare: { target: 'VERSION', key: 'a', result: 'EQUAL', value: 'two' } })).toBeNull()
 })
 
-test.each<[Partial<Draft>, unknown]>([
+test.each<[Partial<RequestDraft>, unknown]>([
   [{ verb: 'del' }, null],
   [
     { verb: 'del', key: 'a' },
@@ -69,6 +69,6 @@ test.each<[Partial<Draft>, unknown]>([
   ],
   [{ verb: 'lease-revoke' }, null],
   [{ verb: 'defragment' }, { verb: 'defragment' }],
-])('the form %j sends %j', (draft, request) => {
+])('the draft %j becomes the request %j', (draft, request) => {
   expect(of(draft)).toEqual(request)
 })

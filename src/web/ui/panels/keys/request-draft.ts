@@ -1,7 +1,7 @@
 import type { ClientRequest, KeySpan, TxnCompare, TxnOp } from '../../../../model/input/client-request.ts'
 
-/** What the form holds: text as it is typed. */
-export interface Draft {
+/** Raw field values of the request form in the Keys panel. */
+export interface RequestDraft {
   readonly verb:
     | 'put'
     | 'del'
@@ -13,30 +13,30 @@ export interface Draft {
     | 'defragment'
   readonly key: string
   readonly value: string
-  /** A lease's id in hex. */
+  /** Lease ID in hex. */
   readonly lease: string
   readonly prefix: boolean
   readonly number: string
-  readonly compare: CompareDraft
-  readonly then: OpDraft
-  readonly else: OpDraft
+  readonly compare: TxnCompareDraft
+  readonly then: TxnOpDraft
+  readonly else: TxnOpDraft
 }
 
-export interface CompareDraft {
+export interface TxnCompareDraft {
   readonly target: TxnCompare['target']
   readonly key: string
   readonly result: TxnCompare['result']
   readonly value: string
 }
 
-export interface OpDraft {
+export interface TxnOpDraft {
   readonly verb: 'put' | 'del' | 'get' | 'none'
-  /** `key=value` pairs with blanks between them for put, keys for the others: several are one revision. */
+  /** Space-separated `key=value` pairs for a put, or keys for other operations. They all share one revision. */
   readonly keys: string
 }
 
-/** In the order of the menu, by etcdctl's words. */
-export const VERBS: readonly { readonly verb: Draft['verb']; readonly text: string }[] = [
+/** The request types in menu order, labeled with their etcdctl command. */
+export const REQUEST_FORM_VERBS: readonly { readonly verb: RequestDraft['verb']; readonly text: string }[] = [
   { verb: 'put', text: 'put' },
   { verb: 'del', text: 'del' },
   { verb: 'txn', text: 'txn' },
@@ -47,7 +47,7 @@ export const VERBS: readonly { readonly verb: Draft['verb']; readonly text: stri
   { verb: 'defragment', text: 'defrag' },
 ]
 
-export const EMPTY_DRAFT: Draft = {
+export const EMPTY_REQUEST_DRAFT: RequestDraft = {
   verb: 'put',
   key: '',
   value: '',
@@ -59,11 +59,14 @@ export const EMPTY_DRAFT: Draft = {
   else: { verb: 'none', keys: '' },
 }
 
-/** The request that a draft is; null while something that it needs is missing. `read`: where the read line stands, 0 for now. */
-export function requestOf(draft: Draft, read: number): ClientRequest | null {
+/**
+ * Builds the client request from a draft, or returns null if a field is missing or invalid. `read` is the revision at
+ * the read line (0 for the latest).
+ */
+export function draftToRequest(draft: RequestDraft, read: number): ClientRequest | null {
   const { verb, key, value, lease } = draft
   const span: { span?: KeySpan } = draft.prefix ? { span: { kind: 'prefix' } } : {}
-  const number = draft.number.trim() === '' ? null : wholeOf(draft.number)
+  const number = draft.number.trim() === '' ? null : parseInteger(draft.number)
   switch (verb) {
     case 'put':
       if (key === '' || !/^[0-9a-fA-F]{0,16}$/.test(lease.trim())) return null
@@ -71,7 +74,7 @@ export function requestOf(draft: Draft, read: number): ClientRequest | null {
     case 'del':
       return key === '' ? null : { verb, key, ...span }
     case 'txn':
-      return txnOf(draft)
+      return draftToTxn(draft)
     case 'watch':
       if (key === '' || number === undefined) return null
       return {
@@ -98,17 +101,18 @@ export function requestOf(draft: Draft, read: number): ClientRequest | null {
   }
 }
 
-function txnOf({ compare, then, else: otherwise }: Draft): ClientRequest | null {
+function draftToTxn({ compare, then, else: otherwise }: RequestDraft): ClientRequest | null {
   const { key, target, result } = compare
   const text = compare.value.trim()
-  const wanted = target === 'VALUE' ? compare.value : target === 'LEASE' ? text : String(wholeOf(text) ?? '')
+  const wanted =
+    target === 'VALUE' ? compare.value : target === 'LEASE' ? text : String(parseInteger(text) ?? '')
   if (
     key !== '' &&
     target !== 'VALUE' &&
     (wanted === '' || (target === 'LEASE' && !/^[0-9a-fA-F]{1,16}$/.test(text)))
   )
     return null
-  const [success, failure] = [opsOf(then), opsOf(otherwise)]
+  const [success, failure] = [parseTxnOps(then), parseTxnOps(otherwise)]
   if (success === null || failure === null || success.length + failure.length === 0) return null
   return {
     verb: 'txn',
@@ -118,7 +122,7 @@ function txnOf({ compare, then, else: otherwise }: Draft): ClientRequest | null 
   }
 }
 
-function opsOf({ verb, keys }: OpDraft): readonly TxnOp[] | null {
+function parseTxnOps({ verb, keys }: TxnOpDraft): readonly TxnOp[] | null {
   if (verb === 'none') return []
   const words = keys.split(/\s+/).filter((word) => word !== '')
   if (words.length === 0) return null
@@ -131,7 +135,7 @@ function opsOf({ verb, keys }: OpDraft): readonly TxnOp[] | null {
   return ops.includes(null) ? null : (ops as readonly TxnOp[])
 }
 
-/** undefined: it is no whole number. */
-function wholeOf(text: string): number | undefined {
+/** Parses a non-negative integer, or returns undefined. */
+function parseInteger(text: string): number | undefined {
   return /^\s*\d{1,15}\s*$/.test(text) ? Number(text) : undefined
 }

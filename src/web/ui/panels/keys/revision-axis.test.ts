@@ -1,7 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { axisOf, columnsIn, revisionAt, rightOf, spread, ticksOf, zoomed } from './revision-axis.ts'
+import {
+  createRevisionAxis,
+  countColumns,
+  revisionAtX,
+  revisionRightX,
+  layOutFlags,
+  revisionTicks,
+  nextRevisionsPerColumn,
+} from './revision-axis.ts'
 
 const axis = fc.record({
   from: fc.integer({ min: 2, max: 50_000 }),
@@ -9,21 +17,21 @@ const axis = fc.record({
   width: fc.integer({ min: 150, max: 900 }),
 })
 
-test('a line that is dragged to a revision’s edge reads that revision', () => {
+test("dragging the read line to a revision's right edge selects that revision", () => {
   fc.assert(
     fc.property(axis, fc.nat(5000), ({ from, per, width }, ahead) => {
-      const it = axisOf({ from, per, count: columnsIn(width), terms: [] }, width)
-      expect(revisionAt(it, rightOf(it, from + ahead))).toBe(from + ahead)
+      const it = createRevisionAxis({ from, per, count: countColumns(width), terms: [] }, width)
+      expect(revisionAtX(it, revisionRightX(it, from + ahead))).toBe(from + ahead)
       expect(it.x(from)).toBe(0)
     }),
   )
 })
 
-test('printed revisions never meet', () => {
+test('tick labels never overlap', () => {
   fc.assert(
     fc.property(axis, ({ from, per, width }) => {
-      const it = axisOf({ from, per, count: columnsIn(width), terms: [] }, width)
-      const ticks = ticksOf(it, from + per * columnsIn(width))
+      const it = createRevisionAxis({ from, per, count: countColumns(width), terms: [] }, width)
+      const ticks = revisionTicks(it, from + per * countColumns(width))
       expect(ticks.length).toBeGreaterThan(0)
       for (const [i, tick] of ticks.slice(1).entries())
         expect(it.x(tick) - it.x(ticks[i]!)).toBeGreaterThan(String(tick).length * 6.6)
@@ -31,11 +39,11 @@ test('printed revisions never meet', () => {
   )
 })
 
-test('flags keep the order of their lines, lie on nobody and stay inside when they fit', () => {
+test('flags keep their order, do not overlap, and stay in bounds when they fit', () => {
   const flag = fc.record({ x: fc.integer({ min: 0, max: 500 }), width: fc.integer({ min: 20, max: 110 }) })
   fc.assert(
     fc.property(fc.array(flag, { minLength: 1, maxLength: 4 }), (flags) => {
-      const lefts = spread(flags, 500)
+      const lefts = layOutFlags(flags, 500)
       const boxes = flags
         .map(({ x, width }, i) => ({ x, left: lefts[i]!, right: lefts[i]! + width }))
         .sort((a, b) => a.left - b.left)
@@ -49,8 +57,12 @@ test('flags keep the order of their lines, lie on nobody and stay inside when th
   )
 })
 
-test('zooming goes by steps, and ends', () => {
-  expect([zoomed(1, 1), zoomed(3, 1), zoomed(3, -1), zoomed(1, -1), zoomed(100_000, 1)]).toEqual([
-    2, 5, 2, 1, 100_000,
-  ])
+test('zooming moves between fixed levels and stops at both ends', () => {
+  expect([
+    nextRevisionsPerColumn(1, 1),
+    nextRevisionsPerColumn(3, 1),
+    nextRevisionsPerColumn(3, -1),
+    nextRevisionsPerColumn(1, -1),
+    nextRevisionsPerColumn(100_000, 1),
+  ]).toEqual([2, 5, 2, 1, 100_000])
 })

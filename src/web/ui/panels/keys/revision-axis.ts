@@ -2,65 +2,70 @@ import { scaleLinear, type ScaleLinear } from 'd3'
 
 import type { RevisionColumns } from '../../../../model/protocol/view/keys.ts'
 
-/** Narrowest column that a mark with its version fits in. */
-export const COLUMN_LEAST = 26
-/** Right of the newest revision: what is not yet. */
-export const FUTURE_WIDTH = 14
+/** Minimum column width in pixels, enough for a mark with its version number. */
+export const MIN_COLUMN_WIDTH = 26
+/** Width in pixels of the space for future revisions, to the right of the latest one. */
+export const FUTURE_MARGIN_WIDTH = 14
 
-/** Where revisions stand in a strip of `width` pixels. */
+/** Maps revisions to x coordinates in a strip that is `width` pixels wide. */
 export interface RevisionAxis {
   readonly columns: RevisionColumns
-  /** Width of a column. */
+  /** Width of one column, in pixels. */
   readonly step: number
   readonly width: number
-  /** A revision's left edge; not clipped. */
+  /** Maps a revision to the x coordinate of its left edge, without clamping. */
   readonly x: ScaleLinear<number, number>
 }
 
-export function columnsIn(width: number): number {
-  return Math.max(1, Math.floor((width - FUTURE_WIDTH) / COLUMN_LEAST))
+export function countColumns(width: number): number {
+  return Math.max(1, Math.floor((width - FUTURE_MARGIN_WIDTH) / MIN_COLUMN_WIDTH))
 }
 
-export function axisOf(columns: RevisionColumns, width: number): RevisionAxis {
+export function createRevisionAxis(columns: RevisionColumns, width: number): RevisionAxis {
   const { from, per, count } = columns
-  const step = Math.max(4, (width - FUTURE_WIDTH) / count)
+  const step = Math.max(4, (width - FUTURE_MARGIN_WIDTH) / count)
   return { columns, width, step, x: scaleLinear([from, from + per * count], [0, step * count]) }
 }
 
-/** The right edge of a revision's place: as of it, all that is left of here has happened. */
-export function rightOf({ x }: RevisionAxis, revision: number): number {
+/**
+ * Returns the x coordinate of a revision's right edge. Everything to the left of it has happened as of that revision.
+ */
+export function revisionRightX({ x }: RevisionAxis, revision: number): number {
   return x(revision + 1)
 }
 
-/** The middle of the column that a revision is in. */
-export function middleOf({ columns, step }: RevisionAxis, revision: number): number {
+/** Returns the x coordinate of the center of the column that contains a revision. */
+export function revisionCenterX({ columns, step }: RevisionAxis, revision: number): number {
   return (Math.floor((revision - columns.from) / columns.per) + 0.5) * step
 }
 
-/** The revision as of which everything left of `x` has happened. */
-export function revisionAt({ x }: RevisionAxis, at: number): number {
+/** Returns the revision whose right edge is nearest to an x coordinate. */
+export function revisionAtX({ x }: RevisionAxis, at: number): number {
   return Math.round(x.invert(at)) - 1
 }
 
-export function clipped({ width }: RevisionAxis, x: number): number {
+export function clampToAxis({ width }: RevisionAxis, x: number): number {
   return Math.min(width, Math.max(0, x))
 }
 
-/** Revisions whose number is printed: every one where there is room, else round ones. */
-export function ticksOf({ x }: RevisionAxis, newest: number): readonly number[] {
+/** Returns the revisions to label on the axis: all of them if there is room, or else round numbers. */
+export function revisionTicks({ x }: RevisionAxis, newest: number): readonly number[] {
   const [, end = 0] = x.range()
   const room = String(newest).length * 6.8 + 7
-  // Round steps may come out shorter than asked for by √2.
+  // d3 may round the tick step down by a factor of up to √2.
   return x.ticks(end / (room * Math.SQRT2)).filter((at) => Number.isInteger(at) && at <= newest)
 }
 
-export interface Flag {
+export interface AxisFlag {
   readonly x: number
   readonly width: number
 }
 
-/** Where flags stand so that none lies on another: each as near its line as goes, in the lines' order, inside the strip. */
-export function spread(flags: readonly Flag[], strip: number, gap = 4): readonly number[] {
+/**
+ * Returns the left edge of each flag, placing each as close to its line as possible without overlapping, reordering or
+ * leaving the strip.
+ */
+export function layOutFlags(flags: readonly AxisFlag[], strip: number, gap = 4): readonly number[] {
   const order = flags.map((_, i) => i).sort((a, b) => (flags[a]?.x ?? 0) - (flags[b]?.x ?? 0) || a - b)
   const lefts: number[] = flags.map(({ x, width }) => x - width / 2)
   let edge = 0
@@ -76,10 +81,10 @@ export function spread(flags: readonly Flag[], strip: number, gap = 4): readonly
   return lefts
 }
 
-/** Levels of zooming out: revisions a column. */
-const LEVELS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000]
+/** Zoom levels, in revisions per column. */
+const ZOOM_LEVELS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000]
 
-export function zoomed(per: number, by: 1 | -1): number {
-  if (by > 0) return LEVELS.find((level) => level > per) ?? per
-  return LEVELS.findLast((level) => level < per) ?? 1
+export function nextRevisionsPerColumn(per: number, by: 1 | -1): number {
+  if (by > 0) return ZOOM_LEVELS.find((level) => level > per) ?? per
+  return ZOOM_LEVELS.findLast((level) => level < per) ?? 1
 }

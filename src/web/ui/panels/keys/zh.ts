@@ -1,7 +1,7 @@
-import type { Catalogue } from '../../../i18n/catalogue.ts'
+import type { TranslatedCatalog } from '../../../i18n/catalog.ts'
 import type { keys as en } from './en.ts'
 
-export const keys: Catalogue<typeof en> = {
+export const keys: TranslatedCatalog<typeof en> = {
   title: '键',
   views: '键的视图',
   timeline: '时间线',

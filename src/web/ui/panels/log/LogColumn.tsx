@@ -1,36 +1,36 @@
 import { memo, type Ref } from 'react'
 
-import { bytesOfText } from '../../../../base/byte-text.ts'
-import { textOf } from '../../../../base/bytes.ts'
+import { fromBinaryString } from '../../../../base/binary-string.ts'
+import { decodeUtf8 } from '../../../../base/bytes.ts'
 import { termAt } from '../../../../model/explain/term-at.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberView } from '../../../../model/protocol/view/world.ts'
-import type { TraceOf } from '../../../../model/events/trace.ts'
-import { isLitEntry, isPale, type Light } from '../../../scene/light.ts'
-import type { Selection } from '../../../session/store/app-state.ts'
-import { entryKey } from '../../../session/store/entry-texts.ts'
+import type { TraceEventOf } from '../../../../model/events/trace.ts'
+import { isEntryHighlighted, isMemberDimmed, type Highlights } from '../../../scene/highlights.ts'
+import type { AppSelection } from '../../../session/store/app-state.ts'
+import { entryKey } from '../../../session/store/entry-store.ts'
 import brackets from '../../kit/brackets.module.css'
-import { RoleSign } from '../../kit/RoleSign.tsx'
-import { termLine, termStyle } from '../../kit/term-paint.ts'
-import { cellWords, type CellWords } from './cell-words.ts'
-import styles from './LogLens.module.css'
+import { RoleIcon } from '../../kit/RoleIcon.tsx'
+import { termLineCss, termColorStyle } from '../../kit/term-colors.ts'
+import { formatLogCell, type LogCellText } from './cell-text.ts'
+import styles from './LogPanel.module.css'
 import {
-  cellState,
-  indexOfRow,
-  rowOfIndex,
-  type CellState,
-  type Entries,
-  type LogShape,
-} from './log-shape.ts'
-import { ROW_HEIGHT } from './use-log-scroll.ts'
+  logCellState,
+  rowToLogIndex,
+  logIndexToRow,
+  type LogCellState,
+  type EntryLookup,
+  type LogLayout,
+} from './log-layout.ts'
+import { LOG_ROW_HEIGHT } from './use-log-scroll.ts'
 
-export const LogHead = memo(function LogHead({
+export const LogColumnHeader = memo(function LogColumnHeader({
   member,
-  pale,
+  isDimmed,
 }: {
   readonly member: MemberView
-  readonly pale: boolean
+  readonly isDimmed: boolean
 }) {
   const t = useT()
   const session = useSession()
@@ -42,15 +42,15 @@ export const LogHead = memo(function LogHead({
       type="button"
       className={styles.head}
       data-selected={selected || undefined}
-      data-pale={pale || undefined}
+      data-pale={isDimmed || undefined}
       onClick={() => session.select({ kind: 'member', member: member.name })}
       onPointerEnter={() => session.hover({ kind: 'member', member: member.name })}
       onPointerLeave={() => session.hover(null)}
     >
       <span className={styles.headName}>
-        <RoleSign facts={member} />
+        <RoleIcon state={member} />
         <b>{member.name}</b>
-        <span className={styles.headTerm} style={{ color: termLine(member.term) }}>
+        <span className={styles.headTerm} style={{ color: termLineCss(member.term) }}>
           t{member.term}
         </span>
       </span>
@@ -70,36 +70,36 @@ function roleKey(member: MemberView) {
 
 interface ColumnProps {
   readonly member: MemberView
-  readonly entries: Entries
-  readonly shape: LogShape
+  readonly entries: EntryLookup
+  readonly layout: LogLayout
   readonly from: number
   readonly to: number
-  readonly struck: readonly TraceOf<'truncated'>[]
+  readonly truncations: readonly TraceEventOf<'truncated'>[]
   readonly onFold: () => void
-  readonly light: Light | null
-  /** That fit into a cell. */
-  readonly letters: number
-  /** As JSON: the keys that have several values in sight. */
+  readonly highlights: Highlights | null
+  /** Number of characters that fit in a cell. */
+  readonly maxChars: number
+  /** JSON array of the keys that have more than one value in the visible rows. */
   readonly rewritten: string
   readonly ref: Ref<HTMLDivElement>
 }
 
-/** One member's entries in the rows [from, to). */
+/** One member's column in the log table, rendering only the rows in [from, to). */
 export const LogColumn = memo(function LogColumn({
   member,
   entries,
-  shape,
+  layout,
   from,
   to,
-  struck,
+  truncations,
   onFold,
-  light,
-  letters,
+  highlights,
+  maxChars,
   rewritten,
   ref,
 }: ColumnProps) {
   const t = useT()
-  const [chosen, hovered] = useApp(({ view }) => [view.selection, view.hover])
+  const [selection, hovered] = useApp(({ view }) => [view.selection, view.hover])
   const rows = Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i)
   return (
     <div
@@ -108,15 +108,15 @@ export const LogColumn = memo(function LogColumn({
       role="group"
       aria-label={member.name}
       data-down={member.status === 'down' || undefined}
-      data-pale={isPale(light, member.name) || undefined}
+      data-pale={isMemberDimmed(highlights, member.name) || undefined}
     >
       {rows.map((row) => {
-        const index = indexOfRow(shape, row)
-        if (index === 0) return <Fold key="fold" member={member} shape={shape} onFold={onFold} />
+        const index = rowToLogIndex(layout, row)
+        if (index === 0) return <CollapsedCell key="fold" member={member} layout={layout} onFold={onFold} />
         const term = termAt(member, index)
         const written = entries.get(entryKey(index, term), member.name)?.key ?? ''
         return term === 0 ? (
-          <span key={index} className={styles.absent} style={{ top: row * ROW_HEIGHT }}>
+          <span key={index} className={styles.absent} style={{ top: row * LOG_ROW_HEIGHT }}>
             {index < member.firstIndex && index <= member.last.index ? t('lens.compacted') : '–'}
           </span>
         ) : (
@@ -125,59 +125,67 @@ export const LogColumn = memo(function LogColumn({
             member={member.name}
             index={index}
             term={term}
-            top={row * ROW_HEIGHT}
-            {...cellWords(
+            top={row * LOG_ROW_HEIGHT}
+            {...formatLogCell(
               entries.get(entryKey(index, term), member.name),
-              letters,
+              maxChars,
               t.lang,
               entries.onlyKey,
               rewritten.includes(JSON.stringify(written)),
             )}
             mark={
-              isLitEntry(light, member, { index, term })
+              isEntryHighlighted(highlights, member, { index, term })
                 ? 'lit'
-                : markOf(chosen, hovered, { member: member.name, index, term, written })
+                : cellEmphasis(selection, hovered, { member: member.name, index, term, written })
             }
-            state={cellState(member, index)}
+            state={logCellState(member, index)}
           />
         )
       })}
-      {struck.map((event) => (
-        <Struck
+      {truncations.map((event) => (
+        <TruncatedEntries
           key={event.id}
           event={event}
           entries={entries}
-          shape={shape}
+          layout={layout}
           from={from}
           to={to}
-          letters={letters}
+          maxChars={maxChars}
         />
       ))}
     </div>
   )
 })
 
-type CellMark = 'selected' | 'linked' | 'lit' | 'none'
+type CellEmphasis = 'selected' | 'linked' | 'lit' | 'none'
 
-/** `written`: the key that the entry writes; '' for none or several. */
-function markOf(
-  chosen: Selection | null,
-  hovered: Selection | null,
+/**
+ * Returns how a log cell is emphasized by the selection and hover. `written` is the key that the entry writes, or ''
+ * for none or several.
+ */
+function cellEmphasis(
+  selection: AppSelection | null,
+  hovered: AppSelection | null,
   cell: { readonly member: string; readonly index: number; readonly term: number; readonly written: string },
-): CellMark {
-  const names = (one: Selection | null): boolean =>
+): CellEmphasis {
+  const isThisEntry = (one: AppSelection | null): boolean =>
     one?.kind === 'entry' && one.index === cell.index && one.term === cell.term
-  if (chosen?.kind === 'entry' && names(chosen)) return chosen.member === cell.member ? 'selected' : 'linked'
-  if (chosen?.kind === 'key' && cell.written !== '' && textOf(bytesOfText(chosen.key)) === cell.written)
+  if (selection?.kind === 'entry' && isThisEntry(selection))
+    return selection.member === cell.member ? 'selected' : 'linked'
+  if (
+    selection?.kind === 'key' &&
+    cell.written !== '' &&
+    decodeUtf8(fromBinaryString(selection.key)) === cell.written
+  )
     return 'linked'
-  return names(hovered) ? 'linked' : 'none'
+  return isThisEntry(hovered) ? 'linked' : 'none'
 }
 
-function Fold({ member, shape, onFold }: Pick<ColumnProps, 'member' | 'shape' | 'onFold'>) {
+function CollapsedCell({ member, layout, onFold }: Pick<ColumnProps, 'member' | 'layout' | 'onFold'>) {
   const t = useT()
-  const has = Math.min(member.last.index, shape.folded)
+  const has = Math.min(member.last.index, layout.collapsed)
   if (has === 0) return <span className={styles.absent}>–</span>
-  const gone = member.firstIndex > shape.folded
+  const gone = member.firstIndex > layout.collapsed
   const done = member.commit >= has
   return (
     <button
@@ -193,13 +201,13 @@ function Fold({ member, shape, onFold }: Pick<ColumnProps, 'member' | 'shape' | 
   )
 }
 
-interface CellProps extends CellWords {
+interface CellProps extends LogCellText {
   readonly member: string
   readonly index: number
   readonly term: number
   readonly top: number
-  readonly mark: CellMark
-  readonly state: CellState
+  readonly mark: CellEmphasis
+  readonly state: LogCellState
 }
 
 const Cell = memo(function Cell({ member, index, term, top, label, shown, mark, state }: CellProps) {
@@ -213,7 +221,7 @@ const Cell = memo(function Cell({ member, index, term, top, label, shown, mark, 
       className={styles.cell}
       data-state={state}
       data-log-cell={`${member}:${index}`}
-      style={{ ...termStyle(term), top }}
+      style={{ ...termColorStyle(term), top }}
       aria-label={t('lens.cell', { member, index, term, label, state: t(`lens.${state}`) })}
       aria-pressed={mark === 'selected'}
       title={label}
@@ -239,29 +247,29 @@ const Cell = memo(function Cell({ member, index, term, top, label, shown, mark, 
   )
 })
 
-/** What a conflict took away, struck out and falling. */
-function Struck({
+/** Shows the entries that a log conflict truncated, crossed out and falling away. */
+function TruncatedEntries({
   event,
   entries,
-  shape,
+  layout,
   from,
   to,
-  letters,
+  maxChars,
 }: {
-  readonly event: TraceOf<'truncated'>
-  readonly entries: Entries
-  readonly shape: LogShape
+  readonly event: TraceEventOf<'truncated'>
+  readonly entries: EntryLookup
+  readonly layout: LogLayout
   readonly from: number
   readonly to: number
-  readonly letters: number
+  readonly maxChars: number
 }) {
   const { lang } = useT()
   const indexes = Array.from({ length: Math.min(40, event.last - event.from + 1) }, (_, i) => event.from + i)
   return (
     indexes
-      .map((index) => ({ index, row: rowOfIndex(shape, index) }))
+      .map((index) => ({ index, row: logIndexToRow(layout, index) }))
       .filter(({ row }) => row >= from && row < to)
-      // Those behind the first may be of a later term.
+      // Truncated entries after the first may have a later term.
       .map(({ index, row }) => ({
         index,
         row,
@@ -270,9 +278,9 @@ function Struck({
       .map(({ index, row, term }) => (
         <span
           key={index}
-          className={`${styles.cell} ${styles.struck}`}
+          className={`${styles.cell} ${styles.truncated}`}
           data-state="durable"
-          style={{ ...termStyle(term), top: row * ROW_HEIGHT }}
+          style={{ ...termColorStyle(term), top: row * LOG_ROW_HEIGHT }}
           aria-hidden="true"
         >
           <span className={styles.tab} data-glyph="">
@@ -280,10 +288,10 @@ function Struck({
           </span>
           <span className={styles.label}>
             {
-              cellWords(
+              formatLogCell(
                 event.entries.find((one) => one.index === index) ??
                   entries.get(entryKey(index, term), event.member),
-                letters,
+                maxChars,
                 lang,
                 entries.onlyKey,
               ).shown

@@ -2,20 +2,20 @@ import { memo } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { termAt } from '../../../../model/explain/term-at.ts'
-import { halvesOf } from '../../../../model/protocol/view/halves.ts'
+import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
-import styles from './LogLens.module.css'
-import { commitStair, indexOfRow, rowOfIndex, type LogShape } from './log-shape.ts'
-import { ROW_HEIGHT } from './use-log-scroll.ts'
+import styles from './LogPanel.module.css'
+import { commitLinePath, rowToLogIndex, logIndexToRow, type LogLayout } from './log-layout.ts'
+import { LOG_ROW_HEIGHT } from './use-log-scroll.ts'
 
 interface Rows {
-  readonly shape: LogShape
+  readonly layout: LogLayout
   readonly visible: { readonly from: number; readonly to: number }
 }
 
-/** Index numbers at the left, and the button of the folded first entries. */
+/** The index column of the log table, with the button that expands or collapses the first entries. */
 export function IndexColumn({
-  shape,
+  layout,
   visible,
   opened,
   onFold,
@@ -28,8 +28,8 @@ export function IndexColumn({
   return (
     <div className={styles.ruler}>
       {rows.map((row) => {
-        const index = indexOfRow(shape, row)
-        const style = { top: row * ROW_HEIGHT }
+        const index = rowToLogIndex(layout, row)
+        const style = { top: row * LOG_ROW_HEIGHT }
         if (index === 0) {
           return (
             <button
@@ -38,10 +38,10 @@ export function IndexColumn({
               className={styles.foldIndex}
               style={style}
               aria-expanded={false}
-              aria-label={t('lens.bootOpen', { n: shape.folded })}
+              aria-label={t('lens.bootOpen', { n: layout.collapsed })}
               onClick={onFold}
             >
-              ≤{shape.folded}
+              ≤{layout.collapsed}
             </button>
           )
         }
@@ -67,30 +67,33 @@ export function IndexColumn({
   )
 }
 
-/** How many disks hold the newest version of each row's entry: a pip a voter, a notch after the quorum. */
-export function HeldColumn({ world, shape, visible }: Rows & { readonly world: World }) {
+/**
+ * Shows how many voters have durably stored the highest-term entry at each index: one pip per voter, with a notch at
+ * the quorum.
+ */
+export function ReplicationColumn({ world, layout, visible }: Rows & { readonly world: World }) {
   const t = useT()
-  const halves = halvesOf(world).map(({ names, quorum }) => ({
+  const voterSets = clusterVoterSets(world).map(({ names, quorum }) => ({
     quorum,
     voters: world.members.filter(({ name }) => names.includes(name)),
   }))
-  const all = [...new Set(halves.flatMap(({ voters }) => voters))]
+  const all = [...new Set(voterSets.flatMap(({ voters }) => voters))]
   const rows = Array.from({ length: Math.max(0, visible.to - visible.from) }, (_, i) => visible.from + i)
   return (
     <div className={styles.held}>
       {rows.flatMap((row) => {
-        const index = indexOfRow(shape, row)
+        const index = rowToLogIndex(layout, row)
         if (index === 0) return []
         const term = Math.max(...all.map((member) => termAt(member, index)))
-        return halves.map(({ voters, quorum }, i) => {
+        return voterSets.map(({ voters, quorum }, i) => {
           const held = voters.filter(
             (member) => termAt(member, index) === term && member.durable >= index,
           ).length
           return (
-            <HeldPips
+            <ReplicationPips
               key={`${index} ${i}`}
-              top={row * ROW_HEIGHT + (halves.length === 1 ? 0 : i === 0 ? -5.5 : 5.5)}
-              small={halves.length > 1}
+              top={row * LOG_ROW_HEIGHT + (voterSets.length === 1 ? 0 : i === 0 ? -5.5 : 5.5)}
+              small={voterSets.length > 1}
               held={held}
               voters={voters.length}
               quorum={quorum}
@@ -103,7 +106,7 @@ export function HeldColumn({ world, shape, visible }: Rows & { readonly world: W
   )
 }
 
-const HeldPips = memo(function HeldPips({
+const ReplicationPips = memo(function ReplicationPips({
   top,
   small,
   held,
@@ -112,7 +115,7 @@ const HeldPips = memo(function HeldPips({
   label,
 }: {
   readonly top: number
-  /** One of two in a row. */
+  /** Whether this is one of two bars in the row, as in a joint configuration. */
   readonly small: boolean
   readonly held: number
   readonly voters: number
@@ -125,14 +128,14 @@ const HeldPips = memo(function HeldPips({
   const pips = (from: number, to: number): string =>
     Array.from(
       { length: to - from },
-      (_, i) => `M${(from + i) * pitch + 0.5} ${(ROW_HEIGHT - tall) / 2}h${wide}v${tall}h${-wide}Z`,
+      (_, i) => `M${(from + i) * pitch + 0.5} ${(LOG_ROW_HEIGHT - tall) / 2}h${wide}v${tall}h${-wide}Z`,
     ).join('')
   return (
     <svg
       className={styles.pips}
       style={{ top }}
       width={voters * pitch}
-      height={ROW_HEIGHT}
+      height={LOG_ROW_HEIGHT}
       role="img"
       aria-label={label}
       data-quorum={held >= quorum || undefined}
@@ -140,7 +143,7 @@ const HeldPips = memo(function HeldPips({
       <path d={pips(0, held)} fill="currentColor" stroke="currentColor" />
       <path d={pips(held, voters)} fill="none" stroke="currentColor" />
       <path
-        d={`M${quorum * pitch - 0.75} ${ROW_HEIGHT / 2 - notch / 2}v${notch}`}
+        d={`M${quorum * pitch - 0.75} ${LOG_ROW_HEIGHT / 2 - notch / 2}v${notch}`}
         stroke="var(--i1)"
         strokeWidth="1.5"
       />
@@ -148,19 +151,19 @@ const HeldPips = memo(function HeldPips({
   )
 })
 
-/** The commit line over all columns, and its flag in the gutter at the highest commit. */
+/** Draws each member's commit index as a line across the columns, with a flag in the gutter at the highest one. */
 export function CommitLine({
   members,
-  shape,
+  layout,
 }: {
   readonly members: readonly MemberView[]
-  readonly shape: LogShape
+  readonly layout: LogLayout
 }) {
   const t = useT()
   const commits = members.map((member) => member.commit)
   const top = Math.max(...commits)
-  const height = shape.rows * ROW_HEIGHT
-  const path = commitStair(commits, shape, ROW_HEIGHT)
+  const height = layout.rows * LOG_ROW_HEIGHT
+  const path = commitLinePath(commits, layout, LOG_ROW_HEIGHT)
   if (top === 0) return null
   return (
     <>
@@ -177,7 +180,7 @@ export function CommitLine({
       <span
         className={styles.flag}
         data-glyph=""
-        style={{ top: (rowOfIndex(shape, Math.max(top, shape.folded)) + 1) * ROW_HEIGHT }}
+        style={{ top: (logIndexToRow(layout, Math.max(top, layout.collapsed)) + 1) * LOG_ROW_HEIGHT }}
       >
         {t('lens.commit')}
       </span>

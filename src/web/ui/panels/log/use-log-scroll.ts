@@ -1,77 +1,80 @@
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
-import { visibleRows, type LogShape } from './log-shape.ts'
+import { visibleRows, type LogLayout } from './log-layout.ts'
 
-export const ROW_HEIGHT = 30
+export const LOG_ROW_HEIGHT = 30
 
 export interface LogScroll {
   readonly ref: RefObject<HTMLDivElement | null>
   readonly visible: { readonly from: number; readonly to: number }
-  /** The newest row stays in sight until the reader scrolls away from it. */
+  /** Whether the table auto-scrolls to the newest row. Becomes false when the user scrolls away. */
   readonly follows: boolean
   readonly onScroll: () => void
-  readonly toNewest: () => void
+  readonly scrollToNewest: () => void
 }
 
 /**
- * The window of rows that is drawn, and whether it follows the newest one. The box hangs at its end (`column-reverse`:
- * its `scrollTop` is 0 there, negative above), so that a new row moves nothing by hand and asks for no layout.
+ * Tracks which rows of the log table to render, and whether the table follows the newest row.
+ *
+ * The container uses `column-reverse`, so `scrollTop` is 0 at the bottom and negative above. A new row therefore needs
+ * no scripted scroll and forces no layout.
  */
-export function useLogScroll(shape: LogShape): LogScroll {
+export function useLogScroll(layout: LogLayout): LogScroll {
   const ref = useRef<HTMLDivElement>(null)
   const [view, setView] = useState({ top: 0, height: 600 })
   const [follows, setFollows] = useState(true)
-  const last = useRef({ top: 0, rows: shape.rows })
+  const last = useRef({ top: 0, rows: layout.rows })
 
-  const look = (): void => {
+  const measure = (): void => {
     const box = ref.current
     if (box === null) return
-    const [top, height] = [scrolledTop(box), box.clientHeight]
+    const [top, height] = [getScrollOffset(box), box.clientHeight]
     setView((old) => (old.top === top && old.height === height ? old : { top, height }))
   }
 
   useEffect(() => {
     const box = ref.current
     if (box === null) return
-    const observer = new ResizeObserver(() => look())
+    const observer = new ResizeObserver(() => measure())
     observer.observe(box)
     return () => observer.disconnect()
   }, [])
 
   useLayoutEffect(() => {
-    const more = shape.rows - last.current.rows
-    last.current.rows = shape.rows
-    // Who reads further up keeps the same rows before the eyes.
-    if (!follows && more !== 0 && ref.current !== null) ref.current.scrollTop -= more * ROW_HEIGHT
-  }, [follows, shape.rows])
+    const more = layout.rows - last.current.rows
+    last.current.rows = layout.rows
+    // If the user has scrolled up, compensate for the new rows so that the same ones stay in view.
+    if (!follows && more !== 0 && ref.current !== null) ref.current.scrollTop -= more * LOG_ROW_HEIGHT
+  }, [follows, layout.rows])
 
-  const top = follows ? shape.rows * ROW_HEIGHT - view.height : view.top
+  const top = follows ? layout.rows * LOG_ROW_HEIGHT - view.height : view.top
   return {
     ref,
-    visible: visibleRows(shape, Math.max(0, top), view.height, ROW_HEIGHT),
+    visible: visibleRows(layout, Math.max(0, top), view.height, LOG_ROW_HEIGHT),
     follows,
     onScroll: () => {
       const box = ref.current
       if (box === null) return
-      const atNewest = box.scrollTop > -ROW_HEIGHT
-      // Rows that came put it away from the newest too; the reader scrolls up.
-      const readerLeft = box.scrollTop < last.current.top
+      const atNewest = box.scrollTop > -LOG_ROW_HEIGHT
+      // New rows also move the position away from the bottom, so only an upward scroll counts as the user's.
+      const userScrolledUp = box.scrollTop < last.current.top
       last.current.top = box.scrollTop
-      if (!atNewest) look()
-      if (atNewest || readerLeft) setFollows(atNewest)
+      if (!atNewest) measure()
+      if (atNewest || userScrolledUp) setFollows(atNewest)
     },
-    toNewest: () => {
+    scrollToNewest: () => {
       setFollows(true)
       if (ref.current !== null) ref.current.scrollTop = 0
     },
   }
 }
 
-/** What of the box's content lies above its window, px. */
-export function scrolledTop(box: Element): number {
+/** Returns the scroll offset of a `column-reverse` container, in pixels from the top of its content. */
+export function getScrollOffset(box: Element): number {
   return box.scrollHeight - box.clientHeight + box.scrollTop
 }
 
-export function scrollToTop(box: Element, top: number): void {
+/** Scrolls a `column-reverse` container to an offset in pixels from the top of its content. */
+export function setScrollOffset(box: Element, top: number): void {
   box.scrollTop = top - (box.scrollHeight - box.clientHeight)
 }

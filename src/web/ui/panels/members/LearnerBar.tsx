@@ -1,12 +1,12 @@
 import { useT } from '../../../i18n/use-t.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
-import { termLine } from '../../kit/term-paint.ts'
-import styles from './MembersLens.module.css'
+import { termLineCss } from '../../kit/term-colors.ts'
+import styles from './MembersPanel.module.css'
 import { membersTexts } from './members-texts.ts'
 
-const READY = 90
+const READY_PERCENT = 90
 
-/** A learner's way to the 90 % of the leader's log with which it can be promoted. */
+/** Shows a learner's progress toward 90% of the leader's log, at which it can be promoted. */
 export function LearnerBar({ member, world }: { readonly member: MemberView; readonly world: World }) {
   const m = useT(membersTexts)
   const leader = world.members.find(({ name }) => name === world.cluster.leader)
@@ -16,9 +16,9 @@ export function LearnerBar({ member, world }: { readonly member: MemberView; rea
   return (
     <p className={styles.learner}>
       <svg width="124" height="16" viewBox="-2 -2 124 16" aria-hidden="true">
-        <path d={`M0 6H${1.2 * share}`} stroke={termLine(member.term)} strokeWidth="8" />
+        <path d={`M0 6H${1.2 * share}`} stroke={termLineCss(member.term)} strokeWidth="8" />
         <path d="M0 1.5H120V10.5H0Z" fill="none" stroke="var(--l3)" strokeWidth="1.5" />
-        <path d={`M${1.2 * READY}-2V14`} stroke="var(--i1)" strokeWidth="2.5" />
+        <path d={`M${1.2 * READY_PERCENT}-2V14`} stroke="var(--i1)" strokeWidth="2.5" />
       </svg>
       {m('learnerAt', { match, last, percent: share })}
     </p>

@@ -2,12 +2,12 @@ import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { MemberView, StandingView, World } from '../../../../model/protocol/view/world.ts'
+import type { MemberView, MembershipView, World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
-import { AddressForm } from './AddressForm.tsx'
+import { PeerUrlForm } from './PeerUrlForm.tsx'
 import { LearnerBar } from './LearnerBar.tsx'
-import styles from './MembersLens.module.css'
-import { focusRow, useAsk, useLocked } from './use-ask.ts'
+import styles from './MembersPanel.module.css'
+import { focusMemberRow, useMemberRequest, useActionsLocked } from './use-member-request.ts'
 import { membersTexts } from './members-texts.ts'
 
 interface ActionsProps {
@@ -16,15 +16,15 @@ interface ActionsProps {
   readonly selected: boolean
 }
 
-/** The line under a member: the next step of one that is coming, and everything else once it is selected. */
+/** The action row under a member. It shows the next step for a joining member, and all actions for the selected one. */
 export function MemberActions({ member, world, selected }: ActionsProps) {
-  const locked = useLocked()
-  const view = world.cluster.standings.find(({ name }) => name === member.name)
+  const locked = useActionsLocked()
+  const view = world.cluster.memberships.find(({ name }) => name === member.name)
   if (view === undefined) return null
-  if (view.standing === 'removed') {
-    return selected && !locked && member.status === 'down' ? <AddAnew member={member} /> : null
+  if (view.membership === 'removed') {
+    return selected && !locked && member.status === 'down' ? <ReAddActions member={member} /> : null
   }
-  const learner = view.standing === 'learner' && !view.unstarted
+  const learner = view.membership === 'learner' && !view.unstarted
   if (!selected && !learner && (!view.unstarted || locked)) return null
   return (
     <tr className={styles.actions}>
@@ -36,11 +36,11 @@ export function MemberActions({ member, world, selected }: ActionsProps) {
   )
 }
 
-/** A removed member's name may be given to a new one, on an empty data dir. */
-function AddAnew({ member }: { readonly member: MemberView }) {
+/** Actions for adding a new member under a removed member's name, which requires an empty data dir. */
+function ReAddActions({ member }: { readonly member: MemberView }) {
   const m = useT(membersTexts)
   const session = useSession()
-  const ask = useAsk()
+  const sendRequest = useMemberRequest()
   const { name } = member
   const recorded = useApp(({ run }) => run.recording?.config.initialCluster)
   const peerURLs = recorded?.find((one) => one.name === name)?.peerURLs ?? [
@@ -52,7 +52,7 @@ function AddAnew({ member }: { readonly member: MemberView }) {
         <div className={styles.buttons} role="group" aria-label={m('actionsOf', { name })}>
           <Button
             label={m('addAgain', { name })}
-            onPress={() => ask({ verb: 'member-add', name, peerURLs, learner: false })}
+            onPress={() => sendRequest({ verb: 'member-add', name, peerURLs, learner: false })}
           />
           {member.disk.walBytes > 0 && (
             <Button
@@ -67,19 +67,19 @@ function AddAnew({ member }: { readonly member: MemberView }) {
   )
 }
 
-function Buttons({ member, world, view, selected }: ActionsProps & { readonly view: StandingView }) {
+function Buttons({ member, world, view, selected }: ActionsProps & { readonly view: MembershipView }) {
   const t = useT()
   const m = useT(membersTexts)
   const session = useSession()
-  const ask = useAsk()
-  const [moving, setMoving] = useState(false)
+  const sendRequest = useMemberRequest()
+  const [isEditingUrls, setEditingUrls] = useState(false)
   const { name, id } = member
   const { leader } = world.cluster
-  const votes = view.standing === 'voter' && member.status === 'running'
-  const follows = votes && leader !== null && leader !== name
-  const then = (act: () => void) => () => {
+  const isRunningVoter = view.membership === 'voter' && member.status === 'running'
+  const isFollower = isRunningVoter && leader !== null && leader !== name
+  const withRefocus = (act: () => void) => () => {
     act()
-    focusRow(name)
+    focusMemberRow(name)
   }
   return (
     <div className={styles.buttons} role="group" aria-label={m('actionsOf', { name })}>
@@ -87,43 +87,48 @@ function Buttons({ member, world, view, selected }: ActionsProps & { readonly vi
         <Button
           label={t('stage.startMember', { name })}
           solid
-          onPress={then(() => void session.act({ kind: 'start', member: name }))}
+          onPress={withRefocus(() => void session.act({ kind: 'start', member: name }))}
         />
       )}
-      {view.standing === 'learner' && !view.unstarted && (
-        <Button label={m('promote', { name })} onPress={() => ask({ verb: 'member-promote', id })} />
+      {view.membership === 'learner' && !view.unstarted && (
+        <Button label={m('promote', { name })} onPress={() => sendRequest({ verb: 'member-promote', id })} />
       )}
       {selected && (
-        <Button label={m('remove', { name })} onPress={then(() => ask({ verb: 'member-remove', id }))} />
+        <Button
+          label={m('remove', { name })}
+          onPress={withRefocus(() => sendRequest({ verb: 'member-remove', id }))}
+        />
       )}
-      {selected && follows && (
+      {selected && isFollower && (
         <Button
           label={m('transfer', { name })}
-          onPress={then(() => void session.act({ kind: 'transfer', member: name }))}
+          onPress={withRefocus(() => void session.act({ kind: 'transfer', member: name }))}
         />
       )}
-      {selected && votes && member.role !== 'leader' && (
+      {selected && isRunningVoter && member.role !== 'leader' && (
         <Button
           label={m('stand', { name })}
-          onPress={then(() => void session.act({ kind: 'campaign', member: name }))}
+          onPress={withRefocus(() => void session.act({ kind: 'campaign', member: name }))}
         />
       )}
-      {selected && !moving && <Button label={m('update', { name })} onPress={() => setMoving(true)} />}
-      {selected && moving && (
-        <AddressForm
+      {selected && !isEditingUrls && (
+        <Button label={m('update', { name })} onPress={() => setEditingUrls(true)} />
+      )}
+      {selected && isEditingUrls && (
+        <PeerUrlForm
           name={name}
           urls={view.peerURLs}
-          onSend={(peerURLs) => ask({ verb: 'member-update', id, peerURLs })}
-          onEnd={() => {
-            setMoving(false)
-            focusRow(name)
+          onSend={(peerURLs) => sendRequest({ verb: 'member-update', id, peerURLs })}
+          onClose={() => {
+            setEditingUrls(false)
+            focusMemberRow(name)
           }}
         />
       )}
-      {selected && !moving && (
-        <Button label={m('serverLog')} onPress={() => session.show({ serverLog: { member: name } })} />
+      {selected && !isEditingUrls && (
+        <Button label={m('serverLog')} onPress={() => session.setView({ serverLog: { member: name } })} />
       )}
-      {selected && !moving && (
+      {selected && !isEditingUrls && (
         <span className={styles.note}>{m('address', { url: view.peerURLs.join(', ') })}</span>
       )}
     </div>

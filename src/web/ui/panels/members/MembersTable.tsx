@@ -1,16 +1,18 @@
 import { useT } from '../../../i18n/use-t.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
-import { useLensAnswer } from '../use-lens-answer.ts'
+import { usePanelQuery } from '../use-panel-query.ts'
 import { MemberRow } from './MemberRow.tsx'
-import styles from './MembersLens.module.css'
+import styles from './MembersPanel.module.css'
 import { membersTexts } from './members-texts.ts'
 
-/** `member list` and `endpoint status` in one: a row a member, with what can be done to the selected one under it. */
+/**
+ * Combines `member list` and `endpoint status` in one table, with a row per member and actions under the selected one.
+ */
 export function MembersTable({ world, at }: { readonly world: World; readonly at: number }) {
   const m = useT(membersTexts)
-  const { asked } = world.cluster
-  const looked = useLensAnswer({ about: 'members' })
-  const more = looked === null || typeof looked === 'string' ? [] : looked.view.members.members
+  const { contactMember } = world.cluster
+  const response = usePanelQuery({ about: 'members' })
+  const details = response === null || typeof response === 'string' ? [] : response.view.members.members
   return (
     <div className={styles.scroll} role="region" aria-label={m('table')} tabIndex={0}>
       <table className={styles.table}>
@@ -26,7 +28,7 @@ export function MembersTable({ world, at }: { readonly world: World; readonly at
               {m('applied')}
             </th>
             <th scope="col" className={styles.number}>
-              {asked === null ? m('connected') : m('connectedTo', { name: asked })}
+              {contactMember === null ? m('connected') : m('connectedTo', { name: contactMember })}
             </th>
             <th scope="col">{m('clientURLs')}</th>
             <th scope="col">{m('version')}</th>
@@ -46,7 +48,7 @@ export function MembersTable({ world, at }: { readonly world: World; readonly at
               member={member}
               world={world}
               at={at}
-              more={more.find(({ name }) => name === member.name) ?? null}
+              details={details.find(({ name }) => name === member.name) ?? null}
             />
           ))}
         </tbody>

@@ -2,50 +2,53 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
-import { printFields } from '../../../../model/events/log-fields.ts'
-import { printMicros } from '../../../../model/position-text.ts'
+import { formatLogFields } from '../../../../model/events/log-fields.ts'
+import { formatSimTime } from '../../../../model/position-text.ts'
 import controls from '../../kit/controls.module.css'
-import { namedIds, type ServerLine } from './server-lines.ts'
+import { createIdReplacer, type ServerLogLine } from './server-lines.ts'
 import styles from './ServerLog.module.css'
 import { membersTexts } from './members-texts.ts'
 
-const SHOWN = 300
+const MAX_LINES = 300
 
-/** What the members' servers have logged, in etcd's own words; a line leads to its moment. */
+/** Shows the members' server logs as etcd prints them. Clicking a line's time seeks to it. */
 export function ServerLog({
   members,
   lines,
-  of,
+  member,
   names,
 }: {
   readonly members: readonly MemberView[]
-  /** Oldest first; the last ones are shown. */
-  readonly lines: readonly ServerLine[]
-  /** Whose they are; null for everybody's. */
-  readonly of: Name | null
+  /** Log lines, oldest first. Only the most recent ones are rendered. */
+  readonly lines: readonly ServerLogLine[]
+  /** The member whose log is shown, or null for all members. */
+  readonly member: Name | null
   readonly names: boolean
 }) {
   const m = useT(membersTexts)
   if (lines.length === 0) return <p className={styles.none}>{m('noLines')}</p>
-  const named = names ? namedIds(members) : null
+  const replaceIds = names ? createIdReplacer(members) : null
   return (
-    <ol className={styles.lines} aria-label={of === null ? m('serverLogs') : m('logOf', { name: of })}>
-      {lines.slice(-SHOWN).map((line) => (
-        <Line key={line.id} line={line} all={of === null} named={named} />
+    <ol
+      className={styles.lines}
+      aria-label={member === null ? m('serverLogs') : m('logOf', { name: member })}
+    >
+      {lines.slice(-MAX_LINES).map((line) => (
+        <Line key={line.id} line={line} showsMember={member === null} replaceIds={replaceIds} />
       ))}
     </ol>
   )
 }
 
-/** Whose lines, and whether names stand for ids. */
-export function LogFilter({
+/** Controls for choosing whose server log to show, and whether to replace member IDs with names. */
+export function ServerLogFilter({
   members,
-  of,
+  member,
   names,
   onNames,
 }: {
   readonly members: readonly MemberView[]
-  readonly of: Name | null
+  readonly member: Name | null
   readonly names: boolean
   readonly onNames: (names: boolean) => void
 }) {
@@ -57,9 +60,9 @@ export function LogFilter({
         {m('whose')}{' '}
         <select
           className={controls.select}
-          value={of ?? ''}
+          value={member ?? ''}
           onChange={({ target }) =>
-            session.show({ serverLog: { member: target.value === '' ? null : target.value } })
+            session.setView({ serverLog: { member: target.value === '' ? null : target.value } })
           }
         >
           <option value="">{m('everybody')}</option>
@@ -79,20 +82,20 @@ export function LogFilter({
 
 function Line({
   line,
-  all,
-  named,
+  showsMember,
+  replaceIds,
 }: {
-  readonly line: ServerLine
-  readonly all: boolean
-  readonly named: ((text: string) => string) | null
+  readonly line: ServerLogLine
+  readonly showsMember: boolean
+  readonly replaceIds: ((text: string) => string) | null
 }) {
   const t = useT()
   const session = useSession()
-  const said = named ?? ((text: string) => text)
-  const time = printMicros(line.at - (line.at % 1000))
-  const here = useApp(({ moment }) => moment?.pos.at === line.at && moment.pos.seq >= line.seq)
+  const formatText = replaceIds ?? ((text: string) => text)
+  const time = formatSimTime(line.at - (line.at % 1000))
+  const isCurrent = useApp(({ moment }) => moment?.pos.at === line.at && moment.pos.seq >= line.seq)
   return (
-    <li className={styles.line} data-level={line.level} data-here={here || undefined}>
+    <li className={styles.line} data-level={line.level} data-here={isCurrent || undefined}>
       <button
         type="button"
         className={styles.time}
@@ -101,11 +104,13 @@ function Line({
       >
         {time}
       </button>
-      {all && <b>{line.member}</b>}
+      {showsMember && <b>{line.member}</b>}
       <span>{line.level === 'INFO' ? 'I' : line.level === 'WARN' ? 'W' : 'E'}</span>
       <code>
-        {said(line.text)}
-        {line.fields !== undefined && line.fields.length > 0 && <i>{said(` ${printFields(line.fields)}`)}</i>}
+        {formatText(line.text)}
+        {line.fields !== undefined && line.fields.length > 0 && (
+          <i>{formatText(` ${formatLogFields(line.fields)}`)}</i>
+        )}
       </code>
     </li>
   )

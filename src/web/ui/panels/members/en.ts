@@ -1,4 +1,4 @@
-import { count } from '../../../i18n/part.ts'
+import { pluralize } from '../../../i18n/text-part.ts'
 
 export const members = {
   name: 'name',
@@ -12,7 +12,7 @@ export const members = {
   notConnected: 'not connected',
   young: (p: { seconds: string }) => `${p.seconds} / 5 s`,
   quorum: (p: { voters: number; quorum: number }) =>
-    `${p.voters} ${count(p.voters, 'voter', 'voters')}, quorum ${p.quorum}`,
+    `${p.voters} ${pluralize(p.voters, 'voter', 'voters')}, quorum ${p.quorum}`,
   canLose: (p: { n: number }) => (p.n === 0 ? 'can lose no more' : `can lose ${p.n} more`),
   noQuorum: (p: { up: number; quorum: number }) =>
     `no majority: ${p.up} up and in touch, ${p.quorum} are needed`,
@@ -41,14 +41,14 @@ export const members = {
   addStuck: (p: { member: string }) => `Add ${p.member} first: cannot be committed`,
   removeStuck: (p: { member: string }) => `Remove ${p.member} first: cannot be committed`,
   stuck: (p: { up: number; voters: number; needed: number }) =>
-    `A change is an entry too: ${p.needed} of ${p.voters} must store it, and ${p.up} ${count(p.up, 'is', 'are')} up and in touch.`,
+    `A change is an entry too: ${p.needed} of ${p.voters} must store it, and ${p.up} ${pluralize(p.up, 'is', 'are')} up and in touch.`,
   away: (p: { asked: string; away: readonly string[]; young: readonly string[] }) =>
     `Not connected to ${p.asked}: ${p.away.join(', ')}.${p.young.length === 0 ? '' : ` For less than 5 s: ${p.young.join(', ')}.`}`,
   tooYoung: (p: { asked: string; names: readonly string[] }) =>
     `etcd counts a member once it has been connected to ${p.asked} for 5 s. Too young yet: ${p.names.join(', ')}.`,
   goOnUntil: (p: { at: string }) => `Go on until ${p.at} s`,
   runs: (p: { up: number; voters: number; needed: number }) =>
-    `${p.up} of ${p.voters} ${count(p.voters, 'voter', 'voters')} ${count(p.up, 'is', 'are')} up and in touch, ${p.needed} ${count(p.needed, 'is', 'are')} needed.`,
+    `${p.up} of ${p.voters} ${pluralize(p.voters, 'voter', 'voters')} ${pluralize(p.up, 'is', 'are')} up and in touch, ${p.needed} ${pluralize(p.needed, 'is', 'are')} needed.`,
   loses: (p: { up: number; voters: number; needed: number; name: string }) =>
     `${p.name} counts at once and has not started: ${p.up} of ${p.voters} would be up and in touch, ${p.needed} would be needed.`,
   addVoter: (p: { name: string }) => `Add ${p.name}`,

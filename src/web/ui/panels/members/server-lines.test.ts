@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 
-import type { ChronicleEvent } from '../../../../model/protocol/view/chronicle.ts'
-import { linesUpTo, namedIds } from './server-lines.ts'
+import type { EventLogEntry } from '../../../../model/protocol/view/event-log.ts'
+import { serverLogUpTo, createIdReplacer } from './server-lines.ts'
 
-const line = (id: number, at: number, member: string): ChronicleEvent => ({
+const line = (id: number, at: number, member: string): EventLogEntry => ({
   id,
   at,
   seq: 1,
@@ -15,17 +15,17 @@ const line = (id: number, at: number, member: string): ChronicleEvent => ({
 })
 const LINES = [line(1, 10, 'n1'), line(2, 10, 'n2'), line(3, 20, 'n1'), line(4, 30, 'n1')]
 
-it('the log of a member is its own lines up to the moment', () => {
-  expect(linesUpTo(LINES, { at: 20, seq: 5 }, 'n1').map(({ id }) => id)).toEqual([1, 3])
-  expect(linesUpTo(LINES, { at: 20, seq: 0 }, null).map(({ id }) => id)).toEqual([1, 2])
+it("a member's log has only its own lines up to the given position", () => {
+  expect(serverLogUpTo(LINES, { at: 20, seq: 5 }, 'n1').map(({ id }) => id)).toEqual([1, 3])
+  expect(serverLogUpTo(LINES, { at: 20, seq: 0 }, null).map(({ id }) => id)).toEqual([1, 2])
 })
 
-it('names stand for ids in hex and in decimal, and nothing else changes', () => {
+it('member IDs in hex and decimal are replaced by names, and other text is unchanged', () => {
   const members = [
     { id: '9e737febb6b99eee', name: 'n2' },
     { id: '0628170c800dbcee', name: 'n3' },
   ]
-  const named = namedIds(members)
+  const named = createIdReplacer(members)
   expect(named('628170c800dbcee became follower at term 1')).toBe('n3 became follower at term 1')
   expect(
     named('9e737febb6b99eee switched to configuration voters=(443629905751424238 11417610130673999598)'),

@@ -1,25 +1,32 @@
-import type { ChronicleEvent } from '../../../../model/protocol/view/chronicle.ts'
+import type { EventLogEntry } from '../../../../model/protocol/view/event-log.ts'
 import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import { comparePos, type Pos } from '../../../../model/position.ts'
-import type { TraceOf } from '../../../../model/events/trace.ts'
+import type { TraceEventOf } from '../../../../model/events/trace.ts'
 
-export type ServerLine = TraceOf<'log-line'>
+export type ServerLogLine = TraceEventOf<'log-line'>
 
-/** What was logged up to `pos`, oldest first; by one member, or by everybody. */
-export function linesUpTo(
-  chronicle: readonly ChronicleEvent[],
+/** Returns the server log lines up to `pos`, oldest first, for one member or (with null) for all. */
+export function serverLogUpTo(
+  eventLog: readonly EventLogEntry[],
   pos: Pos,
-  of: Name | null,
-): readonly ServerLine[] {
-  return chronicle.filter(
-    (event): event is ServerLine =>
-      event.kind === 'log-line' && (of === null || event.member === of) && comparePos(event, pos) <= 0,
+  member: Name | null,
+): readonly ServerLogLine[] {
+  return eventLog.filter(
+    (event): event is ServerLogLine =>
+      event.kind === 'log-line' &&
+      (member === null || event.member === member) &&
+      comparePos(event, pos) <= 0,
   )
 }
 
-/** Puts the members' names in place of their ids, which etcd prints in hex and, in a configuration, in decimal. */
-export function namedIds(members: readonly Pick<MemberView, 'id' | 'name'>[]): (text: string) => string {
+/**
+ * Returns a function that replaces member IDs in a log line with names. etcd prints IDs in hex, and in decimal inside
+ * configurations.
+ */
+export function createIdReplacer(
+  members: readonly Pick<MemberView, 'id' | 'name'>[],
+): (text: string) => string {
   const names = new Map<string, Name>()
   for (const { id, name } of members) {
     const hex = id.replace(/^0+/, '')

@@ -1,20 +1,22 @@
-import { together } from '../../../../model/protocol/view/reach.ts'
+import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
-import type { Pip } from '../../kit/QuorumBar.tsx'
+import type { VoterMarker } from '../../kit/QuorumBar.tsx'
 
-/** The voters as pips: who can decide together, who runs apart from them, who is down, and who has never run. */
-export function voterPips(world: World): readonly Pip[] {
-  const { standings } = world.cluster
-  return pipsOf(
+/**
+ * Returns a quorum bar pip for each voter: in the largest connected group, running outside it, down, or never started.
+ */
+export function voterPips(world: World): readonly VoterMarker[] {
+  const { memberships } = world.cluster
+  return memberPips(
     world,
-    standings.filter(({ standing }) => standing === 'voter').map(({ name }) => name),
+    memberships.filter(({ membership }) => membership === 'voter').map(({ name }) => name),
   )
 }
 
-/** The same of any names, of members to come as well: those have never run. */
-export function pipsOf(world: World, names: readonly Name[]): readonly Pip[] {
-  const counted = together(names, world)
+/** Returns a quorum bar pip for each named member. Names that are not members yet count as never started. */
+export function memberPips(world: World, names: readonly Name[]): readonly VoterMarker[] {
+  const counted = largestConnectedGroup(names, world)
   return names.map((name) => {
     const member = world.members.find((one) => one.name === name)
     if (member === undefined || member.unstarted) return { name, state: 'missing' }

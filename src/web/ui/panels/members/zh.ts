@@ -1,7 +1,7 @@
-import type { Catalogue } from '../../../i18n/catalogue.ts'
+import type { TranslatedCatalog } from '../../../i18n/catalog.ts'
 import type { members as en } from './en.ts'
 
-export const members: Catalogue<typeof en> = {
+export const members: TranslatedCatalog<typeof en> = {
   name: '名称',
   id: 'ID',
   state: '状态',

@@ -1,37 +1,37 @@
 import type { MouseEvent, ReactNode } from 'react'
 
 import type { SimMicros } from '../../../../model/position.ts'
-import { atOf, ticksOf, type TimeSpan } from './chart-shape.ts'
-import styles from './Charts.module.css'
+import { timeAtFraction, timeTicks, type ChartTimeRange } from './chart-geometry.ts'
+import styles from './MetricsCharts.module.css'
 
-/** What all charts have in common: what is drawn, the time below it, and a click that leads to its moment. */
+/** The frame that all charts share: a title, the plot, a time axis, and click-to-seek. */
 export function ChartFrame({
   title,
   note = null,
-  said,
+  description,
   span,
-  zero,
-  clock,
-  onPoint,
+  tickOrigin,
+  formatTime,
+  onHover,
   onSeek,
   children,
 }: {
   readonly title: string
   readonly note?: string | null
-  /** The chart for one who hears it. */
-  readonly said: string
-  readonly span: TimeSpan
-  /** When the clock shows a full minute. */
-  readonly zero: SimMicros
-  readonly clock: (at: SimMicros) => string
-  /** The pointer stands at a moment, or has left. */
-  readonly onPoint: (at: SimMicros | null) => void
+  /** Text alternative of the chart for screen readers. */
+  readonly description: string
+  readonly span: ChartTimeRange
+  /** A simulated time at which the displayed clock shows a whole minute. Ticks are aligned to it. */
+  readonly tickOrigin: SimMicros
+  readonly formatTime: (at: SimMicros) => string
+  /** Called with the time under the pointer, or null when the pointer leaves. */
+  readonly onHover: (at: SimMicros | null) => void
   readonly onSeek: (at: SimMicros) => void
   readonly children: ReactNode
 }) {
-  const under = (event: MouseEvent<HTMLElement>): SimMicros => {
+  const timeAtPointer = (event: MouseEvent<HTMLElement>): SimMicros => {
     const { left, width } = event.currentTarget.getBoundingClientRect()
-    return atOf(span, (event.clientX - left) / width)
+    return timeAtFraction(span, (event.clientX - left) / width)
   }
   return (
     <figure className={styles.chart}>
@@ -42,20 +42,20 @@ export function ChartFrame({
       <div
         className={styles.plot}
         role="img"
-        aria-label={`${title}: ${said}`}
-        onPointerMove={(event) => onPoint(under(event))}
-        onPointerLeave={() => onPoint(null)}
-        onClick={(event) => onSeek(under(event))}
+        aria-label={`${title}: ${description}`}
+        onPointerMove={(event) => onHover(timeAtPointer(event))}
+        onPointerLeave={() => onHover(null)}
+        onClick={(event) => onSeek(timeAtPointer(event))}
       >
         {children}
       </div>
       <svg className={styles.ticks} aria-hidden>
-        {ticksOf(span, zero).map((at) => {
+        {timeTicks(span, tickOrigin).map((at) => {
           const x = span.x(at)
           const anchor = x < 14 ? 'start' : x > 86 ? 'end' : 'middle'
           return (
             <text key={at} x={`${x}%`} y="12" textAnchor={anchor}>
-              {clock(at)}
+              {formatTime(at)}
             </text>
           )
         })}

@@ -2,16 +2,16 @@ import type { Alert } from '../../../../model/metrics/alerts.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 
-/** One alert as it is told: of all members that it is about. `value`: the highest. */
+/** An alert merged across all members that it applies to. `value` is the highest of their values. */
 export interface AlertGroup extends Omit<Alert, 'member'> {
   readonly members: readonly Name[]
 }
 
 /**
- * What rings comes first, the critical before the warnings, and then what would ring next. Of a rule with two limits only the more
- * urgent is told.
+ * Merges alerts across members and sorts them: firing critical, firing warnings, then pending by time. Of a rule with
+ * two thresholds, only the more urgent alert is kept.
  */
-export function groupsOf(alerts: readonly Alert[], now: SimMicros): readonly AlertGroup[] {
+export function groupAlerts(alerts: readonly Alert[], now: SimMicros): readonly AlertGroup[] {
   const groups = new Map<string, AlertGroup>()
   for (const { member, ...alert } of alerts) {
     const { name, severity, method, peer } = alert
@@ -27,11 +27,11 @@ export function groupsOf(alerts: readonly Alert[], now: SimMicros): readonly Ale
   }
   const urgency = ({ firesAt, severity }: AlertGroup): number =>
     firesAt > now ? firesAt : severity === 'critical' ? -2 : -1
-  const told = new Set<string>()
+  const seen = new Set<string>()
   return [...groups.values()]
     .sort((a, b) => urgency(a) - urgency(b) || a.firesAt - b.firesAt)
     .filter(({ name, method, peer }) => {
       const key = [name, method, peer].join(' ')
-      return !told.has(key) && told.add(key)
+      return !seen.has(key) && seen.add(key)
     })
 }

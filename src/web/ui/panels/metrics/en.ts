@@ -1,10 +1,10 @@
 import type { AlertName } from '../../../../model/metrics/alert-rules.ts'
 import type { ChartId } from '../../../../model/metrics/charts.ts'
-import { count } from '../../../i18n/part.ts'
+import { pluralize } from '../../../i18n/text-part.ts'
 
-/** Whom an alert is about, and the number that its condition compares, in words. */
-export interface AlertWords {
-  /** `n1 and n3`; for the whole cluster nobody. */
+/** Preformatted parameters of an alert description: the affected members and the value that triggered it. */
+export interface AlertTextParams {
+  /** The affected members, such as `n1 and n3`. Empty for a cluster-wide alert. */
   readonly who: string
   readonly n: number
   readonly value: string
@@ -22,12 +22,13 @@ const charts: Readonly<Record<ChartId, string>> = {
   size: 'Size of the db',
 }
 
-const alerts: Readonly<Record<AlertName, (p: AlertWords) => string>> = {
+const alerts: Readonly<Record<AlertName, (p: AlertTextParams) => string>> = {
   etcdMembersDown: (p) =>
-    `${p.value} ${count(p.n, 'member does', 'members do')} not answer. Writes go on while more than half do.`,
+    `${p.value} ${pluralize(p.n, 'member does', 'members do')} not answer. Writes go on while more than half do.`,
   etcdInsufficientMembers: (p) =>
-    `Only ${p.value} ${count(p.n, 'member answers', 'members answer')}: too few to agree on any write.`,
-  etcdNoLeader: (p) => `${p.who} ${count(p.n, 'knows', 'know')} no leader, so nothing can be written there.`,
+    `Only ${p.value} ${pluralize(p.n, 'member answers', 'members answer')}: too few to agree on any write.`,
+  etcdNoLeader: (p) =>
+    `${p.who} ${pluralize(p.n, 'knows', 'know')} no leader, so nothing can be written there.`,
   etcdHighNumberOfLeaderChanges: (p) =>
     `The leader changed ${p.value} times within 15 minutes: a slow disk or a bad network keeps it from its heartbeats.`,
   etcdHighNumberOfFailedGRPCRequests: (p) => `${p.value} % of the ${p.method} requests to ${p.who} fail.`,
@@ -48,7 +49,7 @@ export const metrics = {
     readonly [K in ChartId as `chart-${K}`]: string
   }),
   ...(Object.fromEntries(Object.entries(alerts).map(([name, say]) => [`alert-${name}`, say])) as {
-    readonly [K in AlertName as `alert-${K}`]: (p: AlertWords) => string
+    readonly [K in AlertName as `alert-${K}`]: (p: AlertTextParams) => string
   }),
 
   charts: 'Charts',

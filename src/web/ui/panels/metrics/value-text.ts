@@ -2,33 +2,35 @@ import type { Lang } from '../../../../base/lang.ts'
 import { format } from 'd3'
 
 import { humanBytes } from '../../../../base/human-bytes.ts'
-import type { AreaT } from '../../../i18n/catalogue.ts'
+import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import type { metrics } from './en.ts'
-import { listOf } from '../../../i18n/list-of.ts'
-import { duration } from '../../../i18n/part.ts'
-import type { ChartId, Series } from '../../../../model/metrics/charts.ts'
+import { formatList } from '../../../i18n/format-list.ts'
+import { formatLocalizedDuration } from '../../../i18n/text-part.ts'
+import type { ChartId, ChartSeries } from '../../../../model/metrics/charts.ts'
 
-export type M = AreaT<typeof metrics>
+export type MetricsT = CatalogTranslator<typeof metrics>
 
-const FIGURES = format('.2~r')
+const formatTwoDigits = format('.2~r')
 
-/** A number as short as a chart has room for. */
-export function figures(value: number): string {
-  return value >= 100 ? String(Math.round(value)) : FIGURES(value)
+/** Formats a number compactly for a chart label: two significant digits, or an integer from 100 up. */
+export function formatCompactNumber(value: number): string {
+  return value >= 100 ? String(Math.round(value)) : formatTwoDigits(value)
 }
 
-export function valueText(id: ChartId, value: number, lang: Lang): string {
+export function formatChartValue(id: ChartId, value: number, lang: Lang): string {
   if (id === 'size') return humanBytes(value)
-  return id === 'puts' || id === 'fsync' ? duration(value * 1_000_000, lang) : figures(value)
+  return id === 'puts' || id === 'fsync'
+    ? formatLocalizedDuration(value * 1_000_000, lang)
+    : formatCompactNumber(value)
 }
 
-/** `n1 and n3`, `n1 to n2`; of many the first. */
-export function namesOf(lines: readonly Series[], m: M): string {
-  const most = lines[0]?.peer === undefined ? 3 : 1
+/** Formats the names of chart series, such as `n1 and n3` or `n1 to n2`. A long list is truncated. */
+export function formatSeriesNames(lines: readonly ChartSeries[], m: MetricsT): string {
+  const maxNames = lines[0]?.peer === undefined ? 3 : 1
   const names = lines
-    .slice(0, most)
+    .slice(0, maxNames)
     .map(({ member, peer }) =>
       peer === undefined ? (member ?? '') : m('between', { from: member ?? '', to: peer }),
     )
-  return `${listOf(names, m.lang)}${lines.length > most ? ' …' : ''}`
+  return `${formatList(names, m.lang)}${lines.length > maxNames ? ' …' : ''}`
 }

@@ -1,7 +1,7 @@
 import type { AlertName } from '../../../../model/metrics/alert-rules.ts'
 import type { ChartId } from '../../../../model/metrics/charts.ts'
-import type { Catalogue } from '../../../i18n/catalogue.ts'
-import type { AlertWords, metrics as en } from './en.ts'
+import type { TranslatedCatalog } from '../../../i18n/catalog.ts'
+import type { AlertTextParams, metrics as en } from './en.ts'
 
 const charts: Readonly<Record<ChartId, string>> = {
   leader: '有没有领导者',
@@ -13,7 +13,7 @@ const charts: Readonly<Record<ChartId, string>> = {
   size: 'db 大小',
 }
 
-const alerts: Readonly<Record<AlertName, (p: AlertWords) => string>> = {
+const alerts: Readonly<Record<AlertName, (p: AlertTextParams) => string>> = {
   etcdMembersDown: (p) => `${p.value} 个成员没有响应。只要过半的还在响应，写入就照常。`,
   etcdInsufficientMembers: (p) => `只有 ${p.value} 个成员还在响应，凑不够法定人数，什么也写不进去。`,
   etcdNoLeader: (p) => `${p.who} 不知道谁是领导者，在那里什么也写不进去。`,
@@ -28,12 +28,12 @@ const alerts: Readonly<Record<AlertName, (p: AlertWords) => string>> = {
   etcdExcessiveDatabaseGrowth: (p) => `照这个速度，${p.who} 的 db 四小时内就会写满。`,
 }
 
-export const metrics: Catalogue<typeof en> = {
+export const metrics: TranslatedCatalog<typeof en> = {
   ...(Object.fromEntries(Object.entries(charts).map(([id, text]) => [`chart-${id}`, text])) as {
     readonly [K in ChartId as `chart-${K}`]: string
   }),
   ...(Object.fromEntries(Object.entries(alerts).map(([name, say]) => [`alert-${name}`, say])) as {
-    readonly [K in AlertName as `alert-${K}`]: (p: AlertWords) => string
+    readonly [K in AlertName as `alert-${K}`]: (p: AlertTextParams) => string
   }),
 
   charts: '曲线',

@@ -1,5 +1,5 @@
-/** What a story shows with `show`. */
-export const subject = {
+/** English strings of the figures that stories display with `show`. */
+export const storyFigure = {
   members: 'Members',
   showPicture: 'Show the picture',
   hidePicture: 'Hide the picture',

@@ -1,7 +1,7 @@
-import type { Catalogue } from '../../../i18n/catalogue.ts'
-import type { subject as english } from './en.ts'
+import type { TranslatedCatalog } from '../../../i18n/catalog.ts'
+import type { storyFigure as english } from './en.ts'
 
-export const subject: Catalogue<typeof english> = {
+export const storyFigure: TranslatedCatalog<typeof english> = {
   members: '成员',
   showPicture: '展开集群图',
   hidePicture: '收起集群图',

@@ -4,53 +4,56 @@ import type { Flight } from '../../../../model/protocol/view/world.ts'
 import type { PacingSegment } from '../../../../model/pacing/episode.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
-import type { Light } from '../../../scene/light.ts'
+import type { Highlights } from '../../../scene/highlights.ts'
 import type { StageTarget } from '../../../scene/selection.ts'
-import type { MovingWorld, StagePlan } from '../../../scene/stage-scene.ts'
+import type { MovingSceneWorld, StagePlan } from '../../../scene/stage-scene.ts'
 
-/** What the moving picture is made of, beside the messages and the time: what changes with an event, or by hand. */
-export interface PaintedScene extends Required<MovingWorld> {
+/**
+ * Everything that the paint worker needs apart from flights and the clock. It changes only with events and user
+ * actions.
+ */
+export interface PaintedScene extends Required<MovingSceneWorld> {
   readonly plan: StagePlan
   readonly electionMicros: SimMicros
   readonly selection: StageTarget | null
   readonly hover: StageTarget | null
-  readonly light: Light | null
+  readonly light: Highlights | null
   readonly lang: Lang
   readonly ratio: number
-  readonly colors: PlainPalette
+  readonly colors: SerializedPalette
   readonly segments: readonly PacingSegment[]
   readonly recording: Recording | null
 }
 
-/** The tokens' values as they hold now; plain data. */
-export interface PlainPalette {
+/** The current values of the color and font tokens, as plain data that can be sent to a worker. */
+export interface SerializedPalette {
   readonly byToken: Readonly<Record<string, string>>
   readonly ui: string
   readonly mono: string
 }
 
-/** A font of the page: the painter's thread has none of them. */
+/** A font that the paint worker must load itself, since it does not share the page's fonts. */
 export interface FontSource {
   readonly family: string
   readonly src: string
   readonly weight: string
 }
 
-/** To the painter's thread. Every key is news; what is missing stays. */
-export interface ToPainter {
+/** A message to the paint worker. Each field that is present is an update, and absent fields keep their value. */
+export interface PaintWorkerRequest {
   readonly canvas?: OffscreenCanvas
   readonly fonts?: readonly FontSource[]
   readonly scene?: Partial<PaintedScene>
-  /** The messages known so far are of another past. */
-  readonly forget?: boolean
+  /** Whether to discard the flights received so far, because they belong to a different history. */
+  readonly resetFlights?: boolean
   readonly flights?: readonly Flight[]
   readonly clock?: PlayheadClock
-  /** To be answered once this is on the screen. */
-  readonly ask?: number
+  /** If set, the worker acknowledges with this id once the update is on screen. */
+  readonly ackId?: number
 }
 
-/** From it: once that it can paint, then which question was answered. */
-export type FromPainter =
+/** A message from the paint worker: first whether it can paint, then acknowledgments of painted updates. */
+export type PaintWorkerResponse =
   | { readonly kind: 'ready' }
   | { readonly kind: 'unfit' }
-  | { readonly kind: 'shown'; readonly ask: number }
+  | { readonly kind: 'shown'; readonly ackId: number }

@@ -7,7 +7,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-test('a painter worker that takes ten minutes to load is still used', async () => {
+test('a paint worker that takes ten minutes to load is still used', async () => {
   const worker = Object.assign(new EventTarget(), { postMessage: vi.fn(), terminate: vi.fn() })
   vi.useFakeTimers()
   vi.stubGlobal('document', { styleSheets: [] })

@@ -1,17 +1,19 @@
 import type { PlayheadClock } from '../../../session/playback/clock.ts'
 import type { Flight, MemberView } from '../../../../model/protocol/view/world.ts'
-import type { TimedMember } from '../../../scene/ring.ts'
-import type { FontSource, FromPainter, PaintedScene, ToPainter } from './messages.ts'
+import type { MemberTimerState } from '../../../scene/role-ring.ts'
+import type { FontSource, PaintWorkerResponse, PaintedScene, PaintWorkerRequest } from './messages.ts'
 import painterUrl from './painter.ts?worker&url'
 
-/** The page's facts as they are now; whole members, of which the painter gets what moves. */
-export type ShownNow = Omit<PaintedScene, 'members'> & { readonly members: readonly MemberView[] }
+/**
+ * The main thread's current scene, with complete member views. Only their animated fields are sent to the paint worker.
+ */
+export type MainThreadScene = Omit<PaintedScene, 'members'> & { readonly members: readonly MemberView[] }
 
-const TOLD_EVERY_MS = 300
+const CLOCK_SYNC_MS = 300
 
 /**
- * Starts a thread that paints on `canvas` what moves. Resolves to null where none can: then the page paints by itself,
- * as it does until then. The canvas is of no other use afterwards.
+ * Starts a worker that paints the animation on `canvas`, which the main thread can no longer use. Resolves to null if
+ * the worker cannot paint, in which case the main thread continues to.
  */
 export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread | null> {
   return new Promise((resolve) => {
@@ -19,18 +21,20 @@ export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread
     try {
       worker = new Worker(painterUrl, import.meta.env.DEV ? { type: 'module' } : {})
       const offscreen = canvas.transferControlToOffscreen()
-      worker.postMessage({ canvas: offscreen, fonts: fontsOfPage() } satisfies ToPainter, [offscreen])
+      worker.postMessage({ canvas: offscreen, fonts: collectPageFonts() } satisfies PaintWorkerRequest, [
+        offscreen,
+      ])
     } catch {
       resolve(null)
       return
     }
-    const settle = (won: boolean): void => {
-      if (!won) worker.terminate()
-      resolve(won ? new PaintThread(worker, canvas) : null)
+    const settle = (isReady: boolean): void => {
+      if (!isReady) worker.terminate()
+      resolve(isReady ? new PaintThread(worker, canvas) : null)
     }
     worker.addEventListener(
       'message',
-      ({ data }: MessageEvent<FromPainter>) => settle(data.kind === 'ready'),
+      ({ data }: MessageEvent<PaintWorkerResponse>) => settle(data.kind === 'ready'),
       {
         once: true,
       },
@@ -43,97 +47,108 @@ export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread
 }
 
 /**
- * The page's end of the painter. It is on the screen (`isLive`) only while the playhead moves by itself; whenever it
- * stands, or a hand moves it, the page paints its own canvas at once.
+ * The main thread's handle to the paint worker. The worker's canvas is visible (`isLive`) only during playback. While
+ * paused or scrubbing, the main thread paints its own canvas synchronously.
  */
 export class PaintThread {
   isLive = false
   private readonly worker: Worker
   private readonly canvas: HTMLCanvasElement
-  private sent: Partial<ShownNow> = {}
+  private sent: Partial<MainThreadScene> = {}
   private flights: ReadonlyMap<number, Flight> | null = null
-  private toldMs = -Infinity
-  private wanted = false
-  private asked = 0
+  private lastSyncMs = -Infinity
+  private isActive = false
+  private lastAckId = 0
 
   constructor(worker: Worker, canvas: HTMLCanvasElement) {
     this.worker = worker
     this.canvas = canvas
-    worker.addEventListener('message', ({ data }: MessageEvent<FromPainter>) => {
-      if (data.kind === 'shown' && data.ask === this.asked && this.wanted) this.swap(true)
+    worker.addEventListener('message', ({ data }: MessageEvent<PaintWorkerResponse>) => {
+      if (data.kind === 'shown' && data.ackId === this.lastAckId && this.isActive) this.swap(true)
     })
-    worker.addEventListener('error', () => this.rest())
+    worker.addEventListener('error', () => this.deactivate())
   }
 
-  /** It is on the screen, and needs not even the time. */
-  knows(
-    { members, clients }: Pick<ShownNow, 'members' | 'clients'>,
+  /** Returns whether the worker is on screen and needs no update, not even a clock sync. */
+  isUpToDate(
+    { members, clients }: Pick<MainThreadScene, 'members' | 'clients'>,
     flights: ReadonlyMap<number, Flight>,
     { frameMs }: PlayheadClock,
   ): boolean {
     const { sent } = this
     const known = members === sent.members && clients === sent.clients && flights === this.flights
-    return this.isLive && known && frameMs - this.toldMs < TOLD_EVERY_MS
+    return this.isLive && known && frameMs - this.lastSyncMs < CLOCK_SYNC_MS
   }
 
-  /** The playhead moves: tells what changed, and at times where it is. Asks to come on the screen when it is not. */
-  follow(now: ShownNow, flights: ReadonlyMap<number, Flight>, clock: PlayheadClock): void {
-    const begins = !this.wanted
-    const scene = this.news(now)
-    const forget = begins || this.flights === null
-    const fresh = forget || flights !== this.flights ? this.fresh(flights, forget) : []
-    if (!begins && scene === null && fresh.length === 0 && clock.frameMs - this.toldMs < TOLD_EVERY_MS) return
-    this.toldMs = clock.frameMs
+  /**
+   * Sends the worker what has changed during playback, and the clock periodically. Shows its canvas once it has
+   * painted.
+   */
+  update(now: MainThreadScene, flights: ReadonlyMap<number, Flight>, clock: PlayheadClock): void {
+    const begins = !this.isActive
+    const scene = this.sceneChanges(now)
+    const resetFlights = begins || this.flights === null
+    const newFlights = resetFlights || flights !== this.flights ? this.newFlights(flights, resetFlights) : []
+    if (
+      !begins &&
+      scene === null &&
+      newFlights.length === 0 &&
+      clock.frameMs - this.lastSyncMs < CLOCK_SYNC_MS
+    )
+      return
+    this.lastSyncMs = clock.frameMs
     this.flights = flights
-    this.wanted = true
+    this.isActive = true
     this.worker.postMessage({
       clock,
       ...(scene === null ? {} : { scene }),
-      ...(forget ? { forget } : {}),
-      ...(fresh.length === 0 ? {} : { flights: fresh }),
-      ...(begins ? { ask: ++this.asked } : {}),
-    } satisfies ToPainter)
+      ...(resetFlights ? { resetFlights } : {}),
+      ...(newFlights.length === 0 ? {} : { flights: newFlights }),
+      ...(begins ? { ackId: ++this.lastAckId } : {}),
+    } satisfies PaintWorkerRequest)
   }
 
-  /** The playhead stands: the page paints. */
-  rest(clock?: PlayheadClock): void {
-    if (!this.wanted) return
-    this.wanted = false
+  /** Hands painting back to the main thread when playback stops. */
+  deactivate(clock?: PlayheadClock): void {
+    if (!this.isActive) return
+    this.isActive = false
     this.swap(false)
-    if (clock !== undefined) this.worker.postMessage({ clock } satisfies ToPainter)
+    if (clock !== undefined) this.worker.postMessage({ clock } satisfies PaintWorkerRequest)
   }
 
   stop(): void {
-    this.rest()
+    this.deactivate()
     this.worker.terminate()
   }
 
   private swap(live: boolean): void {
     this.isLive = live
     this.canvas.style.visibility = live ? 'visible' : 'hidden'
-    const own = this.canvas.previousElementSibling
-    if (own instanceof HTMLElement) own.style.visibility = live ? 'hidden' : 'visible'
+    const mainCanvas = this.canvas.previousElementSibling
+    if (mainCanvas instanceof HTMLElement) mainCanvas.style.visibility = live ? 'hidden' : 'visible'
   }
 
-  /** What of the scene the painter does not know yet. */
-  private news(now: ShownNow): Partial<PaintedScene> | null {
-    const changed = (Object.keys(now) as (keyof ShownNow)[]).filter((key) => now[key] !== this.sent[key])
+  /** Returns the scene fields that have changed since the last update, or null if there are none. */
+  private sceneChanges(now: MainThreadScene): Partial<PaintedScene> | null {
+    const changed = (Object.keys(now) as (keyof MainThreadScene)[]).filter(
+      (key) => now[key] !== this.sent[key],
+    )
     if (changed.length === 0) return null
     const members = this.sent.members
     const same = members?.length === now.members.length && now.members.every((one, i) => one === members[i])
     this.sent = now
-    const { members: all, ...rest } = now
-    const news: Partial<PaintedScene> = Object.fromEntries(
-      Object.entries(rest).filter(([key]) => changed.includes(key as keyof ShownNow)),
+    const { members: all, ...deactivate } = now
+    const sceneChanges: Partial<PaintedScene> = Object.fromEntries(
+      Object.entries(deactivate).filter(([key]) => changed.includes(key as keyof MainThreadScene)),
     )
     return same
       ? changed.length === 1 && changed[0] === 'members'
         ? null
-        : news
-      : { ...news, members: all.map(timed) }
+        : sceneChanges
+      : { ...sceneChanges, members: all.map(toTimedMember) }
   }
 
-  private fresh(flights: ReadonlyMap<number, Flight>, all: boolean): readonly Flight[] {
+  private newFlights(flights: ReadonlyMap<number, Flight>, all: boolean): readonly Flight[] {
     const known = this.flights
     return all || known === null
       ? [...flights.values()]
@@ -141,7 +156,7 @@ export class PaintThread {
   }
 }
 
-function timed({
+function toTimedMember({
   name,
   status,
   isVoter,
@@ -151,12 +166,14 @@ function timed({
   timer,
   quorumCheck,
   commit,
-}: MemberView): TimedMember {
+}: MemberView): MemberTimerState {
   return { name, status, isVoter, isLearner, role, term, timer, quorumCheck, commit }
 }
 
-/** The page's own fonts, without those for a few signs that no picture has: a worker shares none of them. */
-function fontsOfPage(): readonly FontSource[] {
+/**
+ * Lists the page's fonts for the worker to load. Skips `unicode-range` subsets, whose characters the stage never draws.
+ */
+function collectPageFonts(): readonly FontSource[] {
   return [...document.styleSheets].flatMap((sheet) =>
     [...sheet.cssRules].flatMap((rule) => {
       if (!(rule instanceof CSSFontFaceRule)) return []

@@ -1,100 +1,101 @@
 import type { Lang } from '../../../../base/lang.ts'
-import { stage as english } from '../../../i18n/en/stage.ts'
-import { stage as chinese } from '../../../i18n/zh/stage.ts'
-import type { Area } from '../../../i18n/catalogue.ts'
-import type { T } from '../../../i18n/texts.ts'
-import { paintCanvas, forgetFontOf, type Palette } from '../paint-canvas.ts'
-import type { FontSource, FromPainter, PlainPalette, ToPainter } from './messages.ts'
-import { MovingPicture } from './moving-picture.ts'
+import { stageTexts as english } from '../../../i18n/en/stage.ts'
+import { stageTexts as chinese } from '../../../i18n/zh/stage.ts'
+import type { MessageCatalog } from '../../../i18n/catalog.ts'
+import type { Translator } from '../../../i18n/translator.ts'
+import { paintCanvas, resetContextFontCache, type CanvasPalette } from '../paint-canvas.ts'
+import type { FontSource, PaintWorkerResponse, SerializedPalette, PaintWorkerRequest } from './messages.ts'
+import { SceneAnimator } from './scene-animator.ts'
 
 /**
- * The painter's own thread: what moves, on a canvas that the page gave away. The page says what changes and, ten times
- * a second, where its playhead is; between two words the picture moves on by itself.
+ * Entry point of the paint worker, which draws the animation on a canvas transferred from the main thread. The main
+ * thread sends scene changes and, periodically, the playhead position. Between updates, the worker advances the
+ * animation itself.
  */
-const STILL_MS = 50
+const IDLE_REPAINT_MS = 50
 
-/** What a worker has for fonts; the DOM's types do not know it. */
+/** The worker's `FontFaceSet`, which the DOM typings do not declare. */
 const scope = self as unknown as { readonly fonts?: FontFaceSet }
-const picture = new MovingPicture(wordsOf)
+const animator = new SceneAnimator(stageTextsFor)
 let canvas: OffscreenCanvas | null = null
 let frame = 0
 let dirty = false
 let paintedMs = -Infinity
-let asked: number | null = null
-let palette: { readonly of: PlainPalette; readonly use: Palette } | null = null
+let pendingAckId: number | null = null
+let palette: { readonly of: SerializedPalette; readonly use: CanvasPalette } | null = null
 
-self.addEventListener('message', ({ data }: MessageEvent<ToPainter>) => {
-  picture.take(data)
+self.addEventListener('message', ({ data }: MessageEvent<PaintWorkerRequest>) => {
+  animator.receive(data)
   if (data.canvas !== undefined) {
     canvas = data.canvas
     void begin(data.fonts ?? [])
   }
-  if (data.ask !== undefined) asked = data.ask
+  if (data.ackId !== undefined) pendingAckId = data.ackId
   dirty = true
-  wake()
+  scheduleFrame()
 })
 
 async function begin(fonts: readonly FontSource[]): Promise<void> {
   try {
-    await Promise.all(fonts.map(bring))
+    await Promise.all(fonts.map(loadFont))
     if (typeof requestAnimationFrame !== 'function' || canvas?.getContext('2d') == null)
       throw new Error('no canvas')
-    tell({ kind: 'ready' })
+    post({ kind: 'ready' })
   } catch {
-    tell({ kind: 'unfit' })
+    post({ kind: 'unfit' })
   }
 }
 
-async function bring({ family, src, weight }: FontSource): Promise<void> {
+async function loadFont({ family, src, weight }: FontSource): Promise<void> {
   const face = new FontFace(family, src, { weight })
   scope.fonts?.add(await face.load())
 }
 
-function wake(): void {
+function scheduleFrame(): void {
   if (frame === 0) frame = requestAnimationFrame(next)
 }
 
 function next(nowMs: number): void {
   frame = 0
-  const answered = asked !== null && !dirty ? asked : null
+  const ackToSend = pendingAckId !== null && !dirty ? pendingAckId : null
   paint(nowMs)
-  if (answered !== null) {
-    asked = null
-    tell({ kind: 'shown', ask: answered })
+  if (ackToSend !== null) {
+    pendingAckId = null
+    post({ kind: 'shown', ackId: ackToSend })
   }
-  if (picture.moves() || asked !== null) wake()
+  if (animator.isPlaying() || pendingAckId !== null) scheduleFrame()
 }
 
 function paint(nowMs: number): void {
-  const ground = picture.ground()
+  const surface = animator.surface()
   const ctx = canvas?.getContext('2d') ?? null
-  if (canvas === null || ctx === null || ground === null) return
-  const at = picture.at(performance.timeOrigin + nowMs)
-  const near = picture.near(at)
-  if (!dirty && near.length === 0 && nowMs - paintedMs < STILL_MS) return
+  if (canvas === null || ctx === null || surface === null) return
+  const at = animator.at(performance.timeOrigin + nowMs)
+  const near = animator.visibleFlights(at)
+  if (!dirty && near.length === 0 && nowMs - paintedMs < IDLE_REPAINT_MS) return
   dirty = false
   paintedMs = nowMs
-  const { plan, ratio, colors } = ground
+  const { plan, ratio, colors } = surface
   const { size } = plan.layout
   const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)]
   if (canvas.width !== width || canvas.height !== height) {
     canvas.width = width
     canvas.height = height
-    forgetFontOf(ctx)
+    resetContextFontCache(ctx)
   }
   if (palette?.of !== colors) {
     palette = { of: colors, use: { ...colors, color: (token) => colors.byToken[token] ?? '' } }
   }
-  paintCanvas(ctx, picture.marks(at, near), size, ratio, palette.use)
+  paintCanvas(ctx, animator.marks(at, near), size, ratio, palette.use)
 }
 
-function tell(report: FromPainter): void {
+function post(report: PaintWorkerResponse): void {
   self.postMessage(report)
 }
 
-/** Only the stage's texts: the other areas stay out of this script. */
-function wordsOf(lang: Lang): T {
-  const area: Area = lang === 'zh' ? chinese : english
+/** Returns a translate function for the stage's texts only, to keep the other catalogs out of the worker bundle. */
+function stageTextsFor(lang: Lang): Translator {
+  const area: MessageCatalog = lang === 'zh' ? chinese : english
   const read = (key: string, ...params: readonly unknown[]): string => {
     const text = area[key.slice(key.indexOf('.') + 1)]
     return typeof text === 'function' ? text(params[0] as never) : (text ?? key)

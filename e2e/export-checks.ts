@@ -1,0 +1,40 @@
+import { expect, type Page } from '@playwright/test'
+import { readFile } from 'node:fs/promises'
+
+/**
+ * Exports the stage as SVG with the page's Save button, and returns the differences between the file's marks and those
+ * on screen.
+ */
+export async function findExportProblems(page: Page): Promise<readonly string[]> {
+  const { still, moving } = await page.evaluate(() => ({
+    still: [...document.querySelectorAll('main [data-mark]')].map(
+      (mark) => mark.getAttribute('data-mark') ?? '',
+    ),
+    moving: Number(document.querySelector('main canvas')?.getAttribute('data-marks') ?? Number.NaN),
+  }))
+  const text = await downloadSvg(page)
+  const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id ?? '')
+  const saved = new Set(ids)
+  return [
+    ...still.filter((id) => !saved.has(id)).map((id) => `the file lacks ${id}`),
+    ...(saved.size === ids.length ? [] : ['two marks in the file have the same id']),
+    ...(ids.length === still.length + moving
+      ? []
+      : [`the file holds ${ids.length} marks, the screen ${still.length} and ${moving} that move`]),
+    ...(/oklch|var\(/.test(text)
+      ? ['the file uses a color syntax that some SVG viewers do not support']
+      : []),
+  ]
+}
+
+async function downloadSvg(page: Page): Promise<string> {
+  await page.getByRole('button', { name: /^(Save picture|保存画面)$/ }).click()
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'SVG', exact: true }).click(),
+  ])
+  expect(download.suggestedFilename()).toMatch(/\.svg$/)
+  // Dismiss the confirmation, because it covers the narration that later checks inspect.
+  await page.getByRole('button', { name: /^(Dismiss|关闭提示)$/ }).click()
+  return readFile(await download.path(), 'utf8')
+}

@@ -1,0 +1,195 @@
+import type { Frame, Page } from '@playwright/test'
+import { cp, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+
+import { addOfflineSupport } from '../tools/release/offline.mjs'
+import { serve } from '../tools/serve.mjs'
+import { DIST_DIR, serveHostPage, expect, test } from './site.ts'
+
+const STRICT_CSP =
+  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
+
+/** Asserts that the app works: a leader is on the stage, and lazily loaded panels and translations appear. */
+async function expectAppWorks(target: Page | Frame): Promise<void> {
+  await expect(target.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
+  await target.getByRole('tab', { name: 'Members' }).click()
+  await expect(target.getByRole('tabpanel').getByRole('table')).toBeVisible()
+  await target.getByRole('button', { name: '中文' }).click()
+  await expect(target.getByRole('tab', { name: '日志' })).toBeVisible()
+}
+
+/** Returns a list that collects the page's Content Security Policy violations from now on. */
+function collectCspViolations(page: Page): readonly string[] {
+  const reports: string[] = []
+  page.on('console', (message) => {
+    if (message.text().includes('Content Security Policy')) reports.push(message.text())
+  })
+  return reports
+}
+
+test('the page works at a sub-path under a strict CSP, with no violations and no third-party requests', async ({
+  page,
+}) => {
+  const served = await serve({
+    root: DIST_DIR,
+    prefix: '/docs/play/',
+    headers: { 'content-security-policy': STRICT_CSP },
+  })
+  const reports = collectCspViolations(page)
+  const elsewhere: string[] = []
+  page.on('request', (request) => {
+    if (!request.url().startsWith(served.url) && !/^(data|blob):/.test(request.url()))
+      elsewhere.push(request.url())
+  })
+  await page.goto(`${served.url}#v=1&t=2s`)
+  await expectAppWorks(page)
+  expect([reports, elsewhere]).toEqual([[], []])
+  await served.close()
+})
+
+test('the page works from a file: URL', async ({ page }) => {
+  await page.goto(`${pathToFileURL(DIST_DIR).href}index.html#v=1&t=2s`)
+  await expectAppWorks(page)
+})
+
+test('the page works in a cross-origin frame with a strict CSP, sandboxed to allow only scripts', async ({
+  page,
+}) => {
+  const policy = STRICT_CSP.replace("worker-src 'self'", "worker-src 'self' blob:")
+  const inner = await serve({ root: DIST_DIR, headers: { 'content-security-policy': policy } })
+  const docs = await serveHostPage(
+    `<!doctype html><title>A page of docs</title><iframe sandbox="allow-scripts" width="1200" height="800" src="${inner.url}#v=1&t=2s"></iframe>`,
+  )
+  await page.goto(docs.url)
+  const frame = page.frames().find((candidate) => candidate.url().startsWith(inner.url))
+  expect(frame).toBeDefined()
+  await expectAppWorks(frame!)
+  await Promise.all([inner.close(), docs.close()])
+})
+
+test('the page works in same-origin and cross-origin frames, with and without a sandbox', async ({
+  page,
+  site,
+}) => {
+  const frames = [
+    `src="etcdscope/#v=1&t=2s&embed=stage"`,
+    `src="${site}#v=1&t=2s&embed=stage"`,
+    `src="${site}#v=1&t=2s&embed=stage" sandbox="allow-scripts allow-same-origin"`,
+  ]
+  const docs = await serveHostPage(
+    `<!doctype html><title>A page of docs</title>${frames.map((frame) => `<iframe width="400" height="300" ${frame}></iframe>`).join('')}`,
+  )
+  await page.goto(docs.url)
+  for (const frame of await page.locator('iframe').all())
+    await expect(frame.contentFrame().getByRole('button', { name: /, leader/ })).toBeVisible()
+  await docs.close()
+})
+
+test('the element works under a strict CSP without violations, and in a page loaded from a file', async ({
+  page,
+  site,
+}) => {
+  const siteOrigin = new URL(site).origin
+  const policy = `default-src 'none'; script-src ${siteOrigin}; frame-src ${siteOrigin}; img-src ${siteOrigin}`
+  const reports = collectCspViolations(page)
+  const html = (from: string): string =>
+    `<!doctype html><html lang="en"><title>A page of docs</title><script src="${from}etcd-scope.js"></script><etcd-scope href="#v=1&t=2s"></etcd-scope></html>`
+  const docs = await serveHostPage(html(site), { 'content-security-policy': policy })
+  const expectLeaderShown = () =>
+    expect(page.frameLocator('etcd-scope >> iframe').getByRole('button', { name: /, leader/ })).toBeVisible()
+  await page.goto(docs.url)
+  await expectLeaderShown()
+  expect(reports).toEqual([])
+  await writeFile(join(docs.folder, 'index.html'), html('etcdscope/'))
+  await page.goto(pathToFileURL(join(docs.folder, 'index.html')).href)
+  await expectLeaderShown()
+  await page.evaluate(() => document.body.style.setProperty('color', 'white'))
+  await expect(page.frameLocator('etcd-scope >> iframe').locator('html')).toHaveAttribute(
+    'data-theme',
+    'night',
+  )
+  await docs.close()
+})
+
+test('a link that replays differently offers to open in the version that created it, if the site hosts that version', async ({
+  page,
+}) => {
+  const docs = await serveHostPage('<!doctype html><title>A page of docs</title>')
+  await symlink(DIST_DIR, join(docs.folder, 'etcdscope-0.0.8'), 'junction')
+  const requested: string[] = []
+  page.on('request', (request) => {
+    if (request.url().includes('/etcdscope-')) requested.push(new URL(request.url()).pathname)
+  })
+  await page.goto(`${docs.url}etcdscope/#v=1&seed=7&t=3s&play=0`)
+  await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
+  const link = await page.evaluate('etcdscope.link()')
+  const madeBy = (engine: string): string =>
+    String(link).replace(/engine=[^&]+&expect=[^&]+/, `engine=${engine}&expect=n1,9,99`)
+  const notice = page.getByRole('status').filter({ hasText: 'This link is of etcdscope' })
+  const open = async (url: string): Promise<void> => {
+    await page.goto('about:blank')
+    await page.goto(url)
+  }
+
+  await open(String(link))
+  await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
+  expect(requested, 'a link that replays identically makes no request').toEqual([])
+
+  await open(madeBy('0.0.7'))
+  await expect(notice).toBeVisible()
+  await expect.poll(() => requested).toHaveLength(2)
+  await expect(notice.getByRole('link')).toHaveCount(0)
+
+  await open(`${madeBy('0.0.8')}&lang=zh`)
+  await expect(page.getByRole('link', { name: '用 etcdscope 0.0.8 打开' })).toBeVisible()
+  await open(madeBy('0.0.8'))
+  await notice.getByRole('link', { name: 'Open it in etcdscope 0.0.8' }).click()
+  await expect(page).toHaveURL(
+    madeBy('0.0.8').replace(/^.*etcdscope\/(index\.html)?#/, `${docs.url}etcdscope-0.0.8/index.html#`),
+  )
+  await docs.close()
+})
+
+test('a chunk that fails to load shows an error, and loads on retry', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&t=2s`)
+  await page.route(/part-MembersPanel/, (route) => route.abort())
+  await page.getByRole('tab', { name: 'Members' }).click()
+  const failed = page.getByRole('alert').filter({ hasText: 'could not be loaded' })
+  await expect(failed).toBeVisible()
+  await page.unroute(/part-MembersPanel/)
+  await failed.getByRole('button', { name: 'Try again' }).click()
+  await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
+})
+
+test('a command fails if its chunk cannot be loaded, and works when sent again', async ({ page, site }) => {
+  const act = (): Promise<string> =>
+    page.evaluate(() => {
+      type Act = (line: string) => Promise<{ stdout: string; stderr: string }>
+      const api = (window as unknown as { etcdscope: { act: Act } }).etcdscope
+      return api.act('etcdctl version').then(({ stdout, stderr }) => stdout + stderr)
+    })
+  await page.context().route(/part-engine-run-line/, (route) => route.abort())
+  await page.goto(`${site}#v=1&t=2s`)
+  await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
+  expect(await act()).toContain('could not be loaded')
+  await page.context().unroute(/part-engine-run-line/)
+  expect(await act()).toContain('etcdctl version')
+})
+
+test('after one visit, a release build works offline, including its lazy chunks', async ({ page }) => {
+  const folder = await mkdtemp(join(tmpdir(), 'etcdscope-release-'))
+  await cp(DIST_DIR, folder, { recursive: true })
+  addOfflineSupport(folder)
+  const served = await serve({ root: folder, prefix: '/docs/etcdscope/' })
+  await page.goto(served.url)
+  await page.evaluate(() => navigator.serviceWorker.ready)
+  await served.close()
+  await page.goto('about:blank')
+  await page.goto(`${served.url}?from=lecture#v=1&t=2s`)
+  await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
+  await page.getByRole('tab', { name: 'Members' }).click()
+  await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
+  await rm(folder, { recursive: true })
+})

@@ -1,0 +1,76 @@
+import { playbackControls, memberButton, waitForLeader, pausePlayback, putKey } from './user-actions.ts'
+import { expect, test } from './site.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test('a jump pauses at its target and shows the caption for it', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=1`)
+  const leader = await waitForLeader(page)
+  await page.keyboard.press('j')
+  await page.getByRole('button', { name: 'Previous election' }).click()
+  await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(
+    new RegExp(`${leader} is elected leader of term \\d`),
+  )
+})
+
+test('playback waits while the user types a command, and resumes when it is sent', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=1`)
+  await waitForLeader(page)
+  await page.keyboard.press('/')
+  await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused()
+  await page.keyboard.type('put colour go')
+  await expect(playbackControls(page)).toContainText('waiting for you')
+  const pausedAt = await playbackControls(page).getByRole('timer').textContent()
+  await page.keyboard.type('ld')
+  expect(await playbackControls(page).getByRole('timer').textContent()).toBe(pausedAt)
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('tabpanel', { name: 'Console' })).toContainText('OK')
+})
+
+test('an isolated leader can be written to from its action row, and undo reports what it removed', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
+  const leader = await waitForLeader(page)
+  await memberButton(page, leader).click()
+  await page.getByRole('button', { name: 'Isolate', exact: true }).click()
+  await page.getByRole('button', { name: 'Write…', exact: true }).click()
+  await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
+  await putKey(page, 'fruit', 'mango')
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(`You ask ${leader}`)
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('Control+z')
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(/Undone: .*put fruit mango/)
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('the console’s buttons do not overlap while a command is pending', async ({ page, site }) => {
+    await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
+    const leader = await waitForLeader(page)
+    await memberButton(page, leader).tap()
+    await page.getByRole('button', { name: 'Isolate', exact: true }).tap()
+    await page.getByRole('tab', { name: 'Console' }).tap()
+    await page.getByRole('textbox').fill('put fruit mango')
+    await page.getByRole('button', { name: 'Run' }).tap()
+    await expect(page.getByText(/^waits, /)).toBeVisible()
+    await pausePlayback(page)
+    const stop = page.getByRole('button', { name: 'Ctrl-C', exact: true })
+    await expect(stop).toBeInViewport()
+    const keys = await stop.locator('xpath=..').getByRole('button').all()
+    let right = -Infinity
+    for (const key of keys) {
+      const textBounds = await key.evaluate((button) => {
+        const range = document.createRange()
+        range.selectNodeContents(button)
+        const { left, right } = range.getBoundingClientRect()
+        return { left, right }
+      })
+      expect(textBounds.left).toBeGreaterThan(right)
+      right = textBounds.right
+    }
+  })
+})

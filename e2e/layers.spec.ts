@@ -1,0 +1,103 @@
+import { holdRequests } from './hold-requests.ts'
+import { serveStaticPages } from './static-pages.ts'
+import { expect, test } from './site.ts'
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+
+test('an introductory lesson hides most layers, and E shows full detail at the same step', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#lesson=the-life-of-a-write&step=2&motion=reduced`)
+  await expect(page.getByTestId('stage')).toContainText('its log')
+  await expect(page.getByRole('tab')).toHaveCount(0)
+  await page.keyboard.press('e')
+  await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible()
+  await page.reload()
+  await expect(page.getByRole('button', { name: 'Show less' })).toBeVisible()
+  await expect(page).toHaveURL(/step=2/)
+})
+
+test('a story’s first image and caption appear before the page script loads', async ({ page, site }) => {
+  await serveStaticPages(page, site, 'lesson-why-a-majority')
+  const release = await holdRequests(page, '**/assets/page-*.js')
+  await page.goto(`${site}#lesson=why-a-majority`, { waitUntil: 'commit' })
+  await expect(page.locator('#poster svg')).toContainText('its list')
+  await expect(page.locator('#poster')).toContainText('One server')
+  release()
+  await expect(page.locator('#poster')).toHaveCount(0)
+  await expect(page.getByTestId('stage').locator('[data-member]')).toHaveCount(1)
+})
+
+test('an introductory exercise shows only the tools that it needs', async ({ page, site }) => {
+  await page.goto(`${site}#exercise=as-many-as-you-can`)
+  await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+  await expect(page.getByRole('tab')).toHaveCount(0)
+  await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Stop time'])
+  for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
+  await page.getByRole('button', { name: 'Write color red' }).click()
+  await expect(page.locator('[data-exercise=solved]')).toBeVisible()
+})
+
+test('a story opened from the guide shows its poster while it loads', async ({ page, site }) => {
+  await serveStaticPages(page, site, 'two-copies')
+  await page.route(/assets\/part-story-loader/, () => undefined)
+  await page.goto(`${site}#lens=guide`)
+  await page.getByRole('button', { name: 'Why not two copies?', exact: true }).click()
+  await expect(page.locator('.poster svg')).toContainText('n2')
+})
+
+test.describe('on a phone', () => {
+  test.use(PHONE)
+
+  test('a story shows the panel that its caption refers to, and all touch targets are at least 44 px', async ({
+    page,
+    site,
+  }) => {
+    await page.goto(`${site}#scene=two-trees&step=2`)
+    // Playback continues even while the stage is hidden.
+    await page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]').tap()
+    await expect(page.locator('[data-story=here]')).toContainText('Green gets row 4')
+    await expect(page.getByRole('group', { name: 'What the story speaks of' })).toContainText('color=green')
+    const small = await page.locator('button:visible').evaluateAll((all) =>
+      all
+        // Glossary terms inside a caption are only as tall as the line, so they are exempt.
+        .filter((one) => one.closest('p') === null && getComputedStyle(one).pointerEvents !== 'none')
+        .filter(
+          (one) => Math.min(one.getBoundingClientRect().width, one.getBoundingClientRect().height) < 43.5,
+        )
+        .map((one) => one.getAttribute('aria-label') ?? one.textContent),
+    )
+    expect(small).toEqual([])
+    await page.getByRole('button', { name: 'Show the picture' }).tap()
+    await expect(page.getByTestId('stage')).toBeVisible()
+  })
+
+  test('any step of a story is three taps away from the guide', async ({ page, site }) => {
+    await page.goto(`${site}#lens=guide`)
+    const group = page.getByRole('region', { name: 'Keys' })
+    await group.getByRole('button', { name: /more/ }).tap()
+    await group
+      .getByRole('listitem')
+      .filter({ hasText: 'yesterday' })
+      .getByRole('button', { name: 'Steps' })
+      .tap()
+    await group.getByRole('button', { name: /^3/ }).tap()
+    await expect(page).toHaveURL(/scene=time-travel&step=3/)
+  })
+
+  test('console output stays visible above the on-screen keyboard', async ({ page, site }) => {
+    await page.goto(`${site}#lens=console&speed=1`)
+    const prompt = page.locator('#lens-body :is(input, textarea)').first()
+    await prompt.tap()
+    await page.setViewportSize({ width: 390, height: 400 })
+    await prompt.fill('member list')
+    await page.keyboard.press('Enter')
+    await prompt.fill('put color red')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('log').getByText('OK', { exact: true })).toBeInViewport({ ratio: 1 })
+    await expect(prompt).toBeInViewport({ ratio: 1 })
+    await page.setViewportSize(PHONE.viewport)
+    await expect(page.getByTestId('stage')).toBeVisible()
+  })
+})

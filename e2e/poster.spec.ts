@@ -1,0 +1,63 @@
+import type { Page } from '@playwright/test'
+
+import { serve } from '../tools/serve.mjs'
+import { holdRequests } from './hold-requests.ts'
+import { DIST_DIR, expect, test } from './site.ts'
+
+const STRICT_CSP =
+  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
+const PAGE_SCRIPT = '**/assets/page-*.js'
+
+/** Returns each SVG text under `parent` with its box in whole pixels. */
+function labelsIn(page: Page, parent: string): Promise<string[]> {
+  return page.locator(`${parent} svg text`).evaluateAll((labels) =>
+    labels.map((label) => {
+      const { x, y, width, height } = label.getBoundingClientRect()
+      return [label.textContent, ...[x, y, width, height].map(Math.round)].join(' ')
+    }),
+  )
+}
+
+test.describe('on a first visit', () => {
+  test.use({ visits: 'first' })
+
+  for (const [width, height, locale, text] of [
+    [1440, 900, 'en-US', 'The cluster is starting.'],
+    [390, 844, 'zh-CN', '集群正在启动。'],
+  ] as const)
+    test.describe(locale, () => {
+      test.use({ locale, viewport: { width, height } })
+
+      test('a poster without controls shows the cluster exactly where the live page then draws it', async ({
+        page,
+      }) => {
+        const site = await serve({ root: DIST_DIR, headers: { 'content-security-policy': STRICT_CSP } })
+        const release = await holdRequests(page, PAGE_SCRIPT)
+        await page.goto(site.url, { waitUntil: 'commit' })
+        await expect(page.locator('#poster svg text')).toHaveCount(10)
+        await expect(page.locator('#poster')).toContainText(text)
+        await expect(page.locator('a, button, input')).toHaveCount(0)
+        await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())))
+        const before = await labelsIn(page, '#poster')
+        release()
+        await expect(page.locator('#poster')).toHaveCount(0)
+        expect(await labelsIn(page, '#root')).toEqual(before)
+        await expect(page.getByRole('textbox')).toBeVisible()
+        await site.close()
+      })
+    })
+
+  test('the poster is replaced by an error message when the worker fails to load', async ({ page, site }) => {
+    await page.route(/assets\/(worker|engine)-/, (route) => route.abort())
+    await page.goto(site)
+    await expect(page.getByRole('alert')).toContainText('The cluster could not start.')
+    await expect(page.locator('#poster')).toHaveCount(0)
+  })
+})
+
+test('a returning visitor sees no poster', async ({ page, site }) => {
+  await holdRequests(page, PAGE_SCRIPT)
+  await page.goto(site, { waitUntil: 'commit' })
+  await expect(page.locator('.starting')).toBeVisible()
+  await expect(page.locator('#poster')).toHaveCount(0)
+})

@@ -1,0 +1,70 @@
+import { resolveRunFromHash, parseHash } from '../src/web/api/url-state.ts'
+import { createApi } from '../src/web/api/js-api.ts'
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { createSession } from '../src/web/session/create-session.ts'
+import type { Recording } from '../src/model/recording/recording.ts'
+import { parseRecording } from '../src/model/recording/recording-parse.ts'
+import { spawnInProcess } from '../tests/support/in-process-worker.ts'
+import type { VisualScenario } from './visual-scenarios.ts'
+
+/** The run and position of a visual test scenario, computed in Node with the same session code that the page uses. */
+export interface ResolvedScenario {
+  /** URL hash that opens the scenario, without the `#`. Empty if the recording does not fit in a URL. */
+  readonly hash: string
+  /** Trace hash that a page must report once it shows the scenario. */
+  readonly traceHash: string
+  readonly recording: Recording
+  readonly at: string
+}
+
+/**
+ * Plays a scenario without a browser. Throws if a line fails or the result misses the scenario's minimum term or
+ * message count.
+ */
+export async function resolveScenario(scenario: VisualScenario): Promise<ResolvedScenario> {
+  const session = createSession({
+    spawn: spawnInProcess,
+    recording: initialRecording(scenario),
+    at: null,
+    view: {},
+    play: false,
+    pageUrl: '',
+  })
+  const api = createApi(session)
+  await api.ready()
+  await playScenario(api, scenario)
+  const { at, inFlight, members } = api.state()
+  if (members.every(({ term }) => (term ?? 0) < (scenario.term ?? 0)))
+    throw new Error(`No member has reached term ${scenario.term}`)
+  if (inFlight.length < (scenario.inFlight ?? 0))
+    throw new Error(`${inFlight.length} messages in flight, not ${scenario.inFlight ?? 0}`)
+  const resolved = {
+    hash: scenario.recording === undefined ? api.link().slice(1) : '',
+    traceHash: api.traceHash(),
+    recording: session.recording(),
+    at,
+  }
+  session.dispose()
+  return resolved
+}
+
+function initialRecording({ recording, run = 'seed=7' }: VisualScenario): Recording {
+  if (recording === undefined) return resolveRunFromHash(parseHash(run).state).recording
+  const opened = parseRecording(recording())
+  if (!opened.ok) throw new Error('the recording of a scenario is invalid')
+  return opened.value
+}
+
+async function playScenario(
+  api: Etcdscope,
+  { lines, seeks, steps, select, panel }: VisualScenario,
+): Promise<void> {
+  for (const line of lines) {
+    const { exit, stderr } = await api.act(line)
+    if (exit !== 0) throw new Error(`${line}: ${stderr}`)
+  }
+  for (const at of seeks) await api.seek(at)
+  if (steps !== undefined) await api.step(steps, 'event')
+  if (select !== undefined) api.show({ select })
+  if (panel !== undefined) api.show({ lens: panel })
+}

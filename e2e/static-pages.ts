@@ -1,0 +1,18 @@
+import type { Page } from '@playwright/test'
+
+import { readGuide } from '../src/node/cli/read-guide.ts'
+import { loadGlossary } from '../src/web/i18n/story-texts.ts'
+import { renderStoryFiles } from '../src/node/prerender/guide-files.ts'
+
+/** Serves the English static pages and posters of one story, which the full build writes but the test build omits. */
+export async function serveStaticPages(page: Page, site: string, story: string): Promise<void> {
+  const languages = [{ guide: readGuide('en'), glossary: await loadGlossary('en') }]
+  const palettes = { paper: () => '#fff', night: () => '#000' }
+  for (const { path, text } of renderStoryFiles(story, { languages, palettes, site: null }))
+    await page.route(site + path, (route) =>
+      route.fulfill({
+        body: text,
+        contentType: path.endsWith('.svg') ? 'image/svg+xml' : 'text/javascript; charset=utf-8',
+      }),
+    )
+}

@@ -1,0 +1,128 @@
+import {
+  crashLeader,
+  playbackControls,
+  readLeaders,
+  memberButton,
+  memberButtons,
+  waitForLeader,
+} from './user-actions.ts'
+import { expect, test } from './site.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test('timeline marks seek to their exact position, and stay visible after seeking backward', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7`)
+  await expect(memberButtons(page)).toHaveCount(5)
+  const timeline = page.getByRole('slider', { name: 'Time tape' })
+  const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
+  const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
+
+  const seen = await now()
+  const crash = page.getByRole('button', { name: new RegExp(`^Go to crash ${first}, `) })
+  const election = page.getByRole('button', { name: new RegExp(`^Go to t\\d ${first} elected, `) })
+  const note = page.getByText(`${first} crashed`)
+  await expect(note).toBeVisible()
+
+  await test.step('after seeking to the start, the marks remain but the note about the crash is hidden', async () => {
+    await playbackControls(page).getByRole('button', { name: 'To the start' }).click()
+    await expect.poll(now).toBe(0)
+    await expect(crash).toBeVisible()
+    const seenTo = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuemax'))
+    await expect.poll(seenTo).toBeGreaterThanOrEqual(seen)
+    await expect(note).toHaveCount(0)
+    // Messages and their vote labels remain too: only the part that was never played is blank. Those of later terms are
+    // further right.
+    const term = /Go to (t\d) /.exec((await election.getAttribute('aria-label')) ?? '')?.[1]
+    await expect(page.getByText(`vote ${term}`, { exact: true }).first()).toBeVisible()
+  })
+
+  await test.step('a mark seeks to the first step at which the election or crash has happened', async () => {
+    await election.click()
+    await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(first)
+    await crash.click()
+    await expect(memberButton(page, first)).toHaveAccessibleName(/down/)
+    await expect(note).toBeVisible()
+  })
+
+  await test.step('undoing a later action removes its mark and leaves the playhead in place', async () => {
+    await election.focus()
+    await page.keyboard.press('Enter')
+    await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(first)
+    // The timeline updates its position slightly later than the stage.
+    const elected = Number(/([\d.]+) s/.exec((await election.getAttribute('aria-label')) ?? '')?.[1])
+    await expect.poll(now).toBe(Math.round(elected * 1000))
+    const here = await now()
+    await page.getByRole('button', { name: 'Undo', exact: true }).first().click()
+    await expect(crash).toHaveCount(0)
+    await expect.poll(now).toBe(here)
+  })
+})
+
+test('playback runs until there is a leader and then pauses, and a member campaigns on request', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&lens=members&set.preVote=false`)
+  await expect(memberButtons(page)).toHaveCount(5)
+  const until = async (what: string): Promise<void> => {
+    await page.keyboard.press('j')
+    await page.getByRole('group', { name: 'Go on until' }).getByRole('button', { name: what }).click()
+  }
+  await until('somebody leads')
+  const first = await waitForLeader(page)
+  await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  const other = first === 'n2' ? 'n3' : 'n2'
+  await memberButton(page, other).click()
+  await page.getByRole('button', { name: `Let ${other} stand for election now` }).click()
+  await until('everybody has caught up')
+  await expect(memberButton(page, other)).toHaveAccessibleName(/term [3-9]/)
+})
+
+test('Step and Step back move by the chosen unit', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0`)
+  await expect(memberButtons(page)).toHaveCount(5)
+  const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
+  const reached = new Set<string>()
+  for (const unit of ['sentence', 'event', 'message']) {
+    await playbackControls(page).getByRole('combobox', { name: 'One step' }).first().selectOption(unit)
+    for (const [name, direction] of [
+      ['Step', 1],
+      ['Step back', -1],
+    ] as const) {
+      await page.evaluate(`etcdscope.seek('3s').then(() => etcdscope.step(${direction}, '${unit}'))`)
+      const expected = await position()
+      await page.evaluate(`etcdscope.seek('3s')`)
+      await playbackControls(page).getByRole('button', { name, exact: true }).click()
+      await expect.poll(position, `${name} by ${unit}`).toBe(expected)
+      reached.add(expected)
+    }
+  }
+  // Check that the units lead to different positions here, or the test would prove nothing.
+  expect(reached.size).toBeGreaterThanOrEqual(4)
+})
+
+test('the timeline’s keys move backward and forward within the played range', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&seed=7&t=30s&play=0`)
+  await expect(memberButtons(page)).toHaveCount(5)
+  const seconds = (): Promise<number> => page.evaluate('parseFloat(etcdscope.state().at)')
+  const timeline = page.getByRole('slider', { name: 'Time tape' })
+  const KEYS = {
+    Home: -1,
+    PageUp: 1,
+    ArrowRight: 1,
+    ArrowUp: 1,
+    ArrowLeft: -1,
+    ArrowDown: -1,
+    PageDown: -1,
+    End: 1,
+  }
+  for (const [key, direction] of Object.entries(KEYS)) {
+    const before = await seconds()
+    await timeline.press(key)
+    await expect.poll(async () => Math.sign((await seconds()) - before), key).toBe(direction)
+  }
+  await expect.poll(seconds).toBe(30)
+})

@@ -1,0 +1,224 @@
+import { expect, type Locator, type Page } from '@playwright/test'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { readTraceHash, type test } from './site.ts'
+
+/** Helpers that operate and read the page as a user would, through ARIA roles and accessible names only. */
+
+export interface MemberStatus {
+  readonly name: string
+  readonly role: string
+  readonly term: number
+  readonly log: number
+  readonly commit: number
+}
+
+const ROLE_PATTERN = '(leader|follower|candidate|pre-candidate|learner|down|paused|removed|not started)'
+
+export function memberButton(page: Page, name: string): Locator {
+  return page.getByRole('button', { name: new RegExp(`^${name}, ${ROLE_PATTERN}`) })
+}
+
+export function memberButtons(page: Page): Locator {
+  return page.getByRole('button', { name: new RegExp(`^n\\d, ${ROLE_PATTERN}`) })
+}
+
+/** Parses the status of every member from the accessible name of its button, in DOM order. */
+export async function readMemberStatuses(page: Page): Promise<readonly MemberStatus[]> {
+  const names = await memberButtons(page).evaluateAll((buttons) =>
+    buttons.map((button) => button.getAttribute('aria-label') ?? ''),
+  )
+  return names.map((text) => ({
+    name: text.slice(0, text.indexOf(',')),
+    role: new RegExp(ROLE_PATTERN).exec(text)?.[0] ?? '',
+    term: Number(/term (\d+)/.exec(text)?.[1] ?? Number.NaN),
+    log: Number(/log to (\d+)/.exec(text)?.[1] ?? Number.NaN),
+    commit: Number(/commit (\d+)/.exec(text)?.[1] ?? Number.NaN),
+  }))
+}
+
+/** Returns the running members that consider themselves leader, highest term first. */
+export async function readLeaders(page: Page): Promise<readonly MemberStatus[]> {
+  return (await readMemberStatuses(page))
+    .filter(({ role }) => role === 'leader')
+    .sort((a, b) => b.term - a.term)
+}
+
+/** Waits for a leader that is not in `excluded`, and returns its name. */
+export async function waitForLeader(page: Page, excluded: readonly string[] = []): Promise<string> {
+  let found: string | undefined
+  await expect
+    .poll(async () => {
+      found = (await readLeaders(page)).find(({ name }) => !excluded.includes(name))?.name
+      return found ?? ''
+    })
+    .not.toBe('')
+  return found!
+}
+
+/** Selects a playback speed, first expanding the timeline that contains the control. */
+export async function setSpeed(page: Page, label: string): Promise<void> {
+  const expandButton = page.getByRole('button', { name: 'Tape', expanded: false })
+  if (await expandButton.isVisible()) await expandButton.click()
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label })
+}
+
+/** Locates the playback controls. Use it to tell their Pause button from the stage's tool of the same name. */
+export function playbackControls(page: Page): Locator {
+  return page.getByRole('group', { name: 'Playback' })
+}
+
+/** Pauses playback. Does nothing if it is already paused. */
+export async function pausePlayback(page: Page): Promise<void> {
+  await expect(playbackControls(page).getByRole('button', { name: /^(Play|Pause)$/ })).toBeVisible()
+  const button = playbackControls(page).getByRole('button', { name: 'Pause', exact: true })
+  if (await button.isVisible()) await button.click()
+}
+
+/**
+ * Moves a paused cluster forward by `seconds` of virtual time. Prefer this to playing: it draws one frame instead of hundreds, and the
+ * run no longer depends on how fast the test clicks.
+ */
+export async function advanceTime(page: Page, seconds: number): Promise<void> {
+  await page.evaluate(async (by) => {
+    const { etcdscope } = window as unknown as { etcdscope: Etcdscope }
+    await etcdscope.ready()
+    await etcdscope.seek(`${(Number.parseFloat(etcdscope.state().at) + by).toFixed(3)}s`)
+  }, seconds)
+}
+
+/** On a paused page at time 0: waits for a leader, crashes it, and waits for the next one. Resolves to the crashed member. */
+export async function crashLeader(page: Page): Promise<string> {
+  await advanceTime(page, 2)
+  const name = await waitForLeader(page)
+  await memberButton(page, name).click()
+  await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
+  await expect(memberButton(page, name)).toHaveAccessibleName(/down/)
+  await advanceTime(page, 2.5)
+  await waitForLeader(page, [name])
+  return name
+}
+
+/** Puts `key` = `value` through the client card, sending it to the member `to` or by default to the leader. */
+export async function putKey(page: Page, key: string, value: string, to?: string): Promise<void> {
+  const form = page.getByRole('form', { name: /you/ })
+  if (!(await form.isVisible())) await page.getByRole('button', { name: /^you, client/ }).click()
+  await form.getByLabel('Key').fill(key)
+  await form.getByLabel('Value').fill(value)
+  if (to !== undefined) await form.getByLabel('To').selectOption(to)
+  await form.getByLabel('Value').press('Enter')
+}
+
+/** Locates the entries with this label in the Log panel, one for each member that has the entry. */
+export function logEntries(page: Page, label: string): Locator {
+  return page.getByRole('tabpanel', { name: 'Log' }).getByTitle(label, { exact: true })
+}
+
+/** Waits until the last index and the commit index of every running member have reached `index`. */
+export async function waitForCommitOnAll(page: Page, index: number): Promise<void> {
+  await expect
+    .poll(async () =>
+      (await readMemberStatuses(page))
+        .filter(({ role }) => !['down', 'removed', 'not started'].includes(role))
+        .every(({ log, commit }) => log >= index && commit >= index),
+    )
+    .toBe(true)
+}
+
+/** Presses Tab until the focused element's name matches `name`. Throws after `maxPresses`. */
+export async function tabTo(page: Page, name: RegExp, maxPresses = 80): Promise<void> {
+  for (let i = 0; i < maxPresses; i++) {
+    await page.keyboard.press('Tab')
+    const focused = await page.evaluate(() => {
+      const element = document.activeElement
+      if (element === null) return ''
+      const labels =
+        element instanceof HTMLInputElement || element instanceof HTMLSelectElement ? element.labels : null
+      return element.getAttribute('aria-label') ?? labels?.[0]?.textContent ?? element.textContent ?? ''
+    })
+    if (name.test(focused.trim())) return
+  }
+  throw new Error(`tabbing never reached ${String(name)}`)
+}
+
+/** An input method (pointer, keyboard or touch), for tests of flows that must work with all three. */
+export interface InputMethod {
+  readonly name: 'by pointer' | 'by keyboard' | 'by touch'
+  /** Browser options for this input method, to pass to `test.use`. */
+  readonly use: Parameters<typeof test.use>[0]
+  readonly press: (target: Locator) => Promise<void>
+  /** Selects a radio button. */
+  readonly choose: (target: Locator) => Promise<void>
+  /** Types a command into the console and submits it. */
+  readonly type: (page: Page, line: string) => Promise<void>
+}
+
+const POINTER: InputMethod = {
+  name: 'by pointer',
+  use: { viewport: { width: 1440, height: 900 } },
+  press: (target) => target.click(),
+  choose: (target) => target.click(),
+  async type(page, line) {
+    await page.getByRole('textbox').click()
+    await page.keyboard.type(line)
+    await page.getByRole('button', { name: 'Run', exact: true }).click()
+  },
+}
+
+/** The keyboard input method. It moves focus only with keys, never by calling `focus()`. */
+const KEYBOARD: InputMethod = {
+  name: 'by keyboard',
+  use: { viewport: { width: 1366, height: 768 } },
+  async press(target) {
+    await pressUntil('Tab', target)
+    await target.page().keyboard.press('Enter')
+  },
+  async choose(target) {
+    await pressUntil('Tab', target.page().getByRole('radio', { checked: true }))
+    await pressUntil('ArrowDown', target)
+  },
+  async type(page, line) {
+    await expect(page.getByRole('textbox')).toBeFocused()
+    await page.keyboard.type(line)
+    await page.keyboard.press('Enter')
+  },
+}
+
+const TOUCH: InputMethod = {
+  name: 'by touch',
+  use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+  press: (target) => target.tap(),
+  choose: (target) => target.tap(),
+  async type(page, line) {
+    await page.getByRole('textbox').tap()
+    await page.keyboard.type(line)
+    await page.getByRole('button', { name: 'Run', exact: true }).tap()
+  },
+}
+
+export const INPUT_METHODS: readonly InputMethod[] = [POINTER, KEYBOARD, TOUCH]
+
+/** Presses `key` repeatedly until `target` has focus. */
+async function pressUntil(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
+  await expect(target).toBeVisible()
+  // Resolving a locator by role scans the whole page, so do it once and not after every key.
+  const handle = await target.elementHandle()
+  const hasFocus = (): Promise<boolean> => handle.evaluate((element) => element === document.activeElement)
+  for (let i = 0; i < 150 && !(await hasFocus()); i++) await target.page().keyboard.press(key)
+  await expect(target).toBeFocused()
+}
+
+/**
+ * Opens the link that Share just copied in a new page, verifies that it has the same trace hash, and returns that page.
+ */
+export async function openSharedLink(page: Page): Promise<Page> {
+  await expect(page.getByRole('status').filter({ hasText: 'Link copied' })).toBeVisible()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  const hash = await readTraceHash(page)
+  expect(hash).toMatch(/^[0-9a-f]{16}$/)
+  const other = await page.context().newPage()
+  await other.goto(link)
+  await expect(memberButtons(other)).toHaveCount(5)
+  await expect.poll(() => readTraceHash(other)).toBe(hash)
+  return other
+}

@@ -1,0 +1,162 @@
+import type { Browser, CDPSession, Page } from '@playwright/test'
+
+import { recordingToJson } from '../src/model/recording/recording-json.ts'
+import type { ResolvedScenario } from './resolve-scenario.ts'
+import type { VisualScenario } from './visual-scenarios.ts'
+
+/** The display settings for a visual test: screen size, input type, theme and language. */
+export interface DisplaySettings {
+  readonly width: number
+  readonly height: number
+  /** Whether to emulate a mobile browser with a touchscreen. */
+  readonly touch: boolean
+  /** Whether to use presentation mode. */
+  readonly present?: boolean
+  readonly theme: 'paper' | 'night'
+  readonly lang: 'en' | 'zh'
+}
+
+interface PageApi {
+  ready(): Promise<void>
+  state(): { readonly selection: string | null }
+  traceHash(): string
+  load(source: { recording: unknown }): Promise<void>
+  act(line: string): Promise<{ readonly exit: number; readonly stderr: string }>
+  seek(at: string): Promise<void>
+  show(view: Readonly<Record<string, string | boolean>>): void
+  pause(): void
+}
+type PageWindow = Window & { readonly etcdscope: PageApi }
+
+const cdpSessions = new WeakMap<Page, CDPSession>()
+
+/** Opens a page whose screen size and input type `setDisplay` and `showScenario` can change later. */
+export async function openVisualTestPage(browser: Browser): Promise<Page> {
+  const context = await browser.newContext({ locale: 'en-US', viewport: null })
+  const page = await context.newPage()
+  if (browser.browserType().name() === 'chromium') cdpSessions.set(page, await context.newCDPSession(page))
+  return page
+}
+
+/** Only Chromium can switch between mouse and touch on an open page. Other browsers keep the mouse. */
+async function setScreen(page: Page, { width, height, touch }: DisplaySettings): Promise<void> {
+  const screen = cdpSessions.get(page)
+  if (screen === undefined) return page.setViewportSize({ width, height })
+  await screen.send('Emulation.setTouchEmulationEnabled', { enabled: touch, maxTouchPoints: touch ? 5 : 1 })
+  await screen.send('Emulation.setDeviceMetricsOverride', {
+    width,
+    height,
+    deviceScaleFactor: 1,
+    mobile: touch,
+  })
+}
+
+/**
+ * Opens a scenario in the page and waits until it is drawn. If the site is already loaded, only the URL hash changes.
+ * `extraParams` is appended to the hash, for example to make it an embed.
+ */
+export async function showScenario(
+  page: Page,
+  site: string,
+  scenario: VisualScenario,
+  resolved: ResolvedScenario,
+  display: DisplaySettings,
+  extraParams = '',
+): Promise<void> {
+  await setScreen(page, display)
+  const { theme, lang } = display
+  const run = resolved.hash || 'v=1&seed=7&play=0'
+  const hash = `lens=log&${run}&theme=${theme}&lang=${lang}&motion=reduced${extraParams}`
+  if (page.url().startsWith(site))
+    await page.evaluate((next) => {
+      location.hash = next
+    }, hash)
+  else await page.goto(`${site}#${hash}`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  // The previous scenario may have left the page in presentation mode, which has no panels.
+  await page.evaluate(
+    (present) => (window as unknown as PageWindow).etcdscope.show({ present }),
+    display.present ?? false,
+  )
+  if (scenario.recording !== undefined) await openRecording(page, scenario, resolved)
+  await page.waitForFunction(
+    ([traceHash, selection]) => {
+      const { etcdscope } = window as unknown as PageWindow
+      return etcdscope.traceHash() === traceHash && etcdscope.state().selection === selection
+    },
+    [resolved.traceHash, scenario.select ?? null] as const,
+  )
+  // The console fetches its output with a separate query, so wait for it.
+  if (scenario.panel === 'console' && extraParams === '')
+    await page.locator('[role=log] li').first().waitFor()
+  if (scenario.rewinds !== undefined) await createBranches(page, scenario.rewinds)
+  if (scenario.press !== undefined) await openWhyCard(page)
+  if (scenario.crashesWorker === true) await killWorker(page)
+  await waitForRender(page, display)
+}
+
+/** Applies a screen size, theme and language to an open page, and waits for the redraw. */
+export async function setDisplay(page: Page, display: DisplaySettings): Promise<void> {
+  await setScreen(page, display)
+  await page.evaluate(({ theme, lang, present = false }) => {
+    ;(window as unknown as PageWindow).etcdscope.show({ theme, lang, present })
+  }, display)
+  await waitForRender(page, display)
+}
+
+async function openRecording(
+  page: Page,
+  scenario: VisualScenario,
+  resolved: ResolvedScenario,
+): Promise<void> {
+  await page.evaluate(
+    async ({ recording, at, lens }) => {
+      const { etcdscope } = window as unknown as PageWindow
+      await etcdscope.load({ recording })
+      await etcdscope.seek(at)
+      if (lens !== undefined) etcdscope.show({ lens })
+    },
+    { recording: recordingToJson(resolved.recording), at: resolved.at, lens: scenario.panel },
+  )
+}
+
+async function createBranches(page: Page, back: NonNullable<VisualScenario['rewinds']>): Promise<void> {
+  await page.evaluate(async (steps) => {
+    const { etcdscope } = window as unknown as PageWindow
+    for (const { seek, lines } of steps) {
+      await etcdscope.seek(seek)
+      for (const line of lines) {
+        const { exit, stderr } = await etcdscope.act(line)
+        if (exit !== 0) throw new Error(`${line}: ${stderr}`)
+      }
+    }
+    etcdscope.pause()
+  }, back)
+}
+
+/** Opens the first why-card, if the screen has room for its button. */
+async function openWhyCard(page: Page): Promise<void> {
+  const whyButton = page.getByRole('button', { name: /why|为什么/i }).first()
+  if (!(await whyButton.isVisible())) return
+  await whyButton.click()
+  await page.locator('article').first().waitFor()
+}
+
+async function killWorker(page: Page): Promise<void> {
+  await page.workers()[0]?.evaluate(() => {
+    setTimeout(() => {
+      throw new Error('out of memory')
+    })
+  })
+  await page.waitForSelector('html[data-etcdscope=halted]')
+}
+
+/** Waits for the language, the fonts, the next narration update (every 120 ms) and the resulting layout. */
+async function waitForRender(page: Page, { lang }: DisplaySettings): Promise<void> {
+  await page.waitForSelector(`html[lang^=${lang}]`)
+  await page.evaluate(async () => {
+    await document.fonts.ready
+    await new Promise((resolve) => setTimeout(resolve, 160))
+    for (let i = 0; i < 3; i++) await new Promise((resolve) => requestAnimationFrame(resolve))
+  })
+}

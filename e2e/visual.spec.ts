@@ -1,0 +1,127 @@
+import type { Page } from '@playwright/test'
+
+import { resolveScenario } from './resolve-scenario.ts'
+import { VISUAL_SCENARIOS, type VisualScenario } from './visual-scenarios.ts'
+import { findVisualProblems } from './visual-checks.ts'
+import { findExportProblems } from './export-checks.ts'
+import { findUntranslatedText } from './translation-checks.ts'
+import { openVisualTestPage, showScenario, setDisplay, type DisplaySettings } from './visual-page.ts'
+import { expect, sharedPageTest as test } from './shared-page.ts'
+
+type Screen = Pick<DisplaySettings, 'width' | 'height' | 'touch' | 'present'>
+
+/** Desktop screen sizes. The full page is loaded once and resized to each screen, while embeds use a separate page. */
+const DESKTOP_SCREENS: readonly Screen[] = [
+  { width: 1440, height: 900, touch: false },
+  { width: 1366, height: 768, touch: false },
+]
+const TOUCH_SCREENS: readonly Screen[] = [
+  { width: 820, height: 1180, touch: true },
+  { width: 390, height: 844, touch: true },
+  { width: 844, height: 390, touch: true },
+]
+const PROJECTOR: Screen = { width: 1366, height: 768, touch: false, present: true }
+const EMBED = '&embed=stage+narration+tape&controls=play'
+const EMBED_SCREENS: readonly Screen[] = [
+  { width: 320, height: 280, touch: true },
+  { width: 720, height: 480, touch: true },
+]
+
+type ThemeAndLang = Pick<DisplaySettings, 'theme' | 'lang'>
+
+const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
+  { theme: 'night', lang: 'en' },
+  { theme: 'paper', lang: 'zh' },
+  { theme: 'paper', lang: 'en' },
+  { theme: 'night', lang: 'zh' },
+]
+
+for (const [i, moment] of VISUAL_SCENARIOS.entries())
+  test(`the "${moment.name}" scenario passes the visual checks on every screen size`, async ({ shared }) => {
+    const resolved = await resolveScenario(moment)
+    const toDisplays = (screens: readonly Screen[]): readonly DisplaySettings[] =>
+      screens.map((screen, j) => ({ ...screen, ...THEMES_AND_LANGS[(i + j) % THEMES_AND_LANGS.length]! }))
+    const first = THEMES_AND_LANGS[i % THEMES_AND_LANGS.length]!
+    const page = await shared.page('')
+    await showScenario(page, shared.site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
+    await expectNoProblemsOnAll(page, moment, toDisplays(DESKTOP_SCREENS))
+    expect.soft(await findExportProblems(page), 'the saved picture').toEqual([])
+    await expectNoProblemsOnAll(page, moment, toDisplays(TOUCH_SCREENS))
+    // A recording that is too large for a URL cannot be embedded or presented.
+    if (moment.recording === undefined) {
+      await expectNoProblemsOnAll(page, moment, toDisplays([PROJECTOR]))
+      const frame = await shared.page(EMBED)
+      await showScenario(frame, shared.site, moment, resolved, { ...EMBED_SCREENS[0]!, ...first }, EMBED)
+      await expectNoProblemsOnAll(frame, moment, toDisplays(EMBED_SCREENS))
+    }
+    // A page whose worker has crashed cannot be reused.
+    if (moment.crashesWorker === true) await shared.close()
+  })
+
+async function expectNoProblemsOnAll(
+  page: Page,
+  moment: VisualScenario,
+  displays: readonly DisplaySettings[],
+): Promise<void> {
+  for (const display of displays) {
+    await setDisplay(page, display)
+    await expectNoProblems(page, moment, display)
+  }
+}
+
+async function expectNoProblems(
+  page: Page,
+  { lines, rewinds = [] }: VisualScenario,
+  display: DisplaySettings,
+): Promise<void> {
+  const { width, height, touch, present = false, theme, lang } = display
+  const typed = [...lines, ...rewinds.flatMap((step) => step.lines)]
+  const findProblems = async (): Promise<readonly string[]> => [
+    ...(await findVisualProblems(page, touch)),
+    ...(await findUntranslatedText(page, typed)),
+  ]
+  let problems = await findProblems()
+  // Retry once, because a busy machine may still be redrawing after the resize.
+  if (problems.length > 0) {
+    await page.waitForTimeout(500)
+    problems = await findProblems()
+  }
+  const name = `${width}×${height} ${theme} ${lang}${present ? ' on a projector' : ''}`
+  expect.soft(problems, name).toEqual([])
+}
+
+test('an embed shows the logs of all five members beside the stage', async ({ shared, browser }) => {
+  const page = await openVisualTestPage(browser)
+  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&embed=stage+narration+log&controls=play`)
+  await page.locator('[data-log-cell="n5:13"]').waitFor()
+  for (const width of [640, 690, 1160]) {
+    await setDisplay(page, {
+      width,
+      height: Math.round(width / 1.5),
+      touch: false,
+      theme: 'paper',
+      lang: 'en',
+    })
+    expect.soft(await findVisualProblems(page, false), `${width} px`).toEqual([])
+  }
+  await page.context().close()
+})
+
+test('the visual checks detect a folded difference, a hidden value and an off-screen menu', async ({
+  shared,
+  browser,
+}) => {
+  const page = await openVisualTestPage(browser)
+  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&lens=log`)
+  await page.locator('[data-log-cell="n1:13"]').waitFor()
+  expect(await findVisualProblems(page, false)).toEqual([])
+  await page.evaluate(() => {
+    document.querySelector('[data-log-fold]')!.textContent = 'boot · 3'
+    document.querySelector('[data-log-cell="n1:13"] [data-words]')!.textContent = 'k1…'
+  })
+  await page.addStyleTag({ content: '[popover] { left: -40px !important; right: auto !important }' })
+  const found = (await findVisualProblems(page, false)).join('\n')
+  for (const fault of ['a difference is folded', 'a cell hides its value', 'a popover outside the screen'])
+    expect(found).toContain(fault)
+  await page.context().close()
+})

@@ -1,0 +1,91 @@
+import type { EtcdScopeAttributes } from './api.d.ts'
+
+/** Inputs for building an embed frame's URL, from the element's attributes or from a snippet generator. */
+export interface FrameUrlOptions {
+  readonly attribute: (name: keyof EtcdScopeAttributes) => string | null
+  /** The theme to force, or null to let the frame choose. */
+  readonly theme: string | null
+  readonly lang: string | null
+  /** Origin of the host page that may control the frame, or '' for none. */
+  readonly allow: string
+  /** The story fetched from `src`, encoded as for `#story=`. */
+  readonly story?: string | null
+}
+
+/** Attributes that map to URL parameters of the same name. */
+const PASSTHROUGH_ATTRIBUTES = [
+  'scene',
+  'lesson',
+  'exercise',
+  'step',
+  'controls',
+  'lock',
+  'signs',
+  'select',
+  'release',
+] as const
+
+/** Stands in for the step number in the file names of a bug's cover image and card text. */
+export const BUG_CARD_STEP = 'card'
+
+/** The parts that an embed shows by default. */
+export const DEFAULT_EMBED_PARTS = 'stage+narration'
+
+/**
+ * Builds the URL of an embed's frame. `href` may be a full link or only its hash, and the other attributes override its
+ * parameters.
+ */
+export function buildFrameUrl(
+  site: string,
+  { attribute, theme, lang, allow, story = null }: FrameUrlOptions,
+): string {
+  const params = new Map<string, string>([['v', '1']])
+  const href = attribute('href') ?? ''
+  for (const part of href.slice(href.indexOf('#') + 1).split('&')) {
+    const [key = '', ...value] = part.split('=')
+    if (value.length > 0) params.set(key, value.join('='))
+  }
+  for (const name of PASSTHROUGH_ATTRIBUTES) {
+    const value = attribute(name)
+    if (value !== null) params.set(name, encodeURIComponent(value))
+  }
+  const bug = attribute('bug')
+  if (bug !== null) params.set('scene', `bug-${encodeURIComponent(bug)}`)
+  if (story !== null) params.set('story', story)
+  const parts = attribute('parts')
+  if (parts !== null || !params.has('embed')) params.set('embed', parts ?? DEFAULT_EMBED_PARTS)
+  if (!params.has('controls')) params.set('controls', 'play')
+  if (theme !== null) params.set('theme', theme)
+  if (lang !== null) params.set('lang', lang)
+  if (/^https?:/.test(allow)) params.set('allow', allow)
+  return `${site}#${[...params].map(([key, value]) => `${key}=${value}`).join('&')}`
+}
+
+/** Returns the minimum height in px at which the given embed parts fit, assuming a phone column 360 px wide. */
+export function minEmbedHeight(parts: string): number {
+  const has = new Set(parts.split(/[+ ]/))
+  const controlsHeight = has.has('tape') ? 68 : 52
+  const captionHeight = has.has('narration') ? 96 : 0
+  const hasPanel = [...has].some((part) => !['stage', 'tape', 'narration'].includes(part))
+  // With a timeline, member glyphs are drawn in full detail and need more height to stay legible.
+  const stage = has.has('tape') && !hasPanel ? 340 : 200
+  return Math.round((stage + controlsHeight + captionHeight) / (hasPanel ? 0.58 : 1) / 20) * 20
+}
+
+/**
+ * Returns the site-relative path of the prebuilt poster for a story step, counted from 1. With `layers` set to `all`
+ * the poster has full detail, and otherwise only the layers that the step refers to.
+ */
+export function posterPath(
+  lang: string,
+  story: string,
+  step: number | string,
+  layers: string | null = null,
+): string {
+  return `guide/${lang}/${story}-${step}${layers === 'all' ? '-all' : ''}.svg`
+}
+
+/** Returns the site-relative path of the script that gives the element a story's step captions. */
+export function captionsScriptPath(lang: string, story: string): string {
+  return `guide/${lang}/${story}.js`
+}

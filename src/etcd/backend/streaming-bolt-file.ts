@@ -1,0 +1,134 @@
+import type { ByteSource } from '../../base/byte-source.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { MAX_META_REGION_BYTES, readNewestMeta, type ParsedMeta } from './bolt-meta.ts'
+import {
+  CORRUPT_TREE_MESSAGE,
+  readBranchElement,
+  CorruptTreeError,
+  decodeBucketName,
+  parseBucketRoot,
+  readLeafRow,
+  readPageBytes,
+  PageReader,
+  parseTreePage,
+  type BoltRow,
+  type LeafRow,
+  type BoltPage,
+} from './bolt-page.ts'
+
+/** A row's page ID and element index. Page 0 means the row is in an inline bucket, which has no page of its own. */
+export interface RowLocation {
+  readonly page: number
+  readonly element: number
+}
+
+/** Depth limit for traversal: more levels than any tree of 2^64 pages needs. */
+const MAX_TREE_DEPTH = 64
+
+/**
+ * A bbolt file that is read page by page on demand. Opening it walks the whole tree once, as bbolt does to find free
+ * pages.
+ */
+export class StreamingBoltFile {
+  readonly pageSize: number
+  /** Transaction ID of the newest valid meta page. */
+  readonly txid: number
+  readonly freelistSynced: boolean
+  pages: { readonly highWater: number; readonly used: number; readonly free: number }
+  /** Row count per bucket, in bucket name order. */
+  readonly buckets = new Map<string, number>()
+  /** Total bytes of the rows visited so far. Overlapping elements in a corrupt file push this past the file size. */
+  private rowBytes = 0
+  private readonly source: ByteSource
+  private readonly meta: ParsedMeta
+  private readonly reader: PageReader
+  /** One-page cache. Rows are usually requested in order, so most lookups hit the same page. */
+  private last: { readonly id: number; readonly page: BoltPage } | null = null
+
+  /**
+   * Opens the file and calls `visit` for every row, bucket by bucket. Fails with bbolt's error if the file cannot be
+   * opened or its tree is corrupt.
+   */
+  static open(
+    source: ByteSource,
+    visit: (bucket: string, row: BoltRow, location: RowLocation) => void = () => undefined,
+  ): Result<StreamingBoltFile> {
+    const meta = readNewestMeta(source.read(0, Math.min(source.size, MAX_META_REGION_BYTES)))
+    if (!meta.ok) return meta
+    const file = new StreamingBoltFile(source, meta.value)
+    try {
+      file.walk(visit)
+      return ok(file)
+    } catch (error) {
+      if (error instanceof CorruptTreeError) return err(`${CORRUPT_TREE_MESSAGE} (${error.message})`)
+      throw error
+    }
+  }
+
+  private constructor(source: ByteSource, meta: ParsedMeta) {
+    this.source = source
+    this.meta = meta
+    this.reader = new PageReader(source, meta)
+    this.pageSize = meta.pageSize
+    this.txid = meta.txid
+    this.freelistSynced = meta.freelist !== null
+    this.pages = { highWater: meta.highWater, used: 0, free: 0 }
+  }
+
+  /** Reads the row at a location that was passed to `visit`. Does not work for inline buckets. */
+  rowAt({ page, element }: RowLocation): BoltRow {
+    if (this.last?.id !== page) {
+      this.last = { id: page, page: parseTreePage(readPageBytes(this.source, this.meta, page)) }
+    }
+    return readLeafRow(this.last.page, element)
+  }
+
+  private walk(visit: (bucket: string, row: BoltRow, location: RowLocation) => void): void {
+    this.visitSubtree(this.meta.root, 0, ({ key, value, isBucket }) => {
+      if (!isBucket) return
+      const { page, inline } = parseBucketRoot(value)
+      const name = decodeBucketName(key)
+      let count = 0
+      const onRow = (row: LeafRow, location: RowLocation): void => {
+        count++
+        visit(name, row, location)
+      }
+      if (page !== 0) this.visitSubtree(page, 0, onRow)
+      else this.visitPage(parseTreePage(inline), 0, 0, onRow)
+      this.buckets.set(name, count)
+    })
+    this.reader.claimFreelist()
+    const { highWater } = this.meta
+    const used = this.reader.used.size
+    this.pages = { highWater, used, free: highWater - used }
+  }
+
+  private visitSubtree(
+    id: number,
+    level: number,
+    onRow: (row: LeafRow, location: RowLocation) => void,
+  ): void {
+    this.visitPage(this.reader.readTreePage(id), id, level, onRow)
+  }
+
+  private visitPage(
+    page: BoltPage,
+    id: number,
+    level: number,
+    onRow: (row: LeafRow, location: RowLocation) => void,
+  ): void {
+    if (page.isLeaf) {
+      for (let element = 0; element < page.count; element++) {
+        const row = readLeafRow(page, element)
+        this.rowBytes += row.key.length + row.value.length
+        if (this.rowBytes > 2 * this.source.size) throw new CorruptTreeError('elements lie on each other')
+        onRow(row, { page: id, element })
+      }
+      return
+    }
+    if (level >= MAX_TREE_DEPTH) throw new CorruptTreeError('the tree has too many levels')
+    for (let i = 0; i < page.count; i++) {
+      this.visitSubtree(readBranchElement(page, i).page, level + 1, onRow)
+    }
+  }
+}

@@ -1,0 +1,66 @@
+import type { Id64 } from '../../base/id64.ts'
+import { decodeEntryPayload, type EntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
+import type { ReleaseBehavior } from '../../model/releases/releases.ts'
+import { fatalErrorForEntry } from '../server/membership/incompatible-entry.ts'
+import { applyEntryToMembership } from '../server/membership/replay-membership.ts'
+import { memberIdFromV2Path } from '../server/payload.ts'
+import type { BootState } from '../server/start/read-boot-state.ts'
+import type { WalLog } from '../wal/wal-log.ts'
+import type { DbFile } from './db-file.ts'
+
+export interface FatalReplay {
+  /** etcd's last log line before it exits, as `<msg>: <error>`. */
+  readonly fatal: string
+  /** Index of the log entry that causes the fatal error, or null if the cause is not an entry. */
+  readonly entryIndex: number | null
+}
+
+/** The panic etcd raises when the db belongs to another cluster or predates the member. */
+const UNKNOWN_MEMBER = 'panic: failed to update; member unknown'
+
+/** Returns the fatal error that a server would hit while replaying its WAL, or null if the replay succeeds. */
+export function findFatalReplay(
+  wal: WalLog,
+  { contents: { rows }, db, known }: BootState<DbFile>,
+  etcd: ReleaseBehavior,
+): FatalReplay | null {
+  const applied = db?.consistentIndex ?? 0
+  let members = known.membership
+  for (let i = 0; i < rows.length; i++) {
+    const row = rows.at(i)
+    const isNew = wal.index(row) > applied
+    const isChange = wal.kind(row) === 'conf_change' && (isNew || etcd.members === 'v2-store')
+    const entry = isChange || isReleaseDependent(wal.kind(row)) ? wal.entry(row) : null
+    if (entry === null) continue
+    const payload = decodeEntryPayload(entry.type === 'EntryNormal' ? entry.data : null)
+    const publisher = payload.ok ? publishingMemberId(payload.value, etcd) : null
+    const isUnknown =
+      publisher !== null && members.member(publisher) === undefined && !members.isRemoved(publisher)
+    const fatal =
+      (payload.ok ? fatalErrorForEntry(etcd, payload.value, isNew) : null) ??
+      (isUnknown ? UNKNOWN_MEMBER : null)
+    if (fatal !== null) return { fatal, entryIndex: wal.index(row) }
+    members = applyEntryToMembership(members, entry)
+  }
+  return null
+}
+
+/** Returns the ID of the member that publishes its name and URLs in this entry, or null for any other entry. */
+function publishingMemberId(payload: EntryPayload, { dropsV2Puts }: ReleaseBehavior): Id64 | null {
+  if (payload.kind === 'v3') return payload.request.clusterMemberAttrSet?.memberId ?? null
+  const path = payload.kind === 'v2' && !dropsV2Puts ? payload.request.path : ''
+  return path.endsWith('/attributes') ? memberIdFromV2Path(path) : null
+}
+
+/** Checks whether an entry kind is release-dependent: some etcd releases do not support it, or it carries a version. */
+export function isReleaseDependent(kind: string): boolean {
+  return kind.startsWith('v2:') || NEWER_ENTRY_KINDS.has(kind)
+}
+
+const NEWER_ENTRY_KINDS: ReadonlySet<string> = new Set([
+  'v3:cluster_version_set',
+  'v3:cluster_member_attr_set',
+  'v3:downgrade_info_set',
+  'v3:downgrade_version_test',
+  'v3:auth_status',
+])

@@ -1,0 +1,9 @@
+import type { ReleaseName } from '../../model/releases/releases.ts'
+
+/** The settings that affect how etcdctl prints any response. */
+export interface PrintContext {
+  /** The etcdctl release whose output to reproduce. */
+  readonly release: ReleaseName
+  /** True if `--hex` was given. */
+  readonly hex: boolean
+}

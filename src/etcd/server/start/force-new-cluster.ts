@@ -1,0 +1,87 @@
+import { clusterFields, infoLine } from '../server-log-line.ts'
+import { idToHex, type Id64, ID_NONE } from '../../../base/id64.ts'
+import { EMPTY_BYTES } from '../../../base/bytes.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
+import { encodeMember } from '../../../model/pb/membership.ts'
+import { decodeConfChange, encodeConfChange } from '../../../model/pb/raftpb-codec.ts'
+import type { ConfChange, Entry, Snapshot } from '../../../model/pb/raftpb.ts'
+import type { ServerOptions } from '../server-state.ts'
+import type { RecoveredState } from './recover.ts'
+
+/**
+ * Implements `--force-new-cluster` (etcd 3.4's `restartAsStandaloneNode`): drops uncommitted entries, then durably
+ * appends and commits the removal of all other members. DIFF(etcd): joint changes are ignored, since etcd has none.
+ */
+export function restartAsStandalone(
+  recovered: RecoveredState,
+  { id, clusterId, etcd }: ServerOptions,
+): Result<RecoveredState> {
+  const { wal, snapshot, backend } = recovered
+  const last = recovered.entries.at(-1)?.index ?? 0
+  const end = Math.max(last, snapshot?.metadata.index ?? 0)
+  if (backend.consistentIndex > end && !etcd.has('rescue-trusts-the-db')) {
+    const problem = `adjusted commit index ${backend.consistentIndex} exceeds the last WAL entry index ${end}`
+    return err(`discovery failed: ${problem}`)
+  }
+  const known = etcd.has('rescue-drops-applied') ? 0 : Math.min(backend.consistentIndex, last)
+  const hardState = { ...recovered.hardState, commit: Math.max(recovered.hardState.commit, known) }
+  const kept = recovered.entries.filter(({ index }) => index <= hardState.commit)
+  const dropped = recovered.entries.length - kept.length
+  const added = buildRemovalChanges(
+    collectMemberIds(snapshot, kept, etcd.has('rescue-keeps-learners')),
+    id,
+  ).map((change, position): Entry => {
+    const index = hardState.commit + 1 + position
+    return { type: 'EntryConfChange', term: hardState.term, index, data: encodeConfChange(change) }
+  })
+  wal.save(null, added)
+  wal.sync()
+  const entries = [...kept, ...added]
+  const commit = entries.at(-1)?.index ?? hardState.commit
+  const lines = [...recovered.lines]
+  if (dropped > 0) {
+    const plain = `etcdserver: discarding ${dropped} uncommitted WAL entries`
+    lines.push(
+      infoLine(plain, 'discarding uncommitted WAL entries', [['number-of-discarded-entries', dropped]]),
+    )
+  }
+  const plain = `etcdserver: forcing restart of member ${idToHex(id)} in cluster ${idToHex(clusterId)} at commit index ${commit}`
+  lines.push(
+    infoLine(plain, 'forcing restart member', [
+      ...clusterFields(idToHex(clusterId)),
+      ['commit-index', commit],
+    ]),
+  )
+  return ok({ ...recovered, entries, hardState: { ...hardState, commit }, lines })
+}
+
+/**
+ * Returns the sorted IDs of the members in the snapshot and the log. With `skipsLearners`, the snapshot's learners are
+ * left out.
+ */
+function collectMemberIds(
+  snapshot: Snapshot | null,
+  entries: readonly Entry[],
+  skipsLearners: boolean,
+): readonly Id64[] {
+  const { voters = [], learners = [] } = snapshot?.metadata.confState ?? {}
+  const ids = new Set<Id64>([...voters, ...(skipsLearners ? [] : learners)])
+  for (const { type, data } of entries) {
+    const change = type === 'EntryConfChange' ? decodeConfChange(data ?? EMPTY_BYTES) : null
+    if (change?.ok !== true) continue
+    const { nodeId } = change.value
+    if (change.value.type === 'ConfChangeRemoveNode') ids.delete(nodeId)
+    else if (change.value.type !== 'ConfChangeUpdateNode') ids.add(nodeId)
+  }
+  return [...ids].sort()
+}
+
+function buildRemovalChanges(ids: readonly Id64[], self: Id64): readonly ConfChange[] {
+  const changes = ids
+    .filter((id) => id !== self)
+    .map((nodeId): ConfChange => ({ id: ID_NONE, type: 'ConfChangeRemoveNode', nodeId, context: null }))
+  if (ids.includes(self)) return changes
+  const urls = ['http://localhost:2380']
+  const context = encodeMember({ id: self, name: '', peerURLs: urls, clientURLs: [], isLearner: false })
+  return [...changes, { id: ID_NONE, type: 'ConfChangeAddNode', nodeId: self, context }]
+}

@@ -1,0 +1,35 @@
+import type { Id64 } from '../../../base/id64.ts'
+import type { Message, Snapshot } from '../../../model/pb/raftpb.ts'
+import type { SimMicros } from '../../../model/position.ts'
+
+/**
+ * A snapshot being sent to a member. It blocks log compaction until `until`, which is null while the transfer is in
+ * progress.
+ */
+export interface OutgoingSnapshot {
+  readonly to: Id64
+  readonly index: number
+  readonly until: SimMicros | null
+}
+
+/** A server's snapshot bookkeeping: the last snapshot, and those being written or sent. */
+export interface SnapshotState {
+  /** Index of the last snapshot that was taken or restored. */
+  readonly last: number
+  /** The applied index at the last compaction of the in-memory log. */
+  readonly compactedAt: number
+  /** True if the next snapshot must be taken immediately. */
+  readonly forced: boolean
+  /**
+   * Snapshots whose files are being written, oldest first. Each becomes durable when the `snapshot-written` timer
+   * fires.
+   */
+  readonly writing: readonly Snapshot[]
+  readonly sending: readonly OutgoingSnapshot[]
+  /** Outgoing MsgSnap messages waiting to be merged with the applied state. */
+  readonly toMerge: readonly Message[]
+}
+
+export function initialSnapshotState(last: number): SnapshotState {
+  return { last, compactedAt: last, forced: false, writing: [], sending: [], toMerge: [] }
+}

@@ -1,0 +1,117 @@
+import type { ProgressState } from '../pb/raft-state.ts'
+import type { LogPoint } from '../pb/raft-state.ts'
+import type { Name } from '../name.ts'
+import type { EntrySummary, EntryKind } from './entry-summary.ts'
+import type { EventSpecTable } from './event-spec.ts'
+
+export type ReplicationEvent =
+  | {
+      readonly kind: 'appended'
+      readonly member: Name
+      readonly first: number
+      readonly last: number
+      readonly term: number
+      readonly own: boolean
+      readonly entries: readonly EntrySummary[]
+    }
+  /**
+   * Conflicting entries were truncated. `entries` lists those for which a summary was emitted when a leader appended
+   * them.
+   */
+  | {
+      readonly kind: 'truncated'
+      readonly member: Name
+      readonly from: number
+      readonly last: number
+      readonly oldTerm: number
+      readonly newTerm: number
+      readonly entries: readonly EntrySummary[]
+    }
+  | {
+      readonly kind: 'append-refused'
+      readonly member: Name
+      readonly leader: Name
+      readonly prev: LogPoint
+      readonly ownTerm: number
+      readonly hint: LogPoint
+    }
+  | {
+      readonly kind: 'progress'
+      readonly member: Name
+      readonly peer: Name
+      /**
+       * The previously reported state, or null for the first report since this leader was elected or the peer joined.
+       */
+      readonly before: ProgressState | null
+      readonly state: ProgressState
+      readonly match: number
+      readonly next: number
+      readonly paused: boolean
+      readonly inflight: number
+    }
+  /**
+   * The commit index advanced. `term` is the member's current term. On a leader, `runs` gives the first index of each
+   * term among the entries, and `stored` lists the voters known to have `to` on disk, including itself (empty in a
+   * joint configuration).
+   */
+  | {
+      readonly kind: 'committed'
+      readonly member: Name
+      readonly from: number
+      readonly to: number
+      readonly term: number
+      readonly leads: boolean
+      readonly runs: readonly LogPoint[]
+      readonly stored: readonly Name[]
+      readonly voters: number
+    }
+  | {
+      readonly kind: 'applied'
+      readonly member: Name
+      readonly index: number
+      readonly term: number
+      readonly entry: EntryKind
+      readonly revision: number
+    }
+
+const changesState = ({
+  before,
+  state,
+}: {
+  readonly before: ProgressState | null
+  readonly state: ProgressState
+}): boolean => before !== null && before !== state
+
+/** Specs of log replication events: append, truncate, commit and apply. */
+export const REPLICATION_EVENT_SPECS = {
+  appended: {
+    hashed: ['member', 'first', 'last', 'term'],
+    learnt: 'said',
+    priority: ({ own, entries }) => (own && entries.length > 0 ? 'other' : null),
+  },
+  truncated: { hashed: ['member', 'from'], learnt: 'said', priority: 'change', why: { scene: 'struck-out' } },
+  'append-refused': {
+    hashed: null,
+    learnt: 'said',
+    // A rejected append is only part of the search for the conflict point, so the resulting truncation ranks higher.
+    priority: 'candidacy',
+    why: { scene: 'learner' },
+  },
+  progress: {
+    hashed: null,
+    learnt: 'said',
+    priority: null,
+    isListed: changesState,
+    why: {
+      when: changesState,
+      scene: ({ state }) => (state === 'StateSnapshot' ? 'away-too-long' : 'on-three-disks'),
+    },
+  },
+  committed: {
+    hashed: ['member', 'to'],
+    learnt: 'said',
+    priority: ({ leads }) => (leads ? 'commit' : null),
+    why: { when: ({ leads }) => leads, scene: 'on-three-disks' },
+  },
+  applied: { hashed: ['member', 'index', 'term', 'revision'], learnt: 'drawn' },
+} satisfies EventSpecTable<ReplicationEvent>

@@ -1,0 +1,34 @@
+import type { Input } from '../input/input.ts'
+import type { Name } from '../name.ts'
+import type { EventSpecTable } from './event-spec.ts'
+import type { LogFields } from './log-fields.ts'
+
+export type RunEvent =
+  | { readonly kind: 'input'; readonly input: Input }
+  | {
+      readonly kind: 'log-line'
+      readonly member: Name
+      readonly level: 'INFO' | 'WARN' | 'ERROR'
+      readonly text: string
+      readonly fields?: LogFields
+    }
+  | {
+      readonly kind: 'violation'
+      readonly claim: string
+      readonly members: readonly Name[]
+      readonly index: number
+      readonly term: number
+      readonly detail: string
+    }
+
+/** Specs of run-level events: inputs, server log lines and invariant violations. */
+export const RUN_EVENT_SPECS = {
+  input: {
+    hashed: null,
+    learnt: 'said',
+    priority: 'action',
+    why: { when: ({ input }) => input.kind === 'transfer', scene: 'handover' },
+  },
+  'log-line': { hashed: null, learnt: 'drawn', isListed: () => false },
+  violation: { hashed: null, learnt: 'said', priority: 'violation' },
+} satisfies EventSpecTable<RunEvent>

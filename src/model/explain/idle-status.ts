@@ -1,0 +1,62 @@
+import { clusterVoterSets } from '../protocol/view/voter-sets.ts'
+import { largestConnectedGroup } from '../protocol/view/reachability.ts'
+import type { MemberView, World } from '../protocol/view/world.ts'
+import type { IdleStatus } from '../claims/claim.ts'
+import type { Name } from '../input/input.ts'
+
+/** Returns the cluster's status for when there is no event to narrate: which member is leader, or why there is none. */
+export function getIdleStatus(world: World): IdleStatus {
+  const running = world.members.filter(({ status }) => status === 'running')
+  const down = findShortfall(world, (names) => running.filter(({ name }) => names.includes(name)).length)
+  if (down !== null) {
+    const { counted, ...rest } = down
+    return { kind: 'calm', state: 'no-quorum', running: counted, ...rest }
+  }
+  const { leader } = world.cluster
+  // Use the leader's own term, since another member may have moved to a later one.
+  const leading = world.members.find(({ name }) => name === leader)
+  const term = leading?.term ?? 0
+  if (leader !== null) {
+    const followers = running.filter((one) => one.lead === leader && one.term === term)
+    const alone = findShortfall(world, (names) => followers.filter(({ name }) => names.includes(name)).length)
+    if (alone !== null) {
+      const { counted, ...rest } = alone
+      return { kind: 'calm', state: 'lonely', leader, term, followers: counted, ...rest }
+    }
+  }
+  const apart = findShortfall(world, (names) => largestConnectedGroup(names, world).length)
+  if (apart !== null) {
+    const { counted, ...rest } = apart
+    return { kind: 'calm', state: 'apart', together: counted, ...rest }
+  }
+  if (leader !== null) {
+    if (leading !== undefined && isBlockedOnFsync(leading))
+      return { kind: 'calm', state: 'stuck', leader, term }
+    const staleLeaders = world.members.filter((one) => one.believesItLeads && one !== leading)
+    return {
+      kind: 'calm',
+      state: 'led',
+      leader,
+      term,
+      staleLeaders: staleLeaders.map(({ name }) => name),
+    }
+  }
+  const candidates = running.filter(({ ballots }) => ballots !== null).map(({ name }) => name)
+  return candidates.length > 0
+    ? { kind: 'calm', state: 'asked', candidates }
+    : { kind: 'calm', state: 'waiting', stuck: running.filter(isBlockedOnFsync).map(({ name }) => name) }
+}
+
+/** Returns whether a member's Raft loop is blocked on an fsync that takes longer than a tick. */
+export function isBlockedOnFsync({ disk: { sync }, tickMicros }: MemberView): boolean {
+  return sync !== null && sync.doneAt - sync.startedAt > tickMicros
+}
+
+/** Returns the first half of the voter configuration whose count falls short of its quorum, or null if none does. */
+function findShortfall(world: World, count: (names: readonly Name[]) => number) {
+  for (const { names, quorum } of clusterVoterSets(world)) {
+    const counted = count(names)
+    if (counted < quorum) return { counted, voters: names.length, quorum }
+  }
+  return null
+}

@@ -1,0 +1,27 @@
+import type { Name } from '../../name.ts'
+import type { TraceEvent } from '../../events/trace.ts'
+
+/**
+ * An event that panels keep for the whole run, however old: a server log line, or a membership request and its result.
+ */
+export type EventLogEntry = Extract<
+  TraceEvent,
+  { readonly kind: 'log-line' | 'member-refused' | 'client-sent' | 'client-done' }
+>
+
+/** The number of log lines kept per member, and of all other events combined. */
+const MAX_PER_SOURCE = 600
+
+/**
+ * Keeps the newest events per member, so that a noisy server cannot evict other members' lines or membership requests.
+ */
+export function trimEventLog(events: readonly EventLogEntry[]): readonly EventLogEntry[] {
+  const counts = new Map<Name | null, number>()
+  const isKept = (event: EventLogEntry): boolean => {
+    const source = event.kind === 'log-line' ? event.member : null
+    const count = (counts.get(source) ?? 0) + 1
+    counts.set(source, count)
+    return count <= MAX_PER_SOURCE
+  }
+  return events.toReversed().filter(isKept).reverse()
+}

@@ -1,0 +1,50 @@
+import { BACKGROUND_CLIENT } from '../input/client-name.ts'
+import { defaultPageConfig } from './config.ts'
+import type { Pos } from '../position.ts'
+import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
+
+/**
+ * The run shown when the URL does not specify one: n3 wins the first election, the background client writes three keys,
+ * and then the cluster idles with one put per simulated second.
+ */
+export const DEFAULT_RECORDING: Recording = {
+  version: RECORDING_VERSION,
+  seed: 12,
+  config: defaultPageConfig(5),
+  inputs: ['apple', 'banana', 'cherry'].map((key, i): RecordedInput => ({
+    pos: { at: 1_500_000 + i * 250_000, seq: 0 },
+    input: {
+      kind: 'client',
+      client: BACKGROUND_CLIENT,
+      request: { verb: 'put', key, value: `v${i + 1}` },
+      to: ['n3'],
+    },
+  })),
+}
+
+/**
+ * The run shown to first-time visitors: five members with two keys, led by n3. One link is slow, so that one member
+ * visibly receives writes later than the others.
+ */
+export const TOUR_RECORDING: Recording = {
+  version: RECORDING_VERSION,
+  seed: 12,
+  config: { ...defaultPageConfig(5), workload: 0 },
+  inputs: [
+    ...['milk', 'eggs'].map((key, i): RecordedInput => ({
+      pos: { at: 1_300_000 + i * 100_000, seq: 0 },
+      input: {
+        kind: 'client',
+        client: BACKGROUND_CLIENT,
+        request: { verb: 'put', key, value: '1' },
+        to: ['n3'],
+      },
+    })),
+    { pos: { at: 1_600_000, seq: 0 }, input: { kind: 'latency', from: 'n3', to: 'n5', micros: 150_000 } },
+  ],
+}
+
+/**
+ * The position in the tour's run by which the election is over and every member has both keys. A test verifies this.
+ */
+export const TOUR_START_POS: Pos = { at: 1_900_000, seq: 0 }

@@ -1,0 +1,46 @@
+import { ok, err, type Result } from '../../base/result.ts'
+import type { Name } from '../input/input.ts'
+
+/** The version of etcdscope. Links record which version created them. */
+export const ETCDSCOPE_VERSION = '0.1.0'
+
+/**
+ * A summary of the state at a link's position when it was created: leader, term and highest commit index. A later
+ * version compares it to detect that the recording now plays differently.
+ */
+export interface LinkFingerprint {
+  readonly leader: Name | null
+  readonly term: number
+  readonly commit: number
+}
+
+interface FingerprintSource {
+  readonly cluster: { readonly leader: Name | null; readonly term: number }
+  readonly members: readonly { readonly commit: number }[]
+}
+
+export function computeFingerprint({ cluster, members }: FingerprintSource): LinkFingerprint {
+  const { leader, term } = cluster
+  return { leader, term, commit: Math.max(0, ...members.map(({ commit }) => commit)) }
+}
+
+export function isSameFingerprint(one: LinkFingerprint, other: LinkFingerprint): boolean {
+  return one.leader === other.leader && one.term === other.term && one.commit === other.commit
+}
+
+/** Formats a fingerprint for a URL: `n4,2,15`, or `-,3,15` if there was no leader. */
+export function formatFingerprint({ leader, term, commit }: LinkFingerprint): string {
+  return [leader ?? '-', term, commit].join()
+}
+
+export function parseFingerprint(text: string): Result<LinkFingerprint> {
+  const match = /^([\w.-]{1,64}),(\d{1,15}),(\d{1,15})$/.exec(text)
+  if (match === null) return err('it is a name, a term and an index, like n4,2,15')
+  const [, leader = '', term, commit] = match
+  return ok({ leader: leader === '-' ? null : leader, term: Number(term), commit: Number(commit) })
+}
+
+/** Describes a link fingerprint in English. */
+export function describeFingerprint({ leader, term, commit }: LinkFingerprint): string {
+  return `${leader === null ? 'nobody led' : `${leader} led`} in term ${term}, with entries up to ${commit} committed`
+}

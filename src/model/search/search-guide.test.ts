@@ -1,0 +1,215 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+
+import { main } from '../../node/cli/main.ts'
+import { readGuide } from '../../node/cli/read-guide.ts'
+import { LANGS } from '../../web/i18n/catalog.ts'
+import { glossaryEntries as termsEn } from '../../web/i18n/en/glossary.ts'
+import { glossaryEntries as termsZh } from '../../web/i18n/zh/glossary.ts'
+import { diagnoseText } from '../diagnose/diagnose-text.ts'
+import { KNOWN_ERRORS, matchKnownError } from '../diagnose/known-errors.ts'
+import { pageNameToSource, storyKey } from '../story/source.ts'
+import { searchGuide, type SearchResults } from './search-guide.ts'
+import { SYNONYMS } from './synonyms.ts'
+import { detectLang, toSearchTokens } from './tokenize.ts'
+
+const search = (query: string): SearchResults => searchGuide(query, readGuide(detectLang(query)))
+const linesOf = (fixture: string): readonly string[] =>
+  readFileSync(new URL(`../../../tests/fixtures/${fixture}`, import.meta.url), 'utf8')
+    .split('\n')
+    .filter((line) => line !== '' && !line.startsWith('#'))
+
+test('95% of sample questions rank their story first, and all rank it in the top five', () => {
+  const places = linesOf('questions.txt').map((line) => {
+    const [query = '', answers = ''] = line.split(' => ')
+    const { stories } = search(query)
+    return { query, stories, rank: stories.findIndex((name) => answers.split(' ').includes(name)) }
+  })
+  expect(places.length).toBeGreaterThanOrEqual(200)
+  expect(places.filter(({ rank }) => rank < 0 || rank > 4)).toEqual([])
+  const later = places.filter(({ rank }) => rank > 0).map(({ query }) => query)
+  expect(later.length, later.join('\n')).toBeLessThanOrEqual(places.length / 20)
+})
+
+test.each([
+  ['Error: etcdserver: mvcc: database space exceeded', 'no-space'],
+  ['Error: etcdserver: unhealthy cluster', 'one-to-two'],
+  ['Error: context deadline exceeded', 'timed-out'],
+  ['member 9b35f1c2d4e6a807 has already been bootstrapped', 'yesterdays-disk'],
+  ['two clients hold the same lock', 'two-holders'],
+  ['isolated node returns stale value', 'old-answer'],
+  ['network heals', 'healed'],
+  ['my lease does not expire on time since the leader changed', 'lease-refilled'],
+  ['distribted lock', 'two-holders'],
+  ['connection refused on the learner', 'learner'],
+  [
+    '各位大佬好，小弟刚接手公司祖传系统，昨天半夜发现租约到期了键还在，求指点迷津，万分感谢',
+    'lease-refilled',
+  ],
+  ['fenc', 'two-holders'],
+  ['n3 the leader', 'exercise-n3-leads'],
+  ['raft', 'one-lecture'],
+  ['竞选', 'first-election'],
+  ['删除节点', 'one-of-three'],
+  ['先删除再创建', 'one-of-three'],
+  ['领导者挂了，写入会不会丢？', 'leader-dies'],
+])('“%s” ranks %s first', (query, first) => {
+  expect(search(query).stories[0]).toBe(first)
+})
+
+test.each(LANGS)('%s: every page except the drills is found by its title', (lang) => {
+  const cards = [...readGuide(lang).cards.values()].filter(
+    ({ name }) => pageNameToSource(name).kind !== 'drill',
+  )
+  const lost = cards.filter(({ name, title }) => !search(title).stories.slice(0, 2).includes(name))
+  expect(lost.map(({ title }) => title)).toEqual([])
+})
+
+test('search and Inspect recognize every etcd client error, however it is wrapped', () => {
+  const errors = linesOf('client-errors.txt')
+  expect(errors).toHaveLength(63)
+  for (const error of errors) {
+    const id = matchKnownError(error)
+    if (id === null) throw new Error(`"${error}" is not known`)
+    const wrapped = `rpc error: code = Unknown desc = ${error}`
+    const logged = { ts: '2026-01-02T03:04:05.1Z', msg: 'retrying of unary invoker failed', error: wrapped }
+    for (const text of [
+      `Error: ${error}`,
+      `E0102 03:04:05.1 1 status.go:71] ${wrapped}`,
+      JSON.stringify(logged),
+    ]) {
+      expect(diagnoseText(text), text).toMatchObject({ value: { knownErrors: [{ id }] } })
+      const { knownErrors, stories } = search(text)
+      expect([knownErrors[0], stories[0] ?? null], text).toEqual([id, KNOWN_ERRORS[id].scene])
+    }
+  }
+})
+
+test('matches an error case-insensitively, and by most of its words', () => {
+  expect(search('Database Space Exceeded').knownErrors).toEqual(['no-space'])
+  expect(search('too many operations').knownErrors).toEqual(['too-many-operations'])
+  expect(search('new leader').knownErrors).toEqual([])
+})
+
+test('tokenizing drops IDs, times, addresses and stop words, and normalizes synonyms', () => {
+  const line =
+    '2026-01-02T03:04:05.1Z raft.go:12 why has the 8e9e05c52164694d at https://10.0.0.1:2380 crashed in 1.5s?'
+  expect(toSearchTokens(line)).toEqual(['crash'])
+  expect(toSearchTokens('为什么主节点挂了')).toEqual(toSearchTokens('the master died'))
+})
+
+test('no word in the synonym table has two meanings', () => {
+  const lines = SYNONYMS.trim()
+    .split('\n')
+    .map((line) => line.split(': '))
+  const twice = lines.flatMap(([, others = '']) => {
+    const words = others.split(', ').map((word) => ({ word, read: toSearchTokens(word).join(' ') }))
+    const { read } = words.find((one) => one.read !== '') ?? {}
+    return words.filter((one) => one.read !== '' && one.read !== read).map(({ word }) => word)
+  })
+  expect(twice).toEqual([])
+})
+
+test('finds a term by its name or alias in either language, but not by a sentence that uses it', () => {
+  for (const terms of [termsEn, termsZh])
+    for (const [id, { forms }] of Object.entries(terms))
+      expect(
+        forms.flatMap((form) => search(form).terms),
+        id,
+      ).toContain(id)
+  const queries = ['从节点', '仲裁', 'What is a lease?', '任期是什么意思', 'tombs']
+  expect(queries.map((query) => search(query).terms[0])).toEqual([
+    'follower',
+    'quorum',
+    'lease',
+    'term',
+    'tombstone',
+  ])
+  expect(search('a member was away too long').terms).toEqual([])
+})
+
+test('common Chinese queries each find a story', () => {
+  const query = `选举流程 节点竞选 仲裁 强一致 一致性 从节点 主从 崩溃 容灾 数据同步 广播 状态机 逻辑删除 生命周期 不可变 数据模型 读写流程 命名规则 新增节点 缩容 网络延迟 k8s MVCC`
+  expect(query.split(' ').filter((word) => search(word).stories.length === 0)).toEqual([])
+})
+
+test("suggests Inspect only for queries about a real etcd's files or output", () => {
+  const finds = (query: string): boolean => search(query).inspect !== null
+  const queries = [
+    'data dir',
+    'backup',
+    'upgrade',
+    'corrupt',
+    'panic',
+    'does not start',
+    'restore',
+    'disk full',
+  ]
+  const queriesZh = ['数据目录', '备份', '升级', '起不来', '恢复', '磁盘满了', '断电']
+  expect([...queries, ...queriesZh].filter((query) => !finds(query))).toEqual([])
+  expect(['quorum', 'leader election', 'pre-vote', '法定人数', '选举过程', '墓碑'].filter(finds)).toEqual([])
+  const status = '10.0.0.1:2379, 8e9e05c52164691d, 3.5.33, 25 kB, true, false, 4, 90, 90,'
+  expect(search(status)).toMatchObject({ inspect: 'text', stories: [] })
+})
+
+/**
+ * Queries that someone might type after reading a typical etcd introduction, with the guide pages that should match.
+ */
+const INTRO_QUERIES: readonly (readonly [en: string, zh: string, ...places: string[]])[] = [
+  ['leader election', '选举过程', 'scene:first-election', 'lesson:who-may-lead'],
+  ['old leader comes back', '旧领导者', 'lesson:the-leader-dies', 'scene:two-leaders', 'scene:leader-dies'],
+  ['stale log', '日志新旧', 'scene:later-term', 'lesson:who-may-lead'],
+  ['n/2+1', '法定人数', 'scene:two-majorities', 'term:quorum'],
+  ['remove first', '先删', 'scene:one-of-three', 'lesson:changing-members'],
+  ['unhealthy cluster', '集群不健康', 'scene:one-of-three', 'scene:one-to-two'],
+  ['which member', '问哪', 'scene:same-answer', 'lesson:what-a-client-may-believe'],
+  ['when is a write committed', '写入流程', 'scene:write-path'],
+  ['time travel', '昨天是什么值', 'scene:time-travel'],
+  ['nothing is overwritten', '旧值还在', 'lesson:keys-have-a-history'],
+  ['compaction', '压缩历史', 'scene:still-as-large', 'term:compaction'],
+  ['revision', '修订号', 'term:revision', 'scene:three-numbers'],
+  ['tombstone', '墓碑', 'term:tombstone', 'lesson:keys-have-a-history'],
+  ['has been compacted', '被取消', 'scene:watch-behind'],
+  ['delta', '增量', 'term:delta'],
+  ['treeIndex', 'treeIndex', 'term:tree-index', 'scene:two-trees'],
+  ['write-ahead log', '预写日志', 'term:write-ahead-log'],
+  ['data dir', '数据目录', 'term:data-dir', 'scene:yesterdays-disk'],
+  ['--snapshot-count', '快照', 'term:snapshot', 'scene:away-too-long', 'scene:file-names'],
+  ['.wal', '.wal', 'scene:file-names'],
+  ['read without quorum', '只剩一台还能读吗', 'scene:old-answer', 'scene:too-many'],
+  ['minority read', '少数派', 'scene:old-answer', 'scene:too-many'],
+  ['serializable', '还能读吗', 'scene:old-answer'],
+  ['.snap', '.snap', 'scene:file-names'],
+]
+
+test.each(LANGS)('%s: topics from a typical introduction rank in the top three', (lang) => {
+  const lost = INTRO_QUERIES.flatMap(([en, zh, ...places]) => {
+    const query = lang === 'zh' ? zh : en
+    const { terms, stories } = search(query)
+    const shown = [...terms.map((id) => `term:${id}`), ...stories.map(pageNameToSource).map(storyKey)].slice(
+      0,
+      3,
+    )
+    return shown.some((rank) => places.includes(rank)) ? [] : [{ typed: query, shown }]
+  })
+  expect(lost).toEqual([])
+})
+
+test.each(['qwertyuiop', 'how do I bake sourdough bread', '今天天气怎么样', '((', 'constructor'])(
+  'finds nothing for “%s”',
+  (query) => expect(search(query)).toEqual({ knownErrors: [], terms: [], stories: [], inspect: null }),
+)
+
+test("the find command returns the page's results, accepts a flag as the query, and fails if nothing matches", async () => {
+  const run = async (...argv: readonly string[]) => {
+    let out = ''
+    const code = await main(['find', ...argv, '--json'], {
+      out: (text) => (out += text),
+      err: () => undefined,
+    })
+    return [code, (JSON.parse(out) as readonly unknown[])[0]]
+  }
+  const title = readGuide('zh').cards.get('file-names')?.title
+  expect(await run('--max-wals', '--lang', 'zh')).toEqual([0, { id: 'file-names', kind: 'scene', title }])
+  expect(await run('qwertyuiop')).toEqual([1, undefined])
+})

@@ -1,0 +1,54 @@
+import type { Lang } from '../../base/lang.ts'
+import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo } from './guide.ts'
+import { proseToText, type StoryBlock, type ListItem } from './page.ts'
+import { parseFrontMatter, parseStoryPage } from './parse-page.ts'
+import { linkedPageName } from './source.ts'
+
+const INDEX_PAGE = 'index'
+
+/** Builds the guide from page sources keyed by name. Throws `StorySyntaxError` for invalid front matter. */
+export function buildGuide(lang: Lang, pages: ReadonlyMap<string, string>): Guide {
+  const cards = new Map<string, GuidePageInfo>()
+  for (const [name, text] of pages) if (name !== INDEX_PAGE) cards.set(name, toPageInfo(name, text))
+  const groups: { title: string; links: GuideLink[] }[] = []
+  for (const block of blocksOf(pages.get(INDEX_PAGE) ?? '')) {
+    if (block.kind === 'heading') groups.push({ title: proseToText(block.prose), links: [] })
+    else groups.at(-1)?.links.push(...linksIn([block]))
+  }
+  const listed = new Set(groups.flatMap(({ links }) => links.map(({ name }) => name)))
+  const rest = [...cards.keys()].filter((name) => !listed.has(name))
+  groups.at(-1)?.links.push(...rest.map((name) => ({ name, annotation: '', minutes: 0, below: null })))
+  return { lang, cards, groups: groups.filter(({ links }) => links.length > 0) }
+}
+
+function toPageInfo(name: string, text: string): GuidePageInfo {
+  const { search = [], next = [] } = parseFrontMatter(text).head
+  const [, title = name] = /^# (.+)$/m.exec(text) ?? []
+  const blocks = isStoryPage(text) ? null : blocksOf(text)
+  const links = blocks === null ? null : linksIn(blocks)
+  const before =
+    blocks?.slice(
+      0,
+      blocks.findIndex(({ kind }) => kind === 'list'),
+    ) ?? []
+  const about = before.flatMap((block) => (block.kind === 'say' ? [proseToText(block.prose)] : [])).join(' ')
+  return { name, title: title.replaceAll('`', ''), search, next, text, links, about }
+}
+
+function blocksOf(text: string): readonly StoryBlock[] {
+  const page = parseStoryPage(text)
+  return page.ok ? page.value.blocks : []
+}
+
+function linksIn(blocks: readonly StoryBlock[]): readonly GuideLink[] {
+  return blocks.flatMap((block) => (block.kind === 'list' ? block.items.flatMap(linkOf) : []))
+}
+
+function linkOf({ prose, blocks }: ListItem): readonly GuideLink[] {
+  const name = linkedPageName(prose[0]?.href ?? '')
+  if (name === null) return []
+  const annotation = proseToText(prose.filter(({ href }) => href === null)).replace(/^\s*·\s*/, '')
+  const minutes = Number(/^(\d+) ?(min|分钟)/.exec(annotation)?.[1] ?? 0)
+  const [below] = blocks
+  return [{ name, annotation, minutes, below: below?.kind === 'say' ? below.prose : null }]
+}

@@ -1,0 +1,112 @@
+import type { LogPoint } from '../pb/raft-state.ts'
+import { quorumSize } from '../../base/quorum.ts'
+import type { Name } from '../input/input.ts'
+import type { SimMicros } from '../position.ts'
+import type { RunMoment } from './moment.ts'
+
+/** A value from a run that fills a caption's placeholder. It is pure data; each language formats it. */
+export type CaptionValue =
+  | { readonly kind: 'member'; readonly member: Name }
+  | { readonly kind: 'client'; readonly client: Name }
+  | { readonly kind: 'members'; readonly members: readonly Name[] }
+  /** A Raft term, shown as `term 3`. */
+  | { readonly kind: 'term'; readonly term: number }
+  /** An entry identified by term and index, shown as `3·10`. */
+  | { readonly kind: 'point'; readonly term: number; readonly index: number }
+  /** The term and index of a log's last entry, shown as `3·12`. */
+  | { readonly kind: 'end'; readonly term: number; readonly index: number }
+  /** A write as it appears in the log: its term and text, such as `color=red`. */
+  | { readonly kind: 'write'; readonly term: number; readonly index: number; readonly text: string }
+  /** An entry shown by its index alone. */
+  | { readonly kind: 'entry'; readonly term: number; readonly index: number }
+  /** A count, spelled out if the language has a short word for it, such as `three`. */
+  | { readonly kind: 'count'; readonly count: number }
+  /** A number shown in digits. */
+  | { readonly kind: 'number'; readonly text: string }
+  /** Literal text shown as code, such as a value or a file name. */
+  | { readonly kind: 'code'; readonly text: string }
+
+/** Caption values keyed by placeholder name, such as `leader` for `{leader}`. */
+export type CaptionValues = Readonly<Record<string, CaptionValue | null>>
+
+export function memberValue(name: Name | null | undefined): CaptionValue | null {
+  return name == null ? null : { kind: 'member', member: name }
+}
+
+export function membersValue(names: readonly Name[]): CaptionValue | null {
+  return names.length === 0 ? null : { kind: 'members', members: names }
+}
+
+export function termValue(term: number | undefined): CaptionValue | null {
+  return term === undefined ? null : { kind: 'term', term }
+}
+
+export function logPointValue(at: LogPoint | null | undefined): CaptionValue | null {
+  return at == null ? null : { kind: 'point', term: at.term, index: at.index }
+}
+
+export function entryIndexValue(at: LogPoint | null | undefined): CaptionValue | null {
+  return at == null ? null : { kind: 'entry', term: at.term, index: at.index }
+}
+
+export function countValue(n: number | undefined): CaptionValue | null {
+  return n === undefined ? null : { kind: 'count', count: n }
+}
+
+export function numberValue(n: number | undefined): CaptionValue | null {
+  return n === undefined || Number.isNaN(n) ? null : { kind: 'number', text: String(n) }
+}
+
+export function codeValue(text: string | null | undefined): CaptionValue | null {
+  return text == null ? null : { kind: 'code', text }
+}
+
+/** Creates a caption value in seconds, with about two significant digits: `1.0`, `0.08`, `12`. */
+export function secondsValue(micros: SimMicros | undefined): CaptionValue | null {
+  if (micros === undefined || Number.isNaN(micros)) return null
+  const digits = micros < 995_000 ? 2 : micros < 9_950_000 ? 1 : 0
+  return { kind: 'number', text: (micros / 1_000_000).toFixed(digits) }
+}
+
+/** Creates a caption value for a size in whole kilobytes (1000 bytes). */
+export function kilobytesValue(bytes: number): CaptionValue {
+  return { kind: 'number', text: String(Math.round(bytes / 1000)) }
+}
+
+/** Returns the placeholder values available to every caption: members and clients by name, and cluster-wide numbers. */
+export function commonCaptionValues(m: RunMoment): CaptionValues {
+  const counting = m.members.filter(({ membership }) => membership === 'voter')
+  const up = counting.filter(({ status }) => status === 'running').length
+  const needed = quorumSize(counting.length)
+  return {
+    ...writeValues(m),
+    ...Object.fromEntries(m.members.map(({ name }) => [name, memberValue(name)])),
+    c1: { kind: 'client', client: 'c1' },
+    c2: { kind: 'client', client: 'c2' },
+    leader: memberValue(m.leader?.name),
+    term: termValue(m.leader?.term),
+    voters: countValue(counting.length),
+    quorum: countValue(needed),
+    up: countValue(up),
+    down: countValue(counting.length - up),
+    spare: countValue(counting.length - needed),
+  }
+}
+
+/**
+ * Returns a placeholder for each written value: `{red}` is the entry that wrote `red`, or the plain value until a
+ * leader has appended it.
+ */
+function writeValues(m: RunMoment): CaptionValues {
+  return Object.fromEntries(
+    m.requests('put').flatMap(({ command }) => {
+      const [, key = '', value = ''] = /^put (\w+) (\w+)$/.exec(command) ?? []
+      const write = `${key}=${value}`
+      const entry = m.entry(write)
+      if (value === '') return []
+      return [
+        [value, entry === null ? codeValue(value) : ({ kind: 'write', ...entry, text: write } as const)],
+      ]
+    }),
+  )
+}

@@ -1,0 +1,255 @@
+import { BACKGROUND_CLIENT } from '../input/client-name.ts'
+import type { SimMicros } from '../position.ts'
+import type { TraceEventOf } from '../events/trace.ts'
+import { highlightVotes, type HighlightTarget } from './highlight-target.ts'
+import type { RequestAtMoment, RunMoment } from './moment.ts'
+import { happenedSinceLastStep, type EvalContext, type TypedCommand } from './eval-context.ts'
+import type { SlotValues } from './pattern.ts'
+import { areWritesSucceeding } from './writes.ts'
+
+/** A story condition about commands, messages or the whole cluster, rather than about particular members. */
+export interface ClusterCondition {
+  readonly pattern: string
+  readonly zh: string
+  /** An explanation of when the condition holds, if its wording is not enough. */
+  readonly means?: string
+  readonly example: string
+  readonly instant?: true
+  readonly test: (context: EvalContext, slots: SlotValues) => boolean
+  /** Describes the actual state when the condition is false. */
+  readonly describeActual?: (context: EvalContext, slots: SlotValues) => string
+  readonly highlights?: (context: EvalContext, slots: SlotValues) => readonly HighlightTarget[]
+}
+
+type CommandOutcome = Pick<RequestAtMoment, 'text' | 'value' | 'watchOutput'> & {
+  readonly status: RequestAtMoment['status']
+}
+
+/**
+ * Returns the outcome of the latest command with the given prefix, including errors that etcdctl reports without a
+ * request.
+ */
+function outcomeOf({ moment, typed }: EvalContext, command = ''): CommandOutcome | null {
+  const own = (one: TypedCommand): CommandOutcome => ({ ...one, value: null, watchOutput: [] })
+  const request = moment.latestRequest(command)
+  const line = typed(command)
+  return request ?? (line === null ? null : own(line))
+}
+
+const NO_RESPONSE_STATUSES: readonly RequestAtMoment['status'][] = ['timeout', 'lost', 'unavailable']
+
+function describeOutcome(context: EvalContext, [command = '']: SlotValues): string {
+  const outcome = outcomeOf(context, command)
+  if (outcome === null) return `nobody has asked "${command}"`
+  if (outcome.status === 'waiting') return 'it still waits'
+  if (NO_RESPONSE_STATUSES.includes(outcome.status)) return 'it got no answer'
+  const output = outcome.value ?? outcome.text.trim()
+  if (outcome.status === 'error') return `it fails with "${output}"`
+  return output === '' ? 'it is answered, and says nothing' : `it is answered: ${output.slice(0, 80)}`
+}
+
+/** Returns whether a command's output contains `words`, as a whole word or as an exact phrase. */
+function outputContains({ value, text, watchOutput }: CommandOutcome, words: string): boolean {
+  if (value === words) return true
+  return [text, ...watchOutput].some(
+    (chunk) => chunk.split(/\s+/).includes(words) || (words.includes(' ') && chunk.includes(words)),
+  )
+}
+
+const COMMANDS: readonly ClusterCondition[] = [
+  {
+    pattern: 'TEXT is answered',
+    means: 'it was done',
+    zh: '“TEXT”成功',
+    example: '"put color red" is answered',
+    test: (context, [command]) => outcomeOf(context, command)?.status === 'ok',
+  },
+  {
+    pattern: 'TEXT waits',
+    means: 'no answer yet',
+    zh: '“TEXT”还在等待',
+    example: '"put color red" waits',
+    test: (context, [command]) => outcomeOf(context, command)?.status === 'waiting',
+  },
+  {
+    pattern: 'TEXT got no answer',
+    means: 'the client has given up',
+    zh: '“TEXT”没有响应',
+    example: '"put color red" got no answer',
+    test: (context, [command]) => NO_RESPONSE_STATUSES.includes(outcomeOf(context, command)?.status ?? 'ok'),
+  },
+  {
+    pattern: 'TEXT fails with TEXT',
+    means: 'it was refused in these words',
+    zh: '“TEXT”被拒绝：“TEXT”',
+    example: '"put color red" fails with "space exceeded"',
+    test: (context, [command, words = '']) => {
+      const outcome = outcomeOf(context, command)
+      return outcome?.status === 'error' && outcome.text.includes(words)
+    },
+  },
+  {
+    pattern: 'TEXT says nothing',
+    means: 'it was answered, and there is nothing',
+    zh: '“TEXT”的结果是空的',
+    example: '"get color" says nothing',
+    test: (context, [command]) => {
+      const outcome = outcomeOf(context, command)
+      if (outcome?.status !== 'ok' || outcome.value !== null) return false
+      return outcome.watchOutput.length === 0 && outcome.text.trim() === ''
+    },
+  },
+  ...(['WORD', 'TEXT'] as const).map((what): ClusterCondition => ({
+    pattern: `TEXT says ${what}`,
+    means: 'this was printed; by a watch, too',
+    zh: `“TEXT”的结果里有 ${what}`,
+    example: what === 'WORD' ? '"get color" says red' : '"watch color" says "has been compacted"',
+    test: (context, [command, words = '']) => {
+      const outcome = outcomeOf(context, command)
+      return outcome !== null && outputContains(outcome, words)
+    },
+  })),
+]
+
+const FLIGHTS: Readonly<Record<string, string>> = { request: 'ClientRequest', answer: 'ClientReply' }
+
+/** Conditions on messages of a type, optionally restricted by sender and receiver. */
+const MESSAGES: readonly ClusterCondition[] = [
+  [' from NODE to NODE', (slots: SlotValues) => slots],
+  [' from NODE', ([from]: SlotValues) => [from]],
+  [' to NODE', ([to]: SlotValues) => [undefined, to]],
+  ['', () => []],
+].flatMap(([ends, who]): readonly ClusterCondition[] => {
+  const between = ends as string
+  const is = (
+    message: Pick<TraceEventOf<'sent'>, 'type' | 'from' | 'to'>,
+    [type = '', ...names]: SlotValues,
+  ): boolean => {
+    const [from, to] = (who as (slots: SlotValues) => readonly (string | undefined)[])(names)
+    return (
+      message.type === (FLIGHTS[type] ?? type) &&
+      message.from === (from ?? message.from) &&
+      message.to === (to ?? message.to)
+    )
+  }
+  const example = `MsgVote${between.replace('NODE', 'n2').replace('NODE', 'n3')}`
+  const zh = between
+    .replace(' from NODE to NODE', '（从 NODE 到 NODE）')
+    .replace(' from NODE', '（从 NODE 发出）')
+    .replace(' to NODE', '（发给 NODE）')
+  return [
+    {
+      pattern: `MESSAGE${between} is on its way`,
+      zh: `MESSAGE${zh} 在路上`,
+      example: `${example} is on its way`,
+      test: ({ moment }, slots) => moment.inFlight.some((message) => is(message, slots)),
+      highlights: ({ moment }, slots) =>
+        moment.inFlight
+          .filter((message) => is(message, slots))
+          .map(({ msg }) => ({ kind: 'message', id: msg })),
+    },
+    {
+      pattern: `MESSAGE${between} is lost`,
+      zh: `MESSAGE${zh} 丢失`,
+      example: `${example} is lost`,
+      instant: true,
+      test: (context, slots) => happenedSinceLastStep(context, 'dropped', (message) => is(message, slots)),
+    },
+  ]
+})
+
+/** The number of recent workload writes to check. */
+const LAST_WRITES = 10
+/** The latency above which etcd's standard alert counts a request as slow. */
+const SLOW_WRITE_MICROS: SimMicros = 150_000
+
+function appIsAnswered(m: RunMoment, within: SimMicros): boolean {
+  const done = m.events('client-done')
+  const sent = m.events('client-sent')
+  let seen = 0
+  for (let i = done.length - 1; i >= 0 && seen < LAST_WRITES; i--) {
+    const { client, status, request, at } = done[i] as TraceEventOf<'client-done'>
+    if (client !== BACKGROUND_CLIENT) continue
+    seen++
+    if (status !== 'ok') return false
+    if (within < Infinity && at - (sent.findLast((one) => one.request === request)?.at ?? 0) > within)
+      return false
+  }
+  return seen === LAST_WRITES
+}
+
+function isTied(m: RunMoment): boolean {
+  if (m.leader !== null) return false
+  const campaigns = m.events('campaign').filter(({ type }) => type !== 'pre')
+  const term = campaigns.at(-1)?.term
+  const rivals = new Set(campaigns.filter((one) => one.term === term).map(({ member }) => member))
+  const up = m.members.filter(
+    ({ status, membership }) => status === 'running' && membership === 'voter',
+  ).length
+  const answered = (name: string): number => {
+    const tally = m.events('tally').findLast((one) => one.member === name && one.term === term && !one.pre)
+    return tally === undefined ? 0 : tally.grants + tally.rejections
+  }
+  return rivals.size > 1 && [...rivals].every((name) => answered(name) >= up)
+}
+
+const REST: readonly ClusterCondition[] = [
+  {
+    pattern: 'nothing is on its way',
+    means: 'no message but heartbeats',
+    zh: '网络里没有消息',
+    example: 'nothing is on its way',
+    test: ({ moment }) => moment.inFlight.length === 0,
+  },
+  {
+    pattern: 'heartbeats go out',
+    means: 'one is on its way',
+    zh: '心跳在路上',
+    example: 'heartbeats go out',
+    test: ({ moment }) => moment.heartbeatInFlight,
+  },
+  {
+    pattern: 'the vote is tied',
+    means: 'all who run have answered, and nobody has won',
+    zh: '票数相同，无人当选',
+    example: 'the vote is tied',
+    test: ({ moment }) => isTied(moment),
+    highlights: ({ moment }) =>
+      highlightVotes(...moment.members.filter(({ status }) => status === 'running').map(({ name }) => name)),
+  },
+  {
+    pattern: 'writes are answered',
+    means: 'the newest write was done, whoever sent it',
+    zh: '写入能成功',
+    example: 'writes are answered',
+    test: ({ moment }) => areWritesSucceeding(moment),
+  },
+  {
+    pattern: 'the app is answered',
+    means: 'the last ten writes of the workload were',
+    zh: '应用的写入都成功',
+    example: 'the app is answered',
+    test: ({ moment }) => appIsAnswered(moment, Infinity),
+  },
+  {
+    pattern: 'the app is answered quickly',
+    means: 'each of them within 150 ms',
+    zh: '应用的写入都很快成功',
+    example: 'the app is answered quickly',
+    test: ({ moment }) => appIsAnswered(moment, SLOW_WRITE_MICROS),
+  },
+  {
+    pattern: 'a promise is broken',
+    means: 'one of the checkers of the rules says so',
+    zh: '有承诺被打破',
+    example: 'a promise is broken',
+    test: ({ moment }) => moment.violations.length > 0,
+  },
+]
+
+/** All story conditions that are not member predicates, in the order in which they are suggested. */
+export const CLUSTER_CONDITIONS: readonly ClusterCondition[] = [
+  ...COMMANDS.map((one) => ({ ...one, describeActual: describeOutcome })),
+  ...MESSAGES,
+  ...REST,
+]

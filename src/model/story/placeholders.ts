@@ -1,0 +1,35 @@
+import { parseMetric, ConditionSyntaxError } from './condition.ts'
+import { memberValue, type CaptionValue } from './caption-value.ts'
+import type { EvalContext } from './eval-context.ts'
+import { splitConditionWords } from './pattern.ts'
+
+/** Evaluates a caption's `{placeholder}` at a given moment of the run. */
+export type PlaceholderEvaluator = (context: EvalContext) => CaptionValue | null
+
+const MAX_PLACEHOLDER_LENGTH = 200
+
+/**
+ * Parses a caption placeholder such as `{leader}`, `{who has color=red}` or `{red}`. `writes` lists the story's writes,
+ * as in `color=red`. Throws `ConditionSyntaxError` if it is invalid.
+ */
+export function parsePlaceholder(text: string, writes: readonly string[]): PlaceholderEvaluator {
+  if (text.length > MAX_PLACEHOLDER_LENGTH)
+    throw new ConditionSyntaxError(
+      'this is too long for braces, which hold what only the run knows: {leader}',
+    )
+  if (/^n\d{1,2}$/.test(text)) return () => memberValue(text)
+  if (/^c\d$/.test(text)) return () => ({ kind: 'client', client: text })
+  const written = writes.filter((write) => write === text || valueOf(write) === text)
+  const [write] = written
+  if (write === undefined) return parseMetric(splitConditionWords(text) ?? []).read
+  if (new Set(written).size > 1)
+    throw new ConditionSyntaxError(`{${text}} is the value of two keys: write {${write}}`)
+  return ({ moment }) => {
+    const entry = moment.entry(write)
+    return entry === null ? { kind: 'code', text: valueOf(write) } : { kind: 'write', ...entry, text: write }
+  }
+}
+
+function valueOf(write: string): string {
+  return write.slice(write.indexOf('=') + 1)
+}

@@ -1,0 +1,339 @@
+import { minorVersionOf } from '../releases/release-name.ts'
+import { highlightLogEnds, highlightVotes, type HighlightTarget } from './highlight-target.ts'
+import type { MemberAtMoment } from './moment.ts'
+import { happenedSinceLastStep, type EvalContext } from './eval-context.ts'
+import type { SlotValues } from './pattern.ts'
+
+/**
+ * A predicate about a member in a story condition, such as `leads`. Uppercase words in its patterns are slots
+ * (`pattern.ts`).
+ */
+export interface Predicate {
+  /** The singular pattern. `plural` is its plural form, and `past` is used to report that it never happened. */
+  readonly singular: string
+  readonly plural: string
+  readonly past?: string
+  /** An explanation of when the predicate holds, if its wording is not enough. */
+  readonly means?: string
+  /** The Chinese pattern, which follows the member's name. */
+  readonly zh: string
+  readonly example: string
+  /** Set for an instantaneous event, which stays true until the next story step. */
+  readonly instant?: true
+  readonly test: (slots: SlotValues) => (context: EvalContext, member: MemberAtMoment) => boolean
+  /** Returns what to highlight, besides the matching members, after a story has waited for this predicate. */
+  readonly highlights?: (
+    slots: SlotValues,
+    context: EvalContext,
+    member: MemberAtMoment,
+  ) => readonly HighlightTarget[]
+}
+
+/** Highlights a write's entry in a member's log, if the member has it. */
+function highlightEntry(
+  write: string | undefined,
+  { moment }: EvalContext,
+  member: MemberAtMoment,
+): readonly HighlightTarget[] {
+  const entry = moment.entry(write ?? '')
+  return entry !== null && member.has(entry) ? [{ kind: 'entry', member: member.name, ...entry }] : []
+}
+
+function highlightDiskEntry(
+  slots: SlotValues,
+  context: EvalContext,
+  member: MemberAtMoment,
+): readonly HighlightTarget[] {
+  return [{ kind: 'disk', member: member.name }, ...highlightEntry(slots[0], context, member)]
+}
+
+/** Highlights a member's vote response to a candidate while it is in flight. */
+function highlightVoteResponse(
+  { moment }: EvalContext,
+  { name }: MemberAtMoment,
+  candidate: string | undefined,
+): readonly HighlightTarget[] {
+  return moment.inFlight
+    .filter(({ type, from, to }) => type.endsWith('VoteResp') && from === name && to === candidate)
+    .map(({ msg }) => ({ kind: 'message', id: msg }))
+}
+
+/** All member predicates for story conditions, in the order in which they are suggested. */
+export const PREDICATES: readonly Predicate[] = [
+  {
+    singular: 'leads',
+    means: 'it takes itself for the leader: there may be two',
+    plural: 'lead',
+    past: 'led',
+    zh: '是领导者',
+    example: '2 lead',
+    test: () => (_, one) => one.leads && one.status !== 'down',
+  },
+  {
+    singular: 'follows MEMBER',
+    means: 'it runs, and knows that one as its leader',
+    plural: 'follow MEMBER',
+    past: 'followed MEMBER',
+    zh: '跟随 MEMBER',
+    example: 'everybody follows n1',
+    test:
+      ([whom]) =>
+      ({ moment }, one) =>
+        one.status === 'running' &&
+        one.lead !== null &&
+        one.lead === (whom === 'the leader' ? moment.leader?.name : whom),
+  },
+  {
+    singular: 'asks for votes',
+    means: 'it stands for election, or first asks whether it would win',
+    plural: 'ask for votes',
+    past: 'asked for votes',
+    zh: '参选',
+    example: 'somebody asks for votes',
+    instant: true,
+    test: () => (context, one) =>
+      happenedSinceLastStep(context, 'campaign', ({ member }) => member === one.name),
+    highlights: (_, __, { name }) => [{ kind: 'votes', member: name }],
+  },
+  {
+    singular: 'votes for MEMBER',
+    plural: 'vote for MEMBER',
+    past: 'voted for MEMBER',
+    zh: '投票给 MEMBER',
+    example: 'n3 votes for n2',
+    instant: true,
+    test:
+      ([whom]) =>
+      (context, one) =>
+        happenedSinceLastStep(
+          context,
+          'vote',
+          (vote) => vote.member === one.name && vote.candidate === whom && vote.granted,
+        ),
+    highlights: ([whom = ''], context, voter) => [
+      ...highlightVotes(whom),
+      ...highlightVoteResponse(context, voter, whom),
+    ],
+  },
+  {
+    singular: 'refuses an older log',
+    means: 'the candidate’s log is behind its own',
+    plural: 'refuse an older log',
+    past: 'refused an older log',
+    zh: '拒绝日志较旧的候选者',
+    example: 'n3 refuses an older log',
+    instant: true,
+    test: () => (context, one) =>
+      happenedSinceLastStep(
+        context,
+        'vote',
+        (vote) => vote.member === one.name && vote.reason === 'stale-log',
+      ),
+    highlights: (_, context, voter) => {
+      const vote = context.moment
+        .events('vote')
+        .findLast((one) => one.member === voter.name && one.reason === 'stale-log')
+      const compared = [voter.name, ...(vote === undefined ? [] : [vote.candidate])]
+      return [...highlightLogEnds(...compared), ...highlightVoteResponse(context, voter, vote?.candidate)]
+    },
+  },
+  {
+    singular: 'refuses MEMBER',
+    means: 'for whatever reason',
+    plural: 'refuse MEMBER',
+    past: 'refused MEMBER',
+    zh: '不投票给 MEMBER',
+    example: 'n3 refuses n2',
+    instant: true,
+    test:
+      ([whom]) =>
+      (context, one) =>
+        happenedSinceLastStep(
+          context,
+          'vote',
+          (vote) => vote.member === one.name && vote.candidate === whom && !vote.granted,
+        ),
+    highlights: ([whom = ''], context, voter) => [
+      ...highlightVotes(whom),
+      ...highlightVoteResponse(context, voter, whom),
+    ],
+  },
+  {
+    singular: 'is up',
+    means: 'it runs, and takes requests',
+    plural: 'are up',
+    past: 'was up',
+    zh: '在工作',
+    example: 'everybody is up',
+    test: () => (_, one) => one.status !== 'down' && one.serves,
+  },
+  {
+    singular: 'is down',
+    means: 'it has no process',
+    plural: 'are down',
+    past: 'was down',
+    zh: '已宕机',
+    example: '2 are down',
+    test: () => (_, one) => one.status === 'down',
+  },
+  {
+    singular: 'stops with TEXT',
+    means: 'it ended by itself, and these were among its last words',
+    plural: 'stop with TEXT',
+    past: 'stopped with TEXT',
+    zh: '自己停止，并报告“TEXT”',
+    example: 'n3 stops with "out of range"',
+    instant: true,
+    test:
+      ([words = '']) =>
+      (context, one) =>
+        happenedSinceLastStep(
+          context,
+          'stopped',
+          ({ member, why, text }) => member === one.name && why !== 'clean' && text.includes(words),
+        ),
+  },
+  {
+    singular: 'runs RELEASE',
+    plural: 'run RELEASE',
+    past: 'ran RELEASE',
+    zh: '运行 RELEASE',
+    example: 'only n3 runs 3.7',
+    test:
+      ([release]) =>
+      (_, one) =>
+        one.status !== 'down' && (one.release === release || minorVersionOf(one.release) === release),
+  },
+  {
+    singular: 'is a voter',
+    means: 'by the newest list of members',
+    plural: 'are voters',
+    past: 'was a voter',
+    zh: '是投票成员',
+    example: '3 are voters',
+    test: () => (_, one) => one.membership === 'voter',
+  },
+  {
+    singular: 'is a learner',
+    plural: 'are learners',
+    past: 'was a learner',
+    zh: '是学习者',
+    example: 'n4 is a learner',
+    test: () => (_, one) => one.membership === 'learner',
+  },
+  {
+    singular: 'is removed',
+    plural: 'are removed',
+    past: 'was removed',
+    zh: '已移除',
+    example: 'n2 is removed',
+    test: () => (_, one) => one.membership === 'removed',
+  },
+  {
+    singular: 'is up to date',
+    means: 'it runs, and has all that the leader has',
+    plural: 'are up to date',
+    past: 'was up to date',
+    zh: '已跟上',
+    example: 'n4 is up to date',
+    test:
+      () =>
+      ({ moment: { leader } }, one) =>
+        one.status === 'running' &&
+        leader !== null &&
+        one.last.index === leader.last.index &&
+        one.last.term === leader.last.term &&
+        one.applied >= leader.commit,
+  },
+  {
+    singular: 'gets a snapshot',
+    means: 'it has taken one over from the leader',
+    plural: 'get a snapshot',
+    past: 'got a snapshot',
+    zh: '收到快照',
+    example: 'n3 gets a snapshot',
+    instant: true,
+    test: () => (context, one) =>
+      happenedSinceLastStep(context, 'snapshot-restored', ({ member }) => member === one.name),
+  },
+  {
+    singular: 'has WRITE in the log',
+    plural: 'have WRITE in the log',
+    past: 'had WRITE in the log',
+    zh: '的日志里有 WRITE',
+    example: 'only n1 has color=red in the log',
+    test:
+      ([write = '']) =>
+      ({ moment }, one) =>
+        one.has(moment.entry(write)),
+    highlights: ([write], context, one) => highlightEntry(write, context, one),
+  },
+  {
+    singular: 'has WRITE on disk',
+    means: 'it would survive a power cut',
+    plural: 'have WRITE on disk',
+    past: 'had WRITE on disk',
+    zh: '的磁盘上有 WRITE',
+    example: '3 have color=red on disk',
+    test:
+      ([write = '']) =>
+      ({ moment }, one) =>
+        one.stores(moment.entry(write)),
+    highlights: highlightDiskEntry,
+  },
+  {
+    singular: 'has WRITE committed',
+    means: 'it knows that the write is committed',
+    plural: 'have WRITE committed',
+    past: 'had WRITE committed',
+    zh: '知道 WRITE 已提交',
+    example: 'only n1 has color=red committed',
+    test:
+      ([write = '']) =>
+      ({ moment }, one) => {
+        const entry = moment.entry(write)
+        return entry !== null && one.has(entry) && one.commit >= entry.index
+      },
+    highlights: ([write], context, one) => highlightEntry(write, context, one),
+  },
+  {
+    singular: 'has confirmed WRITE',
+    means: 'the leader knows that it is on its disk; the leader’s own counts',
+    plural: 'have confirmed WRITE',
+    past: 'had confirmed WRITE',
+    zh: '已确认 WRITE',
+    example: '3 have confirmed color=red',
+    test:
+      ([write = '']) =>
+      ({ moment }, one) => {
+        const entry = moment.entry(write)
+        return entry !== null && moment.leader !== null && moment.leader.matchIndexOf(one.name) >= entry.index
+      },
+    highlights: highlightDiskEntry,
+  },
+  {
+    singular: 'has WRITE',
+    means: 'a read from its own keys would say so',
+    plural: 'have WRITE',
+    past: 'had WRITE',
+    zh: '有 WRITE',
+    example: 'everybody has color=red',
+    test: ([write = '']) => {
+      const at = write.indexOf('=')
+      const [key, value] = [write.slice(0, at), write.slice(at + 1)]
+      return (_, one) => one.key(key)?.value === value
+    },
+    highlights: ([write], context, one) => highlightEntry(write, context, one),
+  },
+  {
+    singular: 'has KEY',
+    plural: 'have KEY',
+    past: 'had KEY',
+    zh: '有 KEY',
+    example: 'nobody has color',
+    test:
+      ([key = '']) =>
+      (_, one) =>
+        one.key(key) !== null,
+  },
+]

@@ -1,0 +1,73 @@
+import type { MemberAtMoment } from './moment.ts'
+import { isCurrentMember, type EvalContext } from './eval-context.ts'
+
+/** The subject of a story condition, such as `everybody` or `n1 n2`, with the words that follow it. */
+export interface ConditionSubject {
+  readonly rest: readonly string[]
+  readonly zh: string
+  /** Whether the subject takes a plural verb (`lead` rather than `leads`). */
+  readonly isPlural: boolean
+  readonly isSomebody: boolean
+  readonly holds: (context: EvalContext, predicate: (member: MemberAtMoment) => boolean) => boolean
+  /** Returns whether the subject refers to this member. Always true if it names no particular members. */
+  readonly refersTo: (context: EvalContext, member: MemberAtMoment) => boolean
+}
+
+const MEMBER = /^n\d{1,2}$/
+const ANY = { isPlural: false, isSomebody: false, refersTo: () => true }
+
+/** Parses the subject at the start of a condition, or returns null if there is none. */
+export function parseSubject(words: readonly string[]): ConditionSubject | null {
+  const [first = ''] = words
+  const rest = words.slice(1)
+  if (first === 'somebody')
+    return {
+      ...ANY,
+      rest,
+      zh: '有成员',
+      isSomebody: true,
+      holds: ({ moment }, predicate) => moment.members.some(predicate),
+    }
+  if (first === 'nobody')
+    return { ...ANY, rest, zh: '没有成员', holds: ({ moment }, predicate) => !moment.members.some(predicate) }
+  if (first === 'everybody')
+    return {
+      ...ANY,
+      rest,
+      zh: '每个成员',
+      holds: ({ moment }, predicate) => moment.members.filter(isCurrentMember).every(predicate),
+    }
+  if (first === 'the leader')
+    return {
+      ...ANY,
+      rest,
+      zh: '领导者',
+      holds: ({ moment: { leader } }, predicate) => leader !== null && predicate(leader),
+      refersTo: ({ moment }, { name }) => name === moment.leader?.name,
+    }
+  if (/^\d{1,2}$/.test(first)) {
+    const holds: ConditionSubject['holds'] = ({ moment }, predicate) =>
+      moment.members.filter(predicate).length === Number(first)
+    return { ...ANY, rest, zh: `${first} 个成员`, isPlural: first !== '1', holds }
+  }
+  return parseNamedSubject(words)
+}
+
+/** Parses a subject that lists members, such as `n1 n2` or `only n1`. */
+function parseNamedSubject(words: readonly string[]): ConditionSubject | null {
+  const isOnly = words[0] === 'only'
+  const from = isOnly ? 1 : 0
+  const end = words.findIndex((word, i) => i >= from && !MEMBER.test(word))
+  const names = words.slice(from, end < 0 ? words.length : end)
+  if (names.length === 0) return null
+  return {
+    rest: end < 0 ? [] : words.slice(end),
+    zh: `${isOnly ? '只有 ' : ''}${names.join('、')}`,
+    isPlural: names.length > 1,
+    isSomebody: false,
+    holds: ({ moment }, predicate) =>
+      names.every((name) => predicate(moment.member(name))) &&
+      (!isOnly || moment.members.every((member) => names.includes(member.name) || !predicate(member))),
+    refersTo: (_, { name }) => names.includes(name),
+  }
+}

@@ -1,0 +1,79 @@
+import type { Lang } from '../../base/lang.ts'
+import type { CatalogTranslator } from '../../web/i18n/catalog.ts'
+import { staticGuideTexts as en } from '../../web/i18n/en/guide-pages.ts'
+import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { staticGuideTexts as zh } from '../../web/i18n/zh/guide-pages.ts'
+import { html, type SafeHtml } from './html.ts'
+
+export type GuidePageTranslator = CatalogTranslator<typeof en>
+
+export function createGuidePageTranslator(lang: Lang): GuidePageTranslator {
+  return createCatalogTranslator({ en, zh }, lang)
+}
+
+/** The content and metadata of a static guide page, which is written to `guide/<lang>/`. */
+export interface GuidePage {
+  readonly name: string
+  readonly lang: Lang
+  readonly title: string
+  /** A plain-text summary for search engines and link previews. */
+  readonly description: string
+  /** URL hash that opens the interactive version of the page. */
+  readonly liveHash: string
+  /** Whether the page has an image for link previews. */
+  readonly hasPreviewImage: boolean
+  readonly body: SafeHtml
+}
+
+/**
+ * Renders a guide page as a complete HTML document. Canonical and preview tags need absolute URLs, so they are omitted
+ * if `site` is null.
+ */
+export function renderGuidePage(
+  { name, lang, title, description, liveHash, hasPreviewImage, body }: GuidePage,
+  site: string | null,
+): string {
+  const t = createGuidePageTranslator(lang)
+  const other = lang === 'en' ? 'zh' : 'en'
+  const at = (of: Lang): string => `${site ?? ''}guide/${of}/${name}.html`
+  const card = !hasPreviewImage ? null : `${site ?? ''}guide/cards/${name}.png`
+  const absoluteUrlTags = html`<link rel="canonical" href="${at(lang)}" />
+    <link rel="alternate" hreflang="en" href="${at('en')}" />
+    <link rel="alternate" hreflang="zh-Hans" href="${at('zh')}" />
+    <meta property="og:url" content="${at(lang)}" />
+    ${card === null ? '' : html`<meta property="og:image" content="${card}" /><meta name="twitter:card" content="summary_large_image" />`}`
+  const page = html`<!doctype html>
+    <html lang="${lang === 'zh' ? 'zh-CN' : 'en'}">
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta name="color-scheme" content="light dark" />
+        <title>${title} · etcdscope</title>
+        <meta name="description" content="${description}" />
+        <meta property="og:type" content="article" />
+        <meta property="og:site_name" content="etcdscope" />
+        <meta property="og:title" content="${title}" />
+        <meta property="og:description" content="${description}" />
+        ${site === null ? '' : absoluteUrlTags}
+        <link rel="icon" href="../../favicon.svg" type="image/svg+xml" />
+        <link rel="stylesheet" href="../guide.css" />
+        <script src="../../etcd-scope.js" defer></script>
+      </head>
+      <body>
+        <header>
+          <a href="../../#lang=${lang}" title="${t('home')}"><b>etcdscope</b></a>
+          <nav>
+            <a href="index.html">${t('all')}</a>
+            <a href="../${other}/${name}.html" hreflang="${other}" lang="${other}">${t('other')}</a>
+          </nav>
+        </header>
+        <main>
+          <h1>${title}</h1>
+          ${body}
+          <p><a class="open" href="../../#${liveHash}">${t('open')}</a></p>
+        </main>
+      </body>
+    </html> `
+  // These pages are hosted in other sites, whose link checkers would mistake the app's URL hash for a heading anchor.
+  return page.html.replaceAll('href="../../#', 'data-proofer-ignore $&')
+}

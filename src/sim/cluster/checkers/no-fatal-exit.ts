@@ -1,0 +1,49 @@
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import { isDiskFullError } from '../../../etcd/server/storage/no-space.ts'
+import { isVersionMismatchError } from '../../../etcd/server/start/read-boot-state.ts'
+import { MEMBER_REMOVED_ERROR } from '../../../etcd/server/server-log.ts'
+import type { Simulation } from '../simulation.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+
+const NAME = 'no-process-dies-by-itself'
+const EVENT_KINDS = ['stopped'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
+
+/**
+ * Invariant: no process exits with a fatal error. A Raft panic or an unreadable WAL means another invariant was
+ * violated earlier. Expected causes are ignored, such as a full disk or a removed member's data dir under a reused
+ * name.
+ */
+export const noFatalExitChecker: CheckerDefinition = {
+  name: NAME,
+  claim: 'no process dies by itself as long as its disk keeps what it was told',
+  eventKinds: EVENT_KINDS,
+  create: checker,
+}
+
+function checker(): Checker<ObservedKind> {
+  return {
+    observe(events, sim) {
+      const found: Violation[] = []
+      for (const event of events) {
+        if (event.kind !== 'stopped' || event.why !== 'fatal') continue
+        const { member, text } = event
+        const isExpected =
+          isDiskFullError(text) ||
+          text === MEMBER_REMOVED_ERROR ||
+          isVersionMismatchError(text) ||
+          isCausedByFlags(event, sim)
+        if (!isExpected)
+          found.push(createViolation(NAME, event, { members: [member], detail: `${member} died: ${text}` }))
+      }
+      return found
+    },
+    clone: checker,
+  }
+}
+
+/** Returns true if the exit was caused by the user launching the member with flags that do not match the cluster. */
+function isCausedByFlags({ cause }: TraceEvent, { trace }: Simulation): boolean {
+  const by = cause < 0 ? null : trace.at(cause)
+  return by?.kind === 'input' && by.input.kind === 'launch'
+}

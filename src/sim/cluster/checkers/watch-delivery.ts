@@ -1,0 +1,137 @@
+import type { WatchResponse } from '../../../model/pb/rpcpb.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
+import type { WatchRequest } from '../../../model/input/client-request.ts'
+import { spanRangeEnd } from '../../../model/input/key-span.ts'
+import { keyText, toKeyRange } from '../../../etcd/mvcc/key-range.ts'
+import type { RevisionRow } from '../../../etcd/mvcc/row.ts'
+import type { KeyRange } from '../../../etcd/mvcc/tree-index.ts'
+import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import { findStreamResponse } from './stream-response.ts'
+import { appliedChanges } from './key-changes.ts'
+
+const NAME = 'watches-tell-all'
+const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-again', 'client-heard'] as const
+type ObservedKind = (typeof EVENT_KINDS)[number]
+
+/**
+ * Watch invariant, checked on each watch response: no event is delivered twice and none is skipped. It does not check
+ * events that are still to come, or changes that no member could provide when they were recorded.
+ */
+export const watchDeliveryChecker: CheckerDefinition = {
+  name: NAME,
+  claim: 'a watch tells every change once, in order, and none from before it began',
+  eventKinds: EVENT_KINDS,
+  create: () => checker(new Map(), new Map(), 0),
+}
+
+/**
+ * State of one watch. `next` is the first undelivered revision and `resumes` is where it resumes after a reconnect; 0
+ * if not known yet.
+ */
+interface WatchState {
+  readonly next: number
+  readonly resumes: number
+  readonly received: number
+  readonly range: KeyRange
+  readonly filters: WatchRequest['filters']
+}
+
+/** A key that a revision put or deleted. */
+interface ChangedKey {
+  readonly key: string
+  readonly type: 'PUT' | 'DELETE'
+}
+
+type Changes = Map<number, readonly ChangedKey[]>
+
+const KEPT_REVISIONS = 20_000
+
+function checker(watches: Map<number, WatchState>, changes: Changes, newest: number): Checker<ObservedKind> {
+  let last = newest
+  return {
+    observe(events, sim) {
+      for (const event of events) {
+        const change = appliedChanges(event, sim, last)
+        if (event.kind === 'applied') last = Math.max(last, event.revision)
+        if (change === null) continue
+        changes.set(last, change.map(toChangedKey))
+        changes.delete(last - KEPT_REVISIONS)
+      }
+      const found: Violation[] = []
+      for (const event of events) {
+        if (event.kind === 'client-sent' && event.what.verb === 'watch')
+          watches.set(event.request, initialWatchState(event.what))
+        const watch = 'request' in event ? watches.get(event.request) : undefined
+        if (watch === undefined || !('request' in event)) continue
+        const { request } = event
+        if (event.kind === 'client-done') watches.delete(request)
+        if (event.kind === 'client-again')
+          watches.set(request, { ...watch, next: Math.min(watch.next, watch.resumes) })
+        if (event.kind !== 'client-heard') continue
+        const received = watch.received + 1
+        const response = findStreamResponse(sim, request, received)
+        if (response?.kind !== 'watch') {
+          watches.set(request, { ...watch, received, next: 0 })
+          continue
+        }
+        const problem = watch.next === 0 ? null : findViolation(response, watch, changes)
+        watches.set(request, { ...advanceWatch(response, watch), received })
+        if (problem !== null)
+          found.push(createViolation(NAME, event, { members: [], detail: `${event.client} ${problem}` }))
+      }
+      return found
+    },
+    clone: () => checker(new Map(watches), new Map(changes), last),
+  }
+}
+
+function initialWatchState({ key, span, revision, filters }: WatchRequest): WatchState {
+  const next = Math.max(0, revision)
+  const range = toKeyRange(key === '' ? Uint8Array.of(0) : encodeUtf8(key), spanRangeEnd(key, span))
+  return { next, resumes: next, received: 0, range, filters }
+}
+
+function toChangedKey(row: RevisionRow): ChangedKey {
+  return row.kind === 'put'
+    ? { key: keyText(row.kv.key), type: 'PUT' }
+    : { key: keyText(row.key), type: 'DELETE' }
+}
+
+/** Describes the violation in a watch response, as a phrase that follows the client's name, or returns null. */
+function findViolation({ events }: WatchResponse, watch: WatchState, changes: Changes): string | null {
+  let { next } = watch
+  /**
+   * Keys seen so far for revision `next - 1`. A revision can change several keys, and responses are never fragmented
+   * here.
+   */
+  const keys = new Set<string>()
+  for (const { kv } of events) {
+    const at = kv.modRevision
+    const key = keyText(kv.key)
+    const sameRevision = at === next - 1 && keys.size > 0 && !keys.has(key)
+    if (at < next && !sameRevision) return `was told of revision ${at}, though he had come to ${next - 1}`
+    if (!sameRevision) keys.clear()
+    keys.add(key)
+    for (; next < at; next++) {
+      const missed = changes.get(next)?.find((one) => matchesWatch(watch, one))
+      if (missed !== undefined)
+        return `was told of revision ${at}, and never that ${missed.key} changed at ${next}`
+    }
+    next = at + 1
+  }
+  return null
+}
+
+function matchesWatch({ range: { start, end }, filters }: WatchState, { key, type }: ChangedKey): boolean {
+  return (
+    key >= start && (end === null || key < end) && !filters.includes(type === 'PUT' ? 'NOPUT' : 'NODELETE')
+  )
+}
+
+function advanceWatch({ events, created, header }: WatchResponse, watch: WatchState): WatchState {
+  const last = events.at(-1)?.kv.modRevision
+  if (last !== undefined) return { ...watch, next: last + 1, resumes: last + 1 }
+  const next = created && watch.next === 0 ? header.revision + 1 : watch.next
+  // etcd's client resumes at the header revision of an empty response, even if it has already received that revision.
+  return { ...watch, next, resumes: created && watch.resumes !== 0 ? watch.resumes : header.revision }
+}

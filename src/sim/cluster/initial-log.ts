@@ -1,0 +1,53 @@
+import { entrySize } from '../../model/pb/raftpb-codec.ts'
+import type { Entry } from '../../model/pb/raftpb.ts'
+import type { EntrySummary } from '../../model/events/trace.ts'
+import { summarizeEntry } from '../../etcd/server/payload.ts'
+import type { MemoryStorage } from '../../etcd/raft/storage.ts'
+import type { Cluster } from './cluster.ts'
+import type { SimMember } from './member.ts'
+import { createNameResolver } from './raft-trace.ts'
+
+/** Limits on how much of an imported log is emitted with entry texts, which the page retains indefinitely. */
+const MAX_ENTRIES = 2000
+const MAX_BYTES = 512 * 1024
+
+/**
+ * Emits `appended` events for the tail of a log that was on disk when the run began, skipping indexes that another
+ * member's log has covered.
+ */
+export function emitInitialLog(cluster: Cluster, member: SimMember): void {
+  if (member.server === null) return
+  const nameOf = createNameResolver((id) => cluster.resolveId(id))
+  const entries = logTail(member.server.node.storage, highestPeerIndex(cluster, member))
+  let run: EntrySummary[] = []
+  for (const [i, entry] of entries.entries()) {
+    run.push(summarizeEntry(entry, nameOf))
+    const { term, index } = entry
+    if (entries[i + 1]?.term === term) continue
+    const first = index - run.length + 1
+    const where = { member: member.name, first, last: index }
+    cluster.emit({ kind: 'appended', ...where, term, own: false, entries: run })
+    run = []
+  }
+}
+
+function highestPeerIndex(cluster: Cluster, member: SimMember): number {
+  const others = cluster.members.filter((other) => other !== member)
+  return Math.max(0, ...others.map(({ server }) => server?.node.storage.lastIndex() ?? 0))
+}
+
+/** Returns the newest log entries after index `emittedUpTo`, within the count and size limits. */
+function logTail(storage: MemoryStorage, emittedUpTo: number): readonly Entry[] {
+  const out: Entry[] = []
+  const last = storage.lastIndex()
+  const first = Math.max(storage.firstIndex(), emittedUpTo + 1, last - MAX_ENTRIES + 1)
+  let bytes = 0
+  for (let index = last; index >= first; index--) {
+    const [entry] = storage.entries(index, index + 1, Infinity)
+    if (typeof entry !== 'object') break
+    bytes += entrySize(entry)
+    if (bytes > MAX_BYTES) break
+    out.unshift(entry)
+  }
+  return out
+}

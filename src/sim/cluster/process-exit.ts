@@ -1,0 +1,92 @@
+import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
+import { emitLogLine } from './log-lines.ts'
+import { assert } from '../../base/assert.ts'
+import type { StopReason } from '../../model/events/trace.ts'
+import type { SurvivingBytes } from '../../etcd/disk/disk.ts'
+import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
+import { stopServer } from '../../etcd/server/server.ts'
+import { fatalLine, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
+import type { ServerState } from '../../etcd/server/server-state.ts'
+import type { Cluster } from './cluster.ts'
+import type { PersistedRaftState, SimMember } from './member.ts'
+import { dropFlight, notifyRelayLost } from './network.ts'
+import { breakConnections } from './reconnect.ts'
+
+/** Time between a process stopping for an upgrade and its replacement starting. */
+const RESTART_DELAY_MICROS = 1_000_000
+
+/** Cuts a member's power: the process ends and unsynced writes are lost, except for the bytes listed in `surviving`. */
+export function crashProcess(
+  cluster: Cluster,
+  member: SimMember,
+  surviving: readonly SurvivingBytes[] = [],
+): void {
+  const { name, server } = member
+  assert(server !== null, 'only a process can crash')
+  const { role } = server.node.status()
+  const { lostBytes, shrankBy } = member.disk.crash(surviving)
+  const kept = readPersistedRaftState(member.disk)
+  const lostEntries = countLostEntries(server, kept)
+  cluster.emit({ kind: 'crashed', member: name, role, lostEntries, lostBytes, shrankBy })
+  endProcess(cluster, member, kept)
+}
+
+/** Shuts a member's process down cleanly. */
+export function stopProcess(cluster: Cluster, member: SimMember, why: Exclude<StopReason, 'fatal'>): void {
+  const { server } = member
+  assert(server !== null, 'only a process can stop')
+  stopServer(server)
+  cluster.emit({ kind: 'stopped', member: member.name, why, text: '' })
+  const { restartsAfterStop } = member
+  endProcess(cluster, member, readPersistedRaftState(member.disk))
+  if (restartsAfterStop)
+    cluster.schedule(cluster.at + RESTART_DELAY_MICROS, cluster.cause, { kind: 'start', member: member.name })
+}
+
+/**
+ * Ends a member's process with a fatal error. Written data is not lost. `lines` overrides the final lines of the server
+ * log.
+ */
+export function exitWithFatalError(
+  cluster: Cluster,
+  member: SimMember,
+  line: string,
+  lines?: readonly ServerLogLine[],
+): void {
+  const { name } = member
+  const text = formatFatalLogLine(line, member.release ?? cluster.config.release)
+  cluster.emit({ kind: 'stopped', member: name, why: 'fatal', text })
+  for (const one of lines ?? [fatalLine(text)]) emitLogLine(cluster, member, one)
+  endProcess(cluster, member, readPersistedRaftState(member.disk))
+}
+
+function endProcess(cluster: Cluster, member: SimMember, kept: PersistedRaftState): void {
+  const { name, server } = member
+  member.status = 'down'
+  member.server = null
+  member.diskState = kept
+  if (server !== null && server.kv.rev >= (member.lastKvStore?.rev ?? 0)) member.lastKvStore = server.kv
+  member.sync = null
+  member.tearNextSync = false
+  member.restartsAfterStop = false
+  member.isDraining = false
+  const { deferredTasks } = member
+  member.deferredTasks = []
+  cluster.queue.retain((task) => !('member' in task) || task.member !== name)
+  breakConnections(cluster, member)
+  for (const task of deferredTasks) if (task.kind === 'arrive') dropFlight(cluster, task.flight, 'down')
+  // Notify members that forwarded requests which this one had not responded to yet.
+  for (const { incoming } of server?.api.pendingForwards ?? [])
+    if (incoming.via !== null) notifyRelayLost(cluster, cluster.memberById(incoming.via), incoming.request)
+}
+
+/** Counts the entries, written or only in memory, that did not survive on disk. */
+function countLostEntries(server: ServerState, kept: PersistedRaftState): number {
+  const { lastIndex } = server.node.status()
+  const unsynced = server.syncingReady?.entries ?? []
+  const rewritten = unsynced.filter(
+    ({ index, term }) => kept.entries[index - kept.snapshot.index - 1]?.term !== term,
+  )
+  const written = unsynced.at(-1)?.index ?? server.durableIndex
+  return rewritten.length + Math.max(0, lastIndex - written)
+}

@@ -1,0 +1,138 @@
+import { expect, test } from 'vitest'
+
+import { main } from '../../node/cli/main.ts'
+import type { Release } from '../../model/releases/releases.ts'
+import { runFuzzSeed, type FuzzOutcome } from './fuzz-run.ts'
+import { hitTwoOutcomesBug } from './two-outcomes.ts'
+import { Player } from '../cluster/player.ts'
+import { INPUT_KINDS, inputSpec } from '../../model/input/input.ts'
+import { endOfInstant } from '../../model/position.ts'
+import { seeds } from '../../../tests/support/seeds.ts'
+
+const options = { micros: 6_000_000, config: null, rulesOff: [] }
+
+test('random faults violate no invariant, and every cluster recovers', () => {
+  const outcomes: FuzzOutcome[] = []
+  for (const seed of seeds(60)) outcomes.push(runFuzzSeed(seed, options))
+  expect(
+    outcomes.flatMap(({ seed, violations }) =>
+      violations.map(({ claim, detail }) => ({ seed, claim, detail })),
+    ),
+  ).toEqual([])
+  expect(
+    outcomes
+      .filter(({ converged }) => !converged)
+      .map(({ seed, divergence }) => ({ seed, apart: divergence })),
+  ).toEqual([])
+  const kinds = new Set(outcomes.flatMap(({ faults }) => Object.keys(faults)))
+  const wanted = INPUT_KINDS.filter((kind) => inputSpec(kind).fuzzWeight > 0)
+  for (const kind of [...wanted, 'start', 'member-add', 'member-remove', 'member-promote', 'restore-files'])
+    expect(kinds).toContain(kind)
+})
+
+test('a fuzz run is a recording that replays identically', () => {
+  const { recording, events } = runFuzzSeed(11, options)
+  const again = runFuzzSeed(11, options)
+  expect(again.recording).toEqual(recording)
+  const player = Player.start(recording)
+  player.runTo({ at: 120_000_000, seq: 0 })
+  expect(player.sim.trace.length).toBeGreaterThanOrEqual(events)
+  expect(player.inputsDone).toBe(recording.inputs.length)
+})
+
+test('replacing members with lost or lying disks violates no invariant, and every cluster recovers', () => {
+  const micros = 25_000_000
+  let replaced = 0
+  for (const seed of seeds(6)) {
+    const { recording, violations, divergence, faults } = runFuzzSeed(seed, {
+      ...options,
+      micros,
+      tamper: true,
+    })
+    expect([...violations, divergence]).toEqual([''])
+    replaced += faults['member-add'] ?? 0
+    const player = Player.start(recording)
+    player.runTo(endOfInstant(micros))
+    // The checkers stayed active for the whole run.
+    expect(player.sim.tampered).toBe(false)
+  }
+  expect(replaced).toBeGreaterThan(6)
+})
+
+/** Regression seeds found among 10,000. Each reproduces its bug only as long as the random sequence is unchanged. */
+test.each([
+  [4471, 'a received snapshot overtook a local one in the WAL, and 3.7 could not start'],
+  [5306, 'a duplicated proposal was applied twice'],
+  [6939, 'a graceful stop starts a leadership transfer, which gives a leader without a majority more time'],
+])('seed %i no longer violates an invariant: %s', (seed) => {
+  const { violations, divergence } = runFuzzSeed(seed, { ...options, micros: 60_000_000 })
+  expect([...violations, divergence]).toEqual([''])
+})
+
+test('a rolling upgrade under random faults violates no invariant, and every cluster recovers', () => {
+  let mixed = 0
+  for (const seed of seeds(12)) {
+    const { recording, violations, divergence } = runFuzzSeed(seed, {
+      ...options,
+      micros: 15_000_000,
+      upgrade: true,
+    })
+    expect({ seed, violations, apart: divergence }).toEqual({ seed, violations: [], apart: '' })
+    if (recording.inputs.some(({ input }) => input.kind === 'restart' && input.release !== undefined)) mixed++
+  }
+  expect(mixed).toBeGreaterThan(3)
+})
+
+test('fuzzing finds the known bugs of an old patch release, and none in the newest 3.7', () => {
+  const found = (release: Release, seeds: readonly number[]): readonly string[] =>
+    seeds.flatMap((seed) =>
+      runFuzzSeed(seed, { micros: 40_000_000, config: null, rulesOff: [], release }).violations.map(
+        ({ claim }) => claim,
+      ),
+    )
+  const old = found('3.5.12', [1, 2, 3])
+  expect(old).toContain('state-machine-safety')
+  expect(found('3.7.4', [1, 2, 3])).toEqual([])
+})
+
+test('the newest 3.6 violates invariants only through etcd issue 18667', () => {
+  const runOptions = { micros: 10_000_000, config: null, rulesOff: [], release: '3.6.17' } as const
+  expect(hitTwoOutcomesBug(runFuzzSeed(1, runOptions))).toBe(true)
+  expect(runFuzzSeed(1, { ...runOptions, avoidTwoOutcomes: true })).toMatchObject({
+    violations: [],
+    divergence: '',
+  })
+})
+
+test.each(['3.5', '3.6', '3.7'])(
+  'a minute of random faults on the newest %s finds nothing new',
+  async (release) => {
+    const range = `${seeds(1)[0]}..${seeds(1).at(-1)}`
+    let output = ''
+    const print = (text: string): void => void (output += text)
+    await main(['swarm', '--seeds', range, '--release', release, '--json'], { out: print, err: () => {} })
+    // Only 3.7 is free of etcd's issue 18667. Seeds that hit it are listed and replayed without that transaction.
+    const known = release === '3.7' ? { twoOutcomes: [] } : {}
+    expect(JSON.parse(output)).toMatchObject({ violations: [], unconverged: [], ...known })
+  },
+)
+
+const REGRESSION_SEEDS = [
+  // A write is torn during WAL rotation.
+  [4688, '3.7.4'],
+  // A backup of a joint configuration is restored.
+  [4490, '3.6.17'],
+  // A restore leaves a learner behind.
+  [958, '3.5.37'],
+] as const
+
+test.each(REGRESSION_SEEDS)('seed %i on %s, which once exposed a simulator bug, passes', (seed, release) => {
+  const runOptions = {
+    micros: 60_000_000,
+    config: null,
+    rulesOff: [],
+    release,
+    avoidTwoOutcomes: release !== '3.7.4',
+  }
+  expect(runFuzzSeed(seed, runOptions)).toMatchObject({ violations: [], divergence: '' })
+})

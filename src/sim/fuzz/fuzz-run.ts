@@ -1,0 +1,310 @@
+import { Rng } from '../../base/rng.ts'
+import type { Violation } from '../cluster/checkers/checker.ts'
+import type { SimMember } from '../cluster/member.ts'
+import { listensOnAdvertisedUrl } from '../cluster/members.ts'
+import { Simulation } from '../cluster/simulation.ts'
+import { hasRemovedMembersWal } from '../cluster/cluster-identity.ts'
+import type { ClusterConfig, SafetyRule } from '../../model/recording/config.ts'
+import { defaultConfig, withRelease } from '../../model/recording/config.ts'
+import { isKeyRequest } from '../../model/input/client-request.ts'
+import type { Input } from '../../model/input/input.ts'
+import type { SimMicros } from '../../model/position.ts'
+import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
+import { ClientHistory } from './client-history.ts'
+import type { AttackMove } from './attacks.ts'
+import { biasForRulesOff } from './bias.ts'
+import { ChaosGenerator, healingInputs, MEMBER_WEIGHTS } from './chaos.ts'
+import { healAndSettleMoves, knownBugAttack, readsOldRevision } from './bug-attacks.ts'
+import { findRestoreMismatch, runBackupRestore } from './restore.ts'
+import { DiskTamperer } from './tampering.ts'
+import { InvariantMonitor } from './invariant-monitor.ts'
+import {
+  minorVersionOf,
+  MINOR_VERSIONS,
+  type Release,
+  defaultPatchRelease,
+} from '../../model/releases/releases.ts'
+
+export interface FuzzOptions {
+  /** Simulated time during which faults are injected, before everything is healed. */
+  readonly micros: SimMicros
+  /** Config for every seed, or null to draw one per seed. */
+  readonly config: ClusterConfig | null
+  readonly rulesOff: readonly SafetyRule[]
+  /** Also tampers with disks, then replaces the affected members. */
+  readonly tamper?: boolean
+  /** Sometimes restarts a member on the next minor release, so that the cluster runs mixed versions. */
+  readonly upgrade?: boolean
+  /** Runs every seed on this release, and mixes in the scenarios that triggered known etcd bugs. */
+  readonly release?: Release | null
+  /** Stops at the first violation. Defaults to true if any Raft rule is off. */
+  readonly stopsAtViolation?: boolean
+  /** Avoids the transaction that triggers etcd issue 18667 in releases before 3.7. */
+  readonly avoidTwoOutcomes?: boolean
+}
+
+export interface FuzzOutcome {
+  readonly seed: number
+  readonly events: number
+  readonly violations: readonly Violation[]
+  readonly converged: boolean
+  /** Why the cluster did not converge, or '' if it did. */
+  readonly divergence: string
+  readonly faults: Readonly<Record<string, number>>
+  /** Recording of the whole run, for replay. */
+  readonly recording: Recording
+}
+
+/** Time allowed for convergence after healing: two failed elections, a successful one and catching up. */
+const CONVERGE_WITHIN: SimMicros = 30_000_000
+const POLL_INTERVAL: SimMicros = 100_000
+const NO_LEADER = 'no leader'
+
+/**
+ * Fuzzes one seed: injects random faults with all checkers active, heals the cluster, and checks that the members
+ * converge.
+ */
+export function runFuzzSeed(seed: number, options: FuzzOptions): FuzzOutcome {
+  const rng = Rng.fromSeed(seed).fork('swarm')
+  const bias = biasForRulesOff(options.rulesOff)
+  const drawn = options.config ?? randomConfig(rng)
+  const config: ClusterConfig = {
+    ...(options.release == null ? drawn : withRelease(drawn, options.release)),
+    ...(options.config === null ? bias.config : {}),
+    rulesOff: options.rulesOff,
+  }
+  const sim = Simulation.create(seed, config)
+  const history = new ClientHistory()
+  const watch = new InvariantMonitor(sim, true, history)
+  const run = new FuzzDriver(sim, watch)
+  // Half of the seeds include membership changes; the rest spend that time on other faults.
+  const isPlain = options.rulesOff.length === 0 && options.tamper !== true && options.upgrade !== true
+  const changes = isPlain && rng.chance(1, 2)
+  const tampering = options.tamper === true ? new DiskTamperer(rng.fork('tampering')) : null
+  const bugAttackRng = options.release == null ? null : rng.fork('hunts')
+  const upgrades = options.upgrade === true ? rng.fork('upgrades') : null
+  const minor = MINOR_VERSIONS[MINOR_VERSIONS.indexOf(minorVersionOf(config.release)) + 1]
+  const next = minor && defaultPatchRelease(minor)
+  const upgraded = (input: Input): Input =>
+    input.kind === 'restart' && next !== undefined && upgrades?.chance(1, 3) === true
+      ? { ...input, release: next }
+      : input
+  const weights = changes ? { ...bias.weights, ...MEMBER_WEIGHTS } : bias.weights
+  const chaos = new ChaosGenerator(rng, weights, bias.maxGap)
+  const stopsAtViolation = options.stopsAtViolation ?? options.rulesOff.length > 0
+  for (let at = chaos.nextGap(); at < options.micros; at = sim.pos.at + chaos.nextGap()) {
+    run.runTo(at)
+    if (stopsAtViolation && watch.violations.length > 0) break
+    if (bugAttackRng?.chance(1, 15) === true) {
+      run.runMoves(healAndSettleMoves(sim))
+      const moves = knownBugAttack(bugAttackRng, sim) ?? []
+      run.runMoves(
+        options.avoidTwoOutcomes === true ? moves.filter(({ input }) => !readsOldRevision(input)) : moves,
+      )
+      continue
+    }
+    const attack = bias.attack !== null && rng.chance(1, 10) ? bias.attack(rng, sim) : null
+    if (attack !== null) run.runMoves(attack)
+    else {
+      const input = tampering?.next(sim) ?? chaos.next(sim)
+      if (input !== null) run.apply(upgraded(input))
+    }
+  }
+  // Never start a process on a tampered disk. Its member must be replaced instead.
+  const applyRepair = (input: Input): void => {
+    const starts = input.kind === 'restart' || input.kind === 'start'
+    if (tampering === null || !starts || !sim.member(input.member).diskTampered) run.apply(input)
+  }
+  for (const input of healingInputs(sim)) applyRepair(input)
+  /**
+   * Runs until the members converge or time runs out, and returns the remaining difference. `among` selects the members
+   * that may be started.
+   */
+  const converge = (among: (member: SimMember) => boolean = () => true): string => {
+    const healedBy = sim.pos.at + CONVERGE_WITHIN
+    let divergence = describeDivergence(sim)
+    while (divergence !== '' && sim.pos.at < healedBy && !(stopsAtViolation && watch.violations.length > 0)) {
+      run.runTo(sim.pos.at + POLL_INTERVAL)
+      for (const input of recoveryInputs(sim, divergence, among)) applyRepair(input)
+      const input =
+        tampering !== null && sim.members.some(({ diskTampered }) => diskTampered)
+          ? tampering.next(sim)
+          : null
+      if (input !== null) run.apply(input)
+      divergence = describeDivergence(sim)
+    }
+    return divergence
+  }
+  let divergence = converge()
+  // Some runs then lose the whole cluster and restore it from a backup.
+  if (
+    divergence === '' &&
+    options.rulesOff.length === 0 &&
+    tampering === null &&
+    rng.chance(1, 6) &&
+    runBackupRestore(run, rng)
+  ) {
+    // Members that were not restored still have the old cluster's WAL, so they must stay down.
+    divergence =
+      converge(({ membershipStatus }) => membershipStatus !== 'removed') || findRestoreMismatch(sim)
+  }
+  const historyViolation = history.violation()
+  const violations = [...watch.violations, ...(historyViolation === null ? [] : [historyViolation])]
+  const recording: Recording = { version: RECORDING_VERSION, seed, config, inputs: run.inputs }
+  return {
+    seed,
+    events: sim.trace.length,
+    violations,
+    converged: divergence === '',
+    divergence,
+    faults: run.faults,
+    recording,
+  }
+}
+
+/** Steps a simulation under the checkers, counting and recording the inputs applied to it. */
+class FuzzDriver {
+  readonly inputs: RecordedInput[] = []
+  readonly faults: Record<string, number> = {}
+
+  constructor(
+    readonly sim: Simulation,
+    private readonly watch: InvariantMonitor,
+  ) {}
+
+  runTo(at: SimMicros): void {
+    const { sim, watch } = this
+    for (let next = sim.nextAt(); next !== null && next <= at; next = sim.nextAt()) {
+      sim.step()
+      watch.observe(sim)
+    }
+    sim.advanceTo(at)
+  }
+
+  /** Makes an attack's moves in order, and gives up if one times out. */
+  runMoves(moves: readonly AttackMove[]): void {
+    const { sim, watch } = this
+    for (const { isReady, timeout, input } of moves) {
+      const giveUpAt = sim.pos.at + timeout
+      while (!isReady(sim)) {
+        const next = sim.nextAt()
+        if (next === null || next > giveUpAt) return
+        sim.step()
+        watch.observe(sim)
+      }
+      this.apply(input)
+    }
+  }
+
+  apply(input: Input): void {
+    if (this.sim.validate(input) !== null) return
+    this.inputs.push({ pos: this.sim.pos, input })
+    const act = input.kind === 'client' ? input.request.verb : input.kind
+    if (input.kind !== 'client' || !(isKeyRequest(input.request) || act === 'txn'))
+      this.faults[act] = (this.faults[act] ?? 0) + 1
+    this.sim.apply(input)
+    this.watch.observe(this.sim)
+  }
+}
+
+/** Returns the operator actions still needed while a healed cluster converges. */
+function recoveryInputs(
+  sim: Simulation,
+  divergence: string,
+  among: (member: SimMember) => boolean,
+): readonly Input[] {
+  const inputs: Input[] = []
+  const leader = sim.leader()
+  for (const one of sim.members.filter(among)) {
+    const { name, unstarted, membershipStatus, status } = one
+    // Its peer URLs were updated without a restart, so no snapshot can reach it until it restarts.
+    if (status === 'running' && membershipStatus !== 'removed' && hasStaleListenUrl(leader, one))
+      inputs.push({ kind: 'crash', member: name }, { kind: 'restart', member: name })
+    // Wipe the WAL left by the removed member that previously had this name.
+    if (status === 'down' && membershipStatus !== 'removed' && hasRemovedMembersWal(one))
+      inputs.push({ kind: 'wipe', member: name })
+    // The addition was requested before healing and applied after it.
+    if (unstarted) inputs.push({ kind: 'start', member: name })
+    // The stop was requested before healing and completed after it.
+    else if (status === 'down' && membershipStatus !== 'removed')
+      inputs.push({ kind: 'restart', member: name })
+    // One of two voters was removed and stopped before the other learned of it, so the other still needs its vote.
+    else if (membershipStatus === 'removed' && status === 'down' && divergence === NO_LEADER)
+      inputs.push({ kind: 'restart', member: name })
+  }
+  return inputs
+}
+
+/** Returns true if the leader would send this member's snapshots to a URL that it does not listen on. */
+function hasStaleListenUrl(leader: SimMember | null, member: SimMember): boolean {
+  return leader !== null && leader !== member && !listensOnAdvertisedUrl(leader, member)
+}
+
+/** Draws a random cluster size and settings. */
+export function randomConfig(rng: Rng): ClusterConfig {
+  const members = rng.pick([3, 3, 3, 5, 5, 4, 1])
+  return {
+    ...defaultConfig(members),
+    preVote: rng.chance(1, 2),
+    checkQuorum: rng.chance(4, 5),
+    strictReconfigCheck: rng.chance(1, 2),
+    latencyMs: rng.between(1, 30),
+    jitterMs: rng.between(0, 20),
+    lossPermille: rng.chance(1, 3) ? rng.between(1, 50) : 0,
+    fsyncMs: rng.between(0, 15),
+    maxSizePerMsg: rng.chance(1, 3) ? rng.between(1, 200) : 1024 * 1024,
+    maxInflightMsgs: rng.chance(1, 3) ? rng.between(1, 8) : 512,
+    workload: rng.chance(1, 2) ? rng.between(1, 5) : 0,
+    ...(rng.chance(1, 2) ? drawSnapshots(rng) : {}),
+    release: rng.pick(MINOR_VERSIONS.map(defaultPatchRelease)),
+  }
+}
+
+/**
+ * Draws settings that snapshot, compact and rotate the WAL every few entries, so that even a slightly lagging member
+ * needs a snapshot.
+ */
+function drawSnapshots(rng: Rng): Partial<ClusterConfig> {
+  return {
+    snapshotCount: rng.between(3, 40),
+    snapshotCatchUpEntries: rng.between(0, 20),
+    walSegmentBytes: rng.between(1, 20) * 1000,
+    // With a limit of 1, a purge deletes the snapshot in use while the next is being written, as it does in etcd.
+    maxSnapshots: rng.between(2, 5),
+    maxWals: rng.between(1, 5),
+  }
+}
+
+/** Describes the first difference between the members, or returns '' if they have converged. */
+function describeDivergence(sim: Simulation): string {
+  const leader = sim.leader()
+  if (leader?.server == null) return NO_LEADER
+  const present = sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed')
+  const down = present.find(({ status }) => status !== 'running')
+  if (down !== undefined) return `${down.name} is ${down.status}`
+  const { applied, kv, membership } = leader.server
+  const members = membersText(membership)
+  const hash = kv.hashKv()
+  for (const { name, server } of present) {
+    if (server === null) return `${name} is down`
+    if (server.applied !== applied) return `${name} applied ${server.applied}, the leader ${applied}`
+    if (server.kv.rev !== kv.rev) return `${name} is at revision ${server.kv.rev}, the leader at ${kv.rev}`
+    if (server.kv.compactRev !== kv.compactRev)
+      return `${name} has another compaction revision than the leader`
+    // Stores are not equal byte for byte: each member compacts at its own pace, and a restart empties its hash cache.
+    // This hash covers every row that can still be read.
+    if (server.kv.hashKv() !== hash) return `${name} has other keys than the leader`
+    if (membersText(server.membership) !== members) return `${name} has other members than the leader`
+  }
+  const { committed } = leader.server.node.status()
+  return committed === applied ? '' : 'the leader has not applied all that is committed'
+}
+
+type Server = NonNullable<SimMember['server']>
+
+function membersText({ members, removed }: Server['membership']): string {
+  const lines = members.map(({ id, name, peerURLs, clientURLs, isLearner }) =>
+    [id, name, peerURLs, clientURLs, isLearner].join(' '),
+  )
+  return [...lines, 'removed', ...removed].join('\n')
+}

@@ -1,0 +1,38 @@
+import { CHECKERS } from '../cluster/checkers/index.ts'
+import { CheckerSet } from '../cluster/checkers/checker-set.ts'
+import type { Violation } from '../cluster/checkers/checker.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+import type { ClientHistory } from './client-history.ts'
+
+const KEPT_EVENTS = 4096
+
+/** Runs all invariant checkers on a simulation as it advances. Records only the first violation of each invariant. */
+export class InvariantMonitor {
+  readonly violations: Violation[] = []
+  private readonly checkers = CheckerSet.of(CHECKERS)
+  private seen: number
+
+  /** Set `evictTrace` to drop old trace events, for runs that never look back. */
+  constructor(
+    sim: Simulation,
+    private readonly evictTrace = false,
+    /** Optional client history that also receives every event. */
+    private readonly history: ClientHistory | null = null,
+  ) {
+    this.seen = sim.trace.firstRetainedId
+  }
+
+  readonly observe = (sim: Simulation): void => {
+    const { length } = sim.trace
+    if (length === this.seen) return
+    const events = sim.trace.range(this.seen, length)
+    this.seen = length
+    this.history?.observe(events, sim)
+    for (const violation of this.checkers.observe(events, sim)) {
+      const { claim } = violation
+      if (!this.violations.some((other) => other.claim === claim)) this.violations.push(violation)
+    }
+    if (this.evictTrace && length - sim.trace.firstRetainedId > 2 * KEPT_EVENTS)
+      sim.trace.dropBefore(length - KEPT_EVENTS)
+  }
+}

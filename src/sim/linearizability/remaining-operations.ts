@@ -1,0 +1,66 @@
+import type { Operation } from './operation.ts'
+
+/** Numbers of remaining operations that involve one value. */
+interface ValueCounts {
+  /** Completed operations that read the value. */
+  looks: number
+  /** Completed operations that reported that the key did not have the value. */
+  misses: number
+  /** Operations without a response that take effect only if the key has the value. */
+  hopes: number
+  writes: number
+}
+
+/** Per-value counts of the operations not yet linearized, used to prune search branches that cannot succeed. */
+export class RemainingOperations {
+  private readonly counts = new Map<string | null, ValueCounts>()
+  /** True if the history has appends, in which case written values say little about the values read. */
+  private readonly hasAppends: boolean
+
+  constructor(operations: readonly Operation[]) {
+    this.hasAppends = operations.some(({ added }) => added !== undefined)
+    for (const operation of operations) this.count(operation, 1)
+  }
+
+  /** Adds an operation to the counts (`by` = 1) or removes it (`by` = -1). */
+  count({ end, found, missed, wrote }: Operation, by: number): void {
+    if (found !== undefined) this.countsFor(found)[end === null ? 'hopes' : 'looks'] += by
+    if (missed !== undefined && end !== null) this.countsFor(missed).misses += by
+    if (wrote !== undefined) this.countsFor(wrote).writes += by
+  }
+
+  /**
+   * Returns true if `operation` would overwrite a value that a remaining operation must read and no remaining write
+   * restores.
+   */
+  wouldLoseValue(value: string | null, { end, found }: Operation): boolean {
+    const count = this.counts.get(value)
+    const own = end !== null && found === value ? 1 : 0
+    return !this.hasAppends && count !== undefined && count.writes === 0 && count.looks > own
+  }
+
+  /** Returns true if no remaining operation reads or compares the value that this one writes. */
+  isUnobserved({ wrote }: Operation): boolean {
+    if (wrote === undefined || this.hasAppends) return false
+    const count = this.counts.get(wrote)
+    return count === undefined || count.looks + count.hopes + count.misses === 0
+  }
+
+  /** Returns true if a remaining operation reported that the key did not have this value. */
+  isAvoided(value: string | null): boolean {
+    return (this.counts.get(value)?.misses ?? 0) > 0
+  }
+
+  /** Returns true if a read can return `found` after the key held `value`, with only appends in between. */
+  mayBecome(value: string | null, found: string | null): boolean {
+    return value === found || (this.hasAppends && found !== null && found.startsWith(value ?? ''))
+  }
+
+  private countsFor(value: string | null): ValueCounts {
+    const known = this.counts.get(value)
+    if (known !== undefined) return known
+    const count = { looks: 0, misses: 0, hopes: 0, writes: 0 }
+    this.counts.set(value, count)
+    return count
+  }
+}

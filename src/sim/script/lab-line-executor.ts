@@ -1,0 +1,410 @@
+import { defined } from '../../base/assert.ts'
+import { idToHex, type Id64 } from '../../base/id64.ts'
+import { ok, err, type Result } from '../../base/result.ts'
+import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
+import { SCRIPT_CLIENT } from '../../model/input/client-name.ts'
+import type { Input, Name } from '../../model/input/input.ts'
+import type { LabAction, LabLine } from '../../model/script/lab-script.ts'
+import type { LabWord } from '../../model/script/lab-words.ts'
+import type { Pos, SimMicros } from '../../model/position.ts'
+import { formatSimTime } from '../../model/position-text.ts'
+import { formatUserError } from '../../model/recording/user-error-text.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+import { EtcdctlJobs, EXIT_CTRL_C, type RequestRoute, type TerminalChunk } from './etcdctl-jobs.ts'
+import { validateSnapshotFile } from './client-files.ts'
+import { labActionToInputs, isAlreadySatisfied, resolveMemberRef } from './lab-inputs.ts'
+import { restoreCommand, planServerStart, startCommand } from './server-start.ts'
+import { startupErrorHint } from './start-hints.ts'
+import { isWaitGoalReached } from './wait-goals.ts'
+
+export const MAX_WAIT_MICROS: SimMicros = 60_000_000
+export const EXIT_ERROR = 1
+
+/** The state of a running line from `pos` on: waiting for a response, reading stdin or listening to a stream. */
+export interface LinePhase {
+  readonly pos: Pos
+  readonly does: 'waits' | 'reads' | 'listens'
+}
+
+/** A lab-script line that is running or has finished. */
+export interface StartedLine {
+  readonly line: LabLine
+  readonly startedAt: Pos
+  /** Position at which the line finished, or null while it is running. */
+  readonly endedAt: Pos | null
+  /** Exit code; 0 while the line is running. */
+  readonly exit: number
+  readonly stdout: string
+  readonly stderr: string
+  readonly pieces: readonly TerminalChunk[]
+  readonly requests: readonly number[]
+  readonly asked: readonly RequestRoute[]
+  /** The states that the line has gone through, in order. Never empty. */
+  readonly phases: readonly LinePhase[]
+  /** True while it listens to a stream, which may never end. */
+  readonly streaming: boolean
+  /** True while it waits for a line of stdin. */
+  readonly reads: boolean
+  /** Why the line is invalid at this point, which is a mistake in the script. Null if it ran, even if it failed. */
+  readonly refused: string | null
+}
+
+type Mutable = { -readonly [K in keyof StartedLine]: StartedLine[K] } & { waits: LineWait | null }
+
+/**
+ * The delay or condition that a non-etcdctl line waits for. The wait ends no later than the last step of instant `due`.
+ */
+interface LineWait {
+  readonly due: SimMicros
+  /** The condition to wait for, or null for a plain delay. */
+  readonly until: WaitCondition | null
+}
+
+interface WaitCondition {
+  readonly reached: () => boolean
+  readonly what: string
+  /** Returns the line's result once the condition holds. */
+  readonly ends?: () => Partial<StartedLine>
+}
+
+/**
+ * Executes lab-script lines against a simulation that the caller advances. `start` applies a line's inputs and `settle`
+ * resumes running lines. Deterministic: it acts only at the simulation's current position.
+ */
+export class LabLineExecutor {
+  private readonly started: Mutable[] = []
+  /** Unfinished lines in order, so that the cost of a step does not grow with the script's length. */
+  private readonly open = new Map<number, Mutable>()
+  private readonly jobs: EtcdctlJobs
+
+  /** `attempt` applies an input now, or returns the reason it is invalid. */
+  constructor(
+    private readonly sim: Simulation,
+    private readonly attempt: (input: Input) => string | null,
+  ) {
+    this.jobs = new EtcdctlJobs(sim, attempt)
+  }
+
+  /** All started lines, in start order. A line's index is its ID. */
+  get all(): readonly StartedLine[] {
+    return this.started
+  }
+
+  line(lineId: number): StartedLine {
+    return defined(this.started[lineId], 'a line that was started is known')
+  }
+
+  isOpen(lineId: number): boolean {
+    return this.line(lineId).endedAt === null
+  }
+
+  /**
+   * Starts a line, which may finish immediately, and returns its ID. `client` is the default client. If `terminal` is
+   * true, stdin is interactive; otherwise it is empty.
+   */
+  start(line: LabLine, client = SCRIPT_CLIENT, terminal = false): number {
+    const lineId = this.started.length
+    const none = {
+      pieces: [],
+      requests: [],
+      asked: [],
+      streaming: false,
+      reads: false,
+      refused: null,
+      waits: null,
+    }
+    const { pos } = this.sim
+    const phases: readonly LinePhase[] = [{ pos, does: 'waits' }]
+    const state = { line, startedAt: pos, endedAt: null, exit: 0, stdout: '', stderr: '', phases }
+    const one: Mutable = { ...state, ...none }
+    this.started.push(one)
+    this.open.set(lineId, one)
+    this.act(withDefaultClient(line.action, client), lineId, terminal)
+    return lineId
+  }
+
+  /** Resumes running lines. Call it after every simulation step and whenever the clock has advanced. */
+  settle(): void {
+    this.jobs.settle()
+    for (const lineId of this.jobs.jobIds) this.syncJob(lineId)
+    for (const [lineId, { waits }] of this.open) if (waits !== null) this.settleWait(lineId, waits)
+  }
+
+  /** Returns the earliest time at which a wait or timeout ends, or null. */
+  nextDue(): SimMicros | null {
+    let due = this.jobs.nextDue()
+    for (const { waits } of this.open.values()) {
+      if (waits !== null) due = Math.min(due ?? Infinity, waits.due)
+    }
+    return due
+  }
+
+  /** Returns true if a line is waiting for a response. Lines waiting on a stream or on stdin do not count. */
+  isBusy(): boolean {
+    return [...this.open.values()].some((one) => one.waits === null && isBusyJob(one))
+  }
+
+  writeStdin(lineId: number, text: string): void {
+    this.jobs.writeStdin(lineId, text)
+    this.settle()
+  }
+
+  endInput(lineId: number): void {
+    this.jobs.endInput(lineId)
+    this.settle()
+  }
+
+  /** Interrupts a line, like Ctrl-C. */
+  interrupt(lineId: number): void {
+    const one = this.started[lineId]
+    if (one?.endedAt !== null) return
+    if (one.waits !== null) return this.end(lineId, { exit: EXIT_CTRL_C })
+    this.jobs.interrupt(lineId)
+    this.settle()
+  }
+
+  /** Finishes a running line with the given error and exit code, without affecting the simulation. */
+  abort(lineId: number, stderr: string, exit: number): void {
+    this.end(lineId, { stderr, exit })
+  }
+
+  private act(action: LabAction, lineId: number, terminal: boolean): void {
+    switch (action.kind) {
+      case 'nothing':
+        return this.end(lineId)
+      case 'wait':
+        return this.wait(lineId, { due: this.sim.pos.at + action.micros, until: null })
+      case 'wait-until':
+        return this.waitUntil(lineId, `wait until ${action.what}`, () =>
+          action.what === 'committed' ? !this.isBusy() : isWaitGoalReached(action.what, this.sim),
+        )
+      case 'etcdctl':
+        return this.etcdctl(action, lineId, terminal)
+      case 'etcd':
+        return this.server(action, lineId)
+      case 'restore':
+        return this.restore(action, lineId)
+      case 'interrupt':
+        for (const open of this.jobs.jobIdsOf(action.client)) this.interrupt(open)
+        return this.end(lineId)
+      default:
+        return this.applyAll(labActionToInputs(action, this.sim), lineId)
+    }
+  }
+
+  private applyAll(inputs: Result<readonly Input[]>, lineId: number): void {
+    if (!inputs.ok) return this.reject(lineId, inputs.error)
+    const { length } = this.sim.trace
+    const [first] = inputs.value
+    // The etcd command line equivalent to a `start`, to print.
+    const command =
+      first?.kind === 'start' && this.sim.validate(first) === null
+        ? startCommand(this.sim, first.member)
+        : null
+    for (const input of inputs.value) {
+      const error = this.sim.validate(input)
+      if (error !== null) {
+        const why = formatUserError(error)
+        return isAlreadySatisfied(input, error)
+          ? this.end(lineId, { stdout: `${why}\n` })
+          : this.reject(lineId, why)
+      }
+      const failure = this.attempt(input)
+      if (failure !== null) return this.end(lineId, { stderr: `${failure}\n`, exit: EXIT_ERROR })
+      this.settle()
+    }
+    const last = inputs.value.at(-1)
+    const stdout = command === null ? '' : `${command}\n`
+    if (last?.kind === 'stop') {
+      const { member } = last
+      return this.waitUntil(lineId, `stop ${member}`, () => this.sim.member(member).status === 'down')
+    }
+    // If the process fails to start, report its error.
+    const ends = (): Partial<StartedLine> => {
+      const failed = this.sim.trace.since(length).find(isFatalExit)
+      return failed === undefined
+        ? { stdout }
+        : {
+            stdout,
+            stderr: `${failed.member}: ${failed.text}\n${startupErrorHint(failed.text)}`,
+            exit: EXIT_ERROR,
+          }
+    }
+    if (last?.kind === 'upgrade') {
+      const { member } = last
+      const isOver = (event: TraceEvent): boolean =>
+        isFatalExit(event) || (event.kind === 'started' && event.member === member)
+      const reached = (): boolean => this.sim.trace.since(length).some(isOver)
+      const until = { reached, what: `upgrade ${member}`, ends }
+      return this.wait(lineId, { due: this.sim.pos.at + MAX_WAIT_MICROS, until })
+    }
+    const starts = last?.kind === 'restart' || last?.kind === 'start' || last?.kind === 'launch'
+    this.end(lineId, starts ? ends() : { stdout })
+  }
+
+  private reject(lineId: number, why: string): void {
+    const one = defined(this.started[lineId], 'a rejected line was started')
+    one.refused = why
+    this.end(lineId, { stderr: `${why}\n`, exit: EXIT_ERROR })
+  }
+
+  private waitUntil(lineId: number, what: string, reached: () => boolean): void {
+    this.wait(lineId, { due: this.sim.pos.at + MAX_WAIT_MICROS, until: { reached, what } })
+  }
+
+  private wait(lineId: number, waits: LineWait): void {
+    const one = this.started[lineId]
+    if (one !== undefined) one.waits = waits
+    this.settle()
+  }
+
+  private settleWait(lineId: number, { due, until }: LineWait): void {
+    if (until?.reached() === true) return this.end(lineId, until.ends?.())
+    const { pos } = this.sim
+    if (pos.at < due || (this.sim.nextAt() ?? Infinity) <= due) return
+    if (until === null) return this.end(lineId)
+    const stderr = `${until.what}: not within ${formatSimTime(MAX_WAIT_MICROS)} of virtual time\n`
+    this.end(lineId, { stderr, exit: EXIT_ERROR })
+  }
+
+  private etcdctl(
+    { tool, client, argv: words, stdin }: Extract<LabAction, { readonly kind: 'etcdctl' }>,
+    lineId: number,
+    terminal: boolean,
+  ): void {
+    const argv = this.resolveWords(words)
+    const input = stdin === null ? ok(null) : this.resolveWords([stdin])
+    if (!argv.ok || !input.ok) {
+      return this.reject(lineId, argv.ok ? (input.ok ? '' : input.error) : argv.error)
+    }
+    this.jobs.start(lineId, [tool, ...argv.value], {
+      client: client ?? SCRIPT_CLIENT,
+      stdin: input.value === null ? null : (input.value[0] ?? ''),
+      stdinStaysOpen: terminal && stdin === null,
+      endpoints: this.endpoints(),
+    })
+    this.settle()
+  }
+
+  private server(
+    { client, argv: words, variables }: Extract<LabAction, { readonly kind: 'etcd' }>,
+    lineId: number,
+  ): void {
+    const argv = this.resolveWords(words)
+    if (!argv.ok) return this.reject(lineId, argv.error)
+    const start = planServerStart(this.sim, client ?? SCRIPT_CLIENT, argv.value, variables)
+    if (start.does === 'refused') return this.reject(lineId, start.why)
+    if (start.does === 'starts') return this.applyAll(ok([start.input]), lineId)
+    if (start.exit === 0) return this.end(lineId, { stdout: `${start.text}\n` })
+    this.end(lineId, { stderr: `${start.text}\n${startupErrorHint(start.text)}`, exit: start.exit })
+  }
+
+  /** Replaces a member's data dir using `snapshot restore`, after verifying the backup. */
+  private restore(
+    { member: ref, path, bump, client }: Extract<LabAction, { readonly kind: 'restore' }>,
+    lineId: number,
+  ): void {
+    const name = resolveMemberRef(ref, this.sim)
+    if (!name.ok) return this.reject(lineId, name.error)
+    const problem = validateSnapshotFile(this.sim, client ?? SCRIPT_CLIENT, path)
+    if (problem !== null) return this.end(lineId, { stderr: `Error: ${problem}\n`, exit: EXIT_ERROR })
+    const member = this.sim.member(name.value)
+    const wipe = { kind: 'wipe', member: name.value } as const
+    const error = this.sim.validate(wipe)
+    if (error !== null) return this.reject(lineId, formatUserError(error))
+    if (member.disk.paths().length > 0) this.attempt(wipe)
+    const command = restoreCommand(this.sim, member, path, bump)
+    this.jobs.start(lineId, command, {
+      client: client ?? SCRIPT_CLIENT,
+      stdin: null,
+      stdinStaysOpen: false,
+      endpoints: [],
+    })
+    this.settle()
+  }
+
+  private resolveWords(words: readonly LabWord[]): Result<readonly string[]> {
+    const out: string[] = []
+    for (const word of words) {
+      let text = ''
+      for (const part of word) {
+        if (typeof part === 'string') text += part
+        else {
+          const id = this.idOf(part.idOf)
+          if (!id.ok) return id
+          text += idToHex(id.value)
+        }
+      }
+      out.push(text)
+    }
+    return ok(out)
+  }
+
+  /** Resolves `$n4`, `$leader` or `$lease` to an ID. */
+  private idOf(name: string): Result<Id64> {
+    const { lastLease } = this.sim
+    if (name === 'lease') return lastLease === null ? err('no lease was granted yet') : ok(lastLease)
+    const member = resolveMemberRef(name, this.sim)
+    return member.ok ? ok(this.sim.member(member.value).id) : err(`"$${name}": ${member.error}`)
+  }
+
+  /**
+   * Returns the default endpoints: all running members in order (or all members if none is running), or the initial
+   * cluster's if so configured.
+   */
+  private endpoints(): readonly string[] {
+    const { endpoints, initialCluster } = this.sim.config
+    if (endpoints === 'all')
+      return initialCluster.flatMap(({ clientURLs }) => clientURLs.map(normalizeHostPort))
+    const running = this.sim.members.filter(({ status }) => status === 'running')
+    const asked = running.length > 0 ? running : this.sim.members
+    return asked.flatMap(({ identity }) => identity.clientURLs.slice(0, 1).map(normalizeHostPort))
+  }
+
+  private syncJob(lineId: number): void {
+    const job = this.jobs.take(lineId)
+    const one = this.started[lineId]
+    if (job === undefined || one === undefined || one.endedAt !== null) return
+    const { stdout, stderr, pieces, requests, asked, streaming, reads, exit } = job
+    Object.assign(one, { stdout, stderr, pieces, requests, asked, streaming, reads })
+    const does = reads ? 'reads' : streaming ? 'listens' : 'waits'
+    if (does !== one.phases.at(-1)?.does) one.phases = [...one.phases, { pos: this.sim.pos, does }]
+    if (exit === null) return
+    one.exit = exit
+    one.endedAt = this.sim.pos
+    this.open.delete(lineId)
+  }
+
+  private end(lineId: number, { stdout = '', stderr = '', exit = 0 }: Partial<StartedLine> = {}): void {
+    const one = defined(this.started[lineId], 'a line that ends was started')
+    const { pos } = this.sim
+    one.stdout += stdout
+    one.stderr += stderr
+    const chunks = [
+      ...(stdout === '' ? [] : [{ pos, to: 'out', text: stdout } as const]),
+      ...(stderr === '' ? [] : [{ pos, to: 'err', text: stderr } as const]),
+    ]
+    one.pieces = [...one.pieces, ...chunks]
+    one.exit = exit
+    one.endedAt = pos
+    this.open.delete(lineId)
+    one.waits = null
+    one.streaming = false
+    one.reads = false
+  }
+}
+
+function withDefaultClient(action: LabAction, client: Name): LabAction {
+  return action.kind === 'etcdctl' || action.kind === 'etcd' || action.kind === 'restore'
+    ? { ...action, client: action.client ?? client }
+    : action
+}
+
+function isFatalExit(event: TraceEvent): event is Extract<TraceEvent, { readonly kind: 'stopped' }> {
+  return event.kind === 'stopped' && event.why === 'fatal'
+}
+
+function isBusyJob({ streaming, reads }: StartedLine): boolean {
+  return !streaming && !reads
+}

@@ -1,0 +1,150 @@
+import { comparePos, type Pos } from '../../model/position.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import type { CaptionValues } from '../../model/story/caption-value.ts'
+import type { EvalContext } from '../../model/story/eval-context.ts'
+import type { StoryOutline } from '../../model/story/outline.ts'
+import { Player } from '../cluster/player.ts'
+import type { DueLine, Grade } from '../../model/story/story.ts'
+import { WorkBudget, STORY_WORK_LIMITS, type WorkLimits } from './budget.ts'
+import { ScheduledActions } from './scheduled-actions.ts'
+import { RunObserver } from './run-observer.ts'
+import { TypedLines } from './typed-lines.ts'
+
+/** Work limits for a user's run, which takes longer than a scripted story. */
+const USER_RUN_LIMITS: WorkLimits = { ...STORY_WORK_LIMITS, steps: 3 * STORY_WORK_LIMITS.steps }
+
+/**
+ * A goal that the user must reach. It is evaluated at every step from the start of the exercise, and may keep state.
+ */
+export interface GoalEvaluator {
+  update(now: EvalContext): void
+  readonly areReached: boolean
+  /** For each part of the goal, whether it has been reached. */
+  readonly parts: readonly boolean[]
+}
+
+const NO_PAGE = { later: [], solvedPlaceholders: new Map() }
+
+/**
+ * Replays a user's run alongside the displayed one to find when the goal was reached. Moves only forward. Throws
+ * `BudgetExceededError`.
+ */
+export class GoalTracker {
+  /** Values of the page's placeholders at the moment the goal was reached. */
+  facts: CaptionValues = {}
+  /** The first moment at which the most parts of the goal were true. */
+  closest: Grade['closest'] = null
+  /** A scheduled action that the run should contain but does not. The run is not evaluated beyond it. */
+  missing: DueLine | null = null
+  readonly scheduledActions: ScheduledActions
+  private maxPartsMet = -1
+  private readonly typed = new TypedLines()
+  /** Number of the recording's typed lines processed so far. */
+  private typedCount: number
+  private readonly reader: RunObserver
+  private readonly since: number
+  private player: Player
+  private solved: Pos | null = null
+
+  /** `goal` must be a fresh instance for this run. */
+  constructor(
+    recording: Recording,
+    begins: Pos,
+    private readonly goal: GoalEvaluator,
+    private readonly page: Pick<StoryOutline, 'later' | 'solvedPlaceholders'> = NO_PAGE,
+    private readonly budget = new WorkBudget(USER_RUN_LIMITS),
+  ) {
+    this.player = Player.start(recording)
+    this.reader = new RunObserver(this.player.sim)
+    this.player.runTo(begins, (sim) => {
+      budget.spend(sim)
+      this.reader.read(sim)
+    })
+    this.scheduledActions = new ScheduledActions(page, begins.at)
+    this.typedCount = (recording.typed ?? []).filter(({ pos }) => pos.at < begins.at).length
+    this.since = this.player.sim.trace.length - 1
+    this.evaluate()
+  }
+
+  /** Returns the first position up to `until` at which the goal was reached, or null. */
+  solvedAt(until: Pos): Pos | null {
+    const { player } = this
+    while (this.solved === null) {
+      const next = player.nextPos()
+      const line = player.recording.typed?.[this.typedCount]
+      const isLine = line !== undefined && (next === null || comparePos(line.pos, next) < 0)
+      const coming = isLine ? line.pos : next
+      if (this.scheduledActions.dueAt <= Math.min(coming?.at ?? Infinity, until.at)) {
+        this.budget.spendLine(player.sim)
+        this.missing = this.scheduledActions.findMissing(player.recording, player.sim)
+        if (this.missing === null) continue
+        break
+      }
+      if (coming === null || comparePos(coming, until) > 0) break
+      if (isLine) {
+        this.typedCount++
+        player.runTo(line.pos)
+        this.budget.spendLine(player.sim)
+        this.typed.recordUserLine(line.text, player.sim)
+        this.evaluate()
+        continue
+      }
+      const input = player.step()
+      this.evaluate()
+      if (input === null) this.budget.spend(player.sim)
+      else this.budget.spendLine(player.sim)
+    }
+    return this.solved !== null && comparePos(this.solved, until) <= 0 ? this.solved : null
+  }
+
+  /** Number of inputs applied up to the last position queried, or up to the one that reached the goal. */
+  get inputsDone(): number {
+    return this.player.inputsDone
+  }
+
+  /** Which parts of the goal are true at the last position queried. All are once it is solved. */
+  get parts(): readonly boolean[] {
+    return this.goal.parts
+  }
+
+  /** Switches to a recording that shares the history played so far. Returns false if it does not. */
+  switchRecording(recording: Recording): boolean {
+    const { recording: mine, sim, inputsDone } = this.player
+    if (recording === mine) return true
+    const { typed = [] } = recording
+    const isSame =
+      recording.seed === mine.seed &&
+      JSON.stringify(recording.config) === JSON.stringify(mine.config) &&
+      JSON.stringify(recording.inputs.slice(0, inputsDone)) ===
+        JSON.stringify(mine.inputs.slice(0, inputsDone)) &&
+      JSON.stringify(typed.slice(0, this.typedCount)) ===
+        JSON.stringify(mine.typed?.slice(0, this.typedCount) ?? []) &&
+      [...recording.inputs.slice(inputsDone), ...typed.slice(this.typedCount)].every(
+        ({ pos }) => comparePos(pos, sim.pos) >= 0,
+      ) &&
+      [...this.scheduledActions.inputIndexes].every((index) => index < inputsDone)
+    if (isSame) this.player = this.player.fork(recording, sim.pos)
+    return isSame
+  }
+
+  private evaluate(): void {
+    const { sim } = this.player
+    const moment = this.reader.read(sim)
+    const now = {
+      moment,
+      since: this.since,
+      leaderless: this.reader.leaderless,
+      began: () => null,
+      typed: (command: string) => this.typed.newest(command),
+    }
+    this.goal.update(now)
+    const { parts } = this.goal
+    const met = parts.filter(Boolean).length
+    if (met > this.maxPartsMet) [this.maxPartsMet, this.closest] = [met, { pos: sim.pos, parts }]
+    if (!this.goal.areReached) return
+    this.solved = sim.pos
+    this.facts = Object.fromEntries(
+      [...this.page.solvedPlaceholders].map(([text, read]) => [text, read(now)]),
+    )
+  }
+}

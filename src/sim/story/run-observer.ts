@@ -1,0 +1,49 @@
+import { violatesInvariants } from '../../model/releases/bugs.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { RunMoment } from '../../model/story/moment.ts'
+import { CheckerSet } from '../cluster/checkers/checker-set.ts'
+import { CHECKERS } from '../cluster/checkers/index.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+import { SimMoment } from './sim-moment.ts'
+import { TraceIndex } from './trace-index.ts'
+
+/** Observes a simulation that the caller steps, and provides the view of it that story conditions query. */
+export class RunObserver {
+  /** Duration of the last completed period without a leader, or null if there has been none. */
+  leaderless: SimMicros | null = null
+  private leaderLostAt: SimMicros | null = null
+  private readonly index: TraceIndex
+  private readonly checkers: CheckerSet
+  private readonly violated: string[] = []
+  private seen: number
+
+  /**
+   * `from` is the trace ID of the first event to index. `alwaysCheck` runs the invariant checkers even when no
+   * violation is expected.
+   */
+  constructor(sim: Simulation, from = 0, alwaysCheck = false) {
+    this.index = new TraceIndex(from)
+    this.seen = from
+    // With all Raft rules on and a release without such bugs, no invariant is violated, as fuzzing verifies.
+    const { rulesOff, release } = sim.config
+    const watched = alwaysCheck || rulesOff.length > 0 || violatesInvariants(release) ? CHECKERS : []
+    this.checkers = CheckerSet.of(watched)
+  }
+
+  /** Returns a view of the run's current state. Call it after every step, with the same simulation. */
+  read(sim: Simulation): RunMoment {
+    this.index.observe(sim)
+    if (this.checkers.size > 0 && sim.trace.length > this.seen) {
+      const events = sim.trace.range(this.seen, sim.trace.length)
+      for (const { claim } of this.checkers.observe(events, sim))
+        if (!this.violated.includes(claim)) this.violated.push(claim)
+    }
+    this.seen = sim.trace.length
+    if (sim.leader() === null) this.leaderLostAt ??= sim.pos.at
+    else if (this.leaderLostAt !== null) {
+      this.leaderless = sim.pos.at - this.leaderLostAt
+      this.leaderLostAt = null
+    }
+    return new SimMoment(sim, this.index, this.violated)
+  }
+}

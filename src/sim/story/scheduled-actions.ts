@@ -1,0 +1,50 @@
+import { deepEqual } from '../../base/deep-equal.ts'
+import { endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
+import { scheduledActions, type StoryOutline } from '../../model/story/outline.ts'
+import type { DueLine } from '../../model/story/story.ts'
+import { LabRunner } from '../script/lab-runner.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+
+/** Verifies that a user's run contains an exercise's `after` lines, each at the end of its exact microsecond. */
+export class ScheduledActions {
+  /** Indexes of the run's inputs that came from these lines rather than from the user. */
+  readonly inputIndexes = new Set<number>()
+  private open: ReturnType<typeof scheduledActions>
+
+  constructor(
+    outline: Pick<StoryOutline, 'later'>,
+    private readonly begins: SimMicros,
+  ) {
+    this.open = scheduledActions(outline)
+  }
+
+  /** Time at which the next line is due, or Infinity if there is none. */
+  get dueAt(): SimMicros {
+    return this.begins + (this.open[0]?.after ?? Infinity)
+  }
+
+  /**
+   * Returns the first line due now that would have an effect but is missing from the run, or else advances to the next
+   * due time and returns null. `sim` must have run up to `dueAt`.
+   */
+  findMissing({ inputs }: Recording, sim: Simulation): DueLine | null {
+    const pos: Pos = endOfInstant(this.dueAt)
+    const due = this.open.filter(({ after }) => this.begins + after === pos.at)
+    const runner = new LabRunner(sim.clone(), () => undefined, endOfInstant(pos.at + 1))
+    runner.runTo(pos)
+    for (const { line } of due) {
+      const made = runner.inputs.length
+      const { action } = line
+      runner.runLine(action.kind === 'etcdctl' ? { ...line, action: { ...action, background: true } } : line)
+      for (const { input } of runner.inputs.slice(made).filter((one) => one.pos.at === pos.at)) {
+        const matches = (one: RecordedInput): boolean => one.pos.at === pos.at && deepEqual(one.input, input)
+        const index = inputs.findIndex(matches)
+        if (index < 0) return { pos, text: line.text }
+        this.inputIndexes.add(index)
+      }
+    }
+    this.open = this.open.slice(due.length)
+    return null
+  }
+}

@@ -1,0 +1,57 @@
+import type { LabAction } from '../../model/script/lab-script.ts'
+import type { HighlightTarget } from '../../model/story/highlight-target.ts'
+import type { EvalContext } from '../../model/story/eval-context.ts'
+import type { CaptionOutline } from '../../model/story/outline.ts'
+import type { HighlightDirective } from '../../model/story/side-view.ts'
+
+/**
+ * Returns the highlights of a story step, besides those its caption names: the subjects of its block's last line, plus
+ * those added by `light` lines.
+ */
+export function stepHighlights(
+  now: EvalContext,
+  { last, highlights }: Pick<CaptionOutline, 'last' | 'highlights'>,
+): readonly HighlightTarget[] {
+  const action = last?.action
+  const named =
+    action?.kind === 'wait' || action?.kind === 'check'
+      ? action.condition.highlights(now)
+      : action?.kind === 'lab'
+        ? actionHighlights(action.line.action, now)
+        : []
+  const all = [...named, ...highlights.flatMap((one) => explicitHighlights(one, now))]
+  return [...new Map(all.map((lit) => [JSON.stringify(lit), lit])).values()]
+}
+
+function explicitHighlights(
+  { what, members }: HighlightDirective,
+  { moment }: EvalContext,
+): readonly HighlightTarget[] {
+  const names =
+    members.length > 0
+      ? members
+      : moment.members.filter(({ membership }) => membership !== 'removed').map(({ name }) => name)
+  switch (what) {
+    case 'quorum':
+      return [{ kind: 'quorum' }]
+    case 'timers':
+      return names.map((member) => ({ kind: 'timer', member }))
+    case 'log':
+      return names.map((member) => ({ kind: 'log-end', member }))
+  }
+}
+
+function actionHighlights(action: LabAction, { moment }: EvalContext): readonly HighlightTarget[] {
+  if (action.kind === 'etcdctl' || action.kind === 'interrupt')
+    return [{ kind: 'client', client: action.client ?? 'c1' }]
+  if (action.kind !== 'input') return []
+  const { input } = action
+  if (input.kind === 'partition') return [{ kind: 'wall' }]
+  if ('from' in input && 'to' in input && typeof input.from === 'string' && typeof input.to === 'string')
+    return [{ kind: 'link', a: input.from, b: input.to }]
+  return 'member' in input &&
+    typeof input.member === 'string' &&
+    moment.members.some(({ name }) => name === input.member)
+    ? [{ kind: 'member', member: input.member }]
+    : []
+}

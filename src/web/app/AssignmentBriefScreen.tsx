@@ -1,0 +1,48 @@
+import { useRef, useState } from 'react'
+
+import { useApp, useSession, useStory } from '../session/session-context.tsx'
+import { StageCover } from '../ui/drill/StageCover.tsx'
+import { AssignmentBrief, AssignmentBriefStrip } from '../ui/authoring/Authoring.tsx'
+import { Header } from './Header.tsx'
+import { HelpDialog } from './lazy-help-dialog.ts'
+import { StageBody } from './StageBody.tsx'
+import styles from '../ui/authoring/Authoring.module.css'
+
+/**
+ * Moves keyboard focus to the console or the first member once either has mounted. Starting an assignment replaces the
+ * screen, which drops focus.
+ */
+function focusWorkspace(): void {
+  const observer = new MutationObserver(() => {
+    const target = document.querySelector<HTMLElement>('main button[data-member], [data-prompt]')
+    if (target === null || document.querySelector(`.${styles.briefScreen}`) !== null) return
+    observer.disconnect()
+    if (document.activeElement === document.body) target.focus({ preventScroll: true })
+  })
+  observer.observe(document.body, { subtree: true, childList: true })
+}
+
+/** Start screen of a received assignment: its instructions and a button to begin. */
+export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => void }) {
+  const session = useSession()
+  const [help, setHelp] = useState(false)
+  const covered = useApp(({ view }) => view.drill !== null)
+  const isReady = useStory((now) => now.hasTag('tried'))
+  const usedPointer = useRef(false)
+  const begin = (): void => {
+    if (!usedPointer.current) focusWorkspace()
+    onBegin()
+    session.play()
+  }
+  return (
+    <div className={styles.briefScreen}>
+      <Header onHelp={() => setHelp(true)} />
+      <div inert={!covered}>{covered ? <StageCover /> : isReady && <StageBody />}</div>
+      <AssignmentBrief />
+      <footer onPointerDown={() => (usedPointer.current = true)}>
+        <AssignmentBriefStrip onBegin={begin} />
+      </footer>
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
+    </div>
+  )
+}

@@ -1,0 +1,156 @@
+import { useState, type ReactNode } from 'react'
+
+import { formatLocalizedDuration } from '../i18n/text-part.ts'
+import { useT } from '../i18n/use-t.ts'
+import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
+import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
+import { applySettingChange, type SettingChange } from '../../model/recording/setting-change.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import styles from '../ui/compare/Compare.module.css'
+import { SettingChangePicker } from '../ui/compare/SettingChangePicker.tsx'
+import { RuleStoryLink } from '../ui/compare/RuleStoryLink.tsx'
+import { ComparisonStats } from '../ui/compare/ComparisonStats.tsx'
+import { formatComparedSetting } from '../ui/compare/format-setting.ts'
+import { ComparisonTimeline } from '../ui/compare/ComparisonTimeline.tsx'
+import { useSecondRun } from '../ui/compare/use-second-run.ts'
+import { COMPARE_TEXTS } from '../ui/kit/compare-texts.ts'
+import controls from '../ui/kit/controls.module.css'
+import { useWorkerQuery } from '../ui/kit/use-worker-query.ts'
+import { useWhyCard, WhyCardProvider } from '../ui/kit/why-context.tsx'
+import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
+import { SimClock } from '../ui/timeline/PlaybackControls.tsx'
+import { TransportButtons } from '../ui/timeline/TransportButtons.tsx'
+import { WhyCard } from '../ui/explain/LazyWhyCard.tsx'
+import { Header } from './Header.tsx'
+import { HelpDialog } from './lazy-help-dialog.ts'
+import { Notices } from './Notices.tsx'
+import { StageBody } from './StageBody.tsx'
+import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
+import { PLAYGROUND } from '../session/route.ts'
+
+/** Plays the current run side by side, in sync, with a copy in which one setting is changed. */
+export function CompareScreen({ change }: { readonly change: SettingChange }) {
+  const t = useT(COMPARE_TEXTS)
+  const session = useSession()
+  const [help, setHelp] = useState(false)
+  useKeyboardShortcuts(() => setHelp(true))
+  const baseConfig = useApp(({ run }) => run.recording?.config ?? null)
+  const { session: second, recording, problem } = useSecondRun((run) => applySettingChange(run, change))
+  const runs = useComparison(recording)
+  const divergesAt = runs?.divergence?.at ?? null
+  const close = (): void => session.navigate(PLAYGROUND)
+  const keep = (): void => {
+    if (recording === null) return
+    close()
+    void session.load(recording, { at: session.playhead(), seq: 0 })
+  }
+  return (
+    <div className={styles.screen}>
+      <Header onHelp={() => setHelp(true)} />
+      <aside className={styles.panel}>
+        <h2>{t('title')}</h2>
+        <p>{t('same')}</p>
+        <SettingChangePicker chosen={change} />
+        {recording !== null && baseConfig !== null && (
+          <RuleStoryLink with={baseConfig} without={recording.config} />
+        )}
+        {problem !== null && (
+          <p role="alert">
+            {t('noRun')} {problem}
+          </p>
+        )}
+        {runs !== null && <ComparisonStats runs={runs} />}
+        <div className={styles.actions}>
+          <button type="button" className={controls.button} title={t('keepHint')} onClick={keep}>
+            {t('keep')}
+          </button>
+          <button type="button" className={controls.button} onClick={close}>
+            {t('close')}
+          </button>
+        </div>
+      </aside>
+      <RunPane letter="A" config={baseConfig} change={change}>
+        <Notices>
+          <CaptionBar />
+        </Notices>
+      </RunPane>
+      {second !== null && (
+        <SessionProvider session={second}>
+          <WhyCardProvider>
+            <RunPane letter="B" config={recording?.config ?? null} change={change}>
+              <CaptionBar />
+            </RunPane>
+          </WhyCardProvider>
+        </SessionProvider>
+      )}
+      <footer className={styles.time}>
+        <TransportButtons />
+        <SimClock />
+        {second !== null && <ComparisonTimeline second={second} divergesAt={divergesAt} />}
+        <button
+          type="button"
+          className={controls.button}
+          disabled={divergesAt === null}
+          title={divergesAt === null ? t('alike') : formatLocalizedDuration(divergesAt, t.lang)}
+          onClick={() => {
+            session.pause()
+            if (divergesAt !== null) void session.seek({ at: divergesAt, seq: Number.MAX_SAFE_INTEGER })
+          }}
+        >
+          {t('goThere')}
+        </button>
+      </footer>
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
+    </div>
+  )
+}
+
+/** One side of the run comparison: its letter, the value of the changed setting, its stage and its caption. */
+function RunPane({
+  letter,
+  config,
+  change,
+  children,
+}: {
+  readonly letter: 'A' | 'B'
+  readonly config: ClusterConfig | null
+  readonly change: SettingChange
+  readonly children: ReactNode
+}) {
+  const t = useT(COMPARE_TEXTS)
+  const page = useT()
+  const why = useWhyCard()
+  const label = config === null ? '' : formatComparedSetting(config, change.key, t, page)
+  return (
+    <section className={styles.pane} data-run={letter} aria-label={`${letter}: ${label}`}>
+      <h2>
+        <span className={styles.letter}>{letter}</span> {label}
+      </h2>
+      <div className={styles.stage}>
+        <StageBody />
+        {why.target !== null && (
+          <div className={styles.why}>
+            <WhyCard />
+          </div>
+        )}
+      </div>
+      <div className={styles.caption}>{children}</div>
+    </section>
+  )
+}
+
+/**
+ * Compares the current run with `other`, as far as the user has watched. Returns null until the first result arrives.
+ */
+function useComparison(other: Recording | null): RunComparisonResult | null {
+  const session = useSession()
+  const until = (): number => Math.max(session.playhead(), session.store.getState().run.seenTo)
+  const key = (): string => `${until()} ${session.store.getState().run.recording?.inputs.length}`
+  const { data, isFresh } = useWorkerQuery(
+    other,
+    (b) => session.queryGuide({ about: 'two-runs', a: session.recording(), b, until: until() }),
+    { refresh: { key, throttleMs: 1000 } },
+  )
+  return isFresh ? (data?.runs ?? null) : null
+}

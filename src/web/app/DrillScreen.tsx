@@ -1,0 +1,61 @@
+import { useEffect, useState, type ReactNode } from 'react'
+
+import { useSession, useStory } from '../session/session-context.tsx'
+import { IncidentReport } from '../ui/drill/IncidentReport.tsx'
+import { getDrill, type FinishedDrill } from '../ui/drill/drill.ts'
+import { OnCallLayout } from '../ui/drill/OnCallLayout.tsx'
+import { useIncidentReplay } from '../ui/drill/use-incident-replay.ts'
+import { GuideOverrideContext } from '../ui/kit/guide-override.ts'
+import { Header } from './Header.tsx'
+import { HelpDialog } from './lazy-help-dialog.ts'
+import { Notices } from './Notices.tsx'
+
+/** Shows the on-call screen during a drill, and `children` (the normal layout) once the cluster is revealed. */
+export function DrillScreen({ children }: { readonly children: ReactNode }) {
+  const session = useSession()
+  const [help, setHelp] = useState(false)
+  const now = useStory((state) => state)
+  const { revealedAt, solved, captionValues, problem } = now.context
+  const drill = getDrill(now.context)
+  const isActive = now.hasTag('tried')
+  // An incident plays in real time.
+  useEffect(() => {
+    if (!isActive) return
+    session.play(1)
+    return () => {
+      session.pause()
+      session.setSpeed('director')
+    }
+  }, [session, isActive])
+  if (drill !== null && revealedAt !== null)
+    return (
+      <RevealedDrill incident={{ drill, revealedAt, isSolved: solved !== null, facts: captionValues }}>
+        {children}
+      </RevealedDrill>
+    )
+  return (
+    <>
+      <OnCallLayout drill={isActive ? drill : null} problem={problem}>
+        <Header onHelp={() => setHelp(true)} />
+        <Notices />
+      </OnCallLayout>
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
+    </>
+  )
+}
+
+/** Renders the normal layout with the incident report in place of the guide. */
+function RevealedDrill({
+  incident,
+  children,
+}: {
+  readonly incident: FinishedDrill
+  readonly children: ReactNode
+}) {
+  const replay = useIncidentReplay(incident)
+  return (
+    <GuideOverrideContext value={<IncidentReport incident={incident} onReplay={replay} />}>
+      {children}
+    </GuideOverrideContext>
+  )
+}

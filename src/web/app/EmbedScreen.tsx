@@ -1,0 +1,105 @@
+import { ExternalLink } from 'lucide-react'
+
+import { useT } from '../i18n/use-t.ts'
+import { useApp, useSession, useStory } from '../session/session-context.tsx'
+import type { EmbedSettings } from '../session/store/app-state.ts'
+import kit from '../ui/kit/controls.module.css'
+import { useWhyCard } from '../ui/kit/why-context.tsx'
+import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
+import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
+import { Timeline } from './lazy-timeline.ts'
+import { TransportButtons } from '../ui/timeline/TransportButtons.tsx'
+import { WhyCard } from '../ui/explain/LazyWhyCard.tsx'
+import styles from './EmbedScreen.module.css'
+import { Notices } from './Notices.tsx'
+import { StageBody } from './StageBody.tsx'
+import { useMinimalLayers } from './use-minimal-layers.ts'
+import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
+import { toFullPageUrl } from './share-url.ts'
+import { selectStoryKind, CaptionArea } from './CaptionArea.tsx'
+
+/** Layout for an embed: the stage plus only the parts named in the URL, with no page chrome. */
+export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
+  const t = useT()
+  const session = useSession()
+  const shown = useApp((state) => state.moment !== null)
+  const hasTimeline = embed.parts.includes('tape')
+  const hasPanel = embed.parts.some((part) => part !== 'tape' && part !== 'narration')
+  const why = useWhyCard()
+  // A story's caption strip has its own navigation buttons.
+  const hasStoryNav = useStory(selectStoryKind) === 'story' && embed.parts.includes('narration')
+  useKeyboardShortcuts(() => undefined)
+  useMinimalLayers(embed)
+  const fullPageUrl = (): string => toFullPageUrl(session.link(), session.store.getState().view)
+  return (
+    <div className={styles.frame}>
+      <div className={`${styles.embed} ${hasPanel ? styles.withPanel : ''}`}>
+        {/* Comes first so that the story navigation precedes the stage's controls in tab order. */}
+        {embed.parts.includes('narration') ? (
+          <div className={styles.narration}>
+            <CaptionArea armed={false} />
+          </div>
+        ) : (
+          <div className={styles.notices}>
+            <Notices />
+          </div>
+        )}
+        <main className={styles.stage} aria-label={t('shell.stage')}>
+          <h1 className={kit.srOnly}>etcdscope</h1>
+          <StageBody />
+          {embed.controls !== 'none' && (
+            <a
+              className={`${kit.button} ${styles.open}`}
+              href="./"
+              target="_blank"
+              rel="noopener"
+              onPointerDown={(event) => (event.currentTarget.href = fullPageUrl())}
+              onFocus={(event) => (event.currentTarget.href = fullPageUrl())}
+            >
+              <span>{t('shell.openWhole')}</span>
+              <ExternalLink size={17} aria-hidden />
+            </a>
+          )}
+        </main>
+        {why.target !== null && (
+          <div className={styles.whyCard}>
+            <WhyCard />
+          </div>
+        )}
+        {hasPanel && (
+          <aside className={styles.panel} aria-label={t('shell.lens')}>
+            {shown && <PanelTabs />}
+          </aside>
+        )}
+        {(hasTimeline || embed.controls === 'full' || (embed.controls === 'play' && !hasStoryNav)) && (
+          <footer
+            className={`${styles.time} ${embed.controls === 'full' ? styles.full : ''} ${hasTimeline ? '' : styles.compact}`}
+            aria-label={t('shell.tape')}
+          >
+            {embed.controls === 'play' && <CompactControls />}
+            {embed.controls === 'full' && (
+              <div className={styles.playbackControls}>
+                <PlaybackControls />
+              </div>
+            )}
+            {hasTimeline && (
+              <div className={styles.timeline}>
+                <Timeline />
+              </div>
+            )}
+          </footer>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Minimal playback controls for an inline embed. */
+function CompactControls() {
+  const t = useT()
+  return (
+    <div className={styles.transport} role="group" aria-label={t('tape.deck')}>
+      <TransportButtons />
+    </div>
+  )
+}

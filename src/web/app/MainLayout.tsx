@@ -1,0 +1,81 @@
+import { useState, useEffect } from 'react'
+
+import { encodeLinkText } from '../../model/recording/text-link.ts'
+import { useApp, useSession } from '../session/session-context.tsx'
+import type { Session } from '../session/session.ts'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
+import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { DesktopLayout } from './DesktopLayout.tsx'
+import { HelpDialog } from './lazy-help-dialog.ts'
+import { PanelHost } from './PanelHost.tsx'
+import { PhoneLayout } from './PhoneLayout.tsx'
+import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
+
+const Handout = lazyComponent(async () => (await import('../ui/handout/Handout.tsx')).Handout)
+
+/** Default screen: header, stage, caption, side panel and timeline, arranged by the desktop or the phone layout. */
+export function MainLayout() {
+  const [help, setHelp] = useState(false)
+  const openHelp = (): void => setHelp(true)
+  const phone = useMediaQuery(PHONE_QUERY)
+  // The handout is rendered here because printing changes the page width, which can remount the layout and its caption.
+  const handout = useApp(({ view }) => view.handout)
+  useKeyboardShortcuts(openHelp)
+  useDropAndPaste()
+  return (
+    <>
+      <PanelHost>{phone ? <PhoneLayout onHelp={openHelp} /> : <DesktopLayout onHelp={openHelp} />}</PanelHost>
+      {handout !== false && <Handout list={handout === true ? null : handout} />}
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
+    </>
+  )
+}
+
+/**
+ * Handles drop and paste. A Markdown story is played; other files open in Inspect, where the browser would otherwise
+ * navigate to them.
+ */
+function useDropAndPaste(): void {
+  const session = useSession()
+  useEffect(() => {
+    const over = (event: DragEvent): void => {
+      if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault()
+    }
+    const drop = (event: DragEvent): void => {
+      const data = event.dataTransfer
+      if (event.defaultPrevented || data === null || !data.types.includes('Files')) return
+      event.preventDefault()
+      const [file, other] = data.files
+      if (file?.name.endsWith('.md') === true && other === undefined)
+        return void file.text().then((text) => openStory(session, text))
+      // Read the items now: they are only valid during the event.
+      const entries = [...data.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())
+      session.setView({ panel: 'inspect' })
+      void import('../ui/panels/inspect/InspectPanel.tsx').then(({ openDroppedFiles }) =>
+        openDroppedFiles(session, entries),
+      )
+    }
+    const paste = (event: ClipboardEvent): void => {
+      const text = event.clipboardData?.getData('text/plain') ?? ''
+      const isTyping = event.target instanceof Element && event.target.closest('input, textarea') !== null
+      if (!event.defaultPrevented && !isTyping && isStory(text)) openStory(session, text)
+    }
+    addEventListener('paste', paste)
+    addEventListener('dragover', over)
+    addEventListener('drop', drop)
+    return () => {
+      removeEventListener('paste', paste)
+      removeEventListener('dragover', over)
+      removeEventListener('drop', drop)
+    }
+  }, [session])
+}
+
+function openStory(session: Session, text: string): void {
+  session.openStory({ kind: 'story', id: encodeLinkText(text) })
+}
+
+/** Returns whether text looks like a story page: it has a title and a `lab` block. */
+function isStory(text: string): boolean {
+  return /^# \S/m.test(text) && /^```lab\b/m.test(text)
+}

@@ -1,0 +1,40 @@
+import { useT } from '../i18n/use-t.ts'
+import { useSession } from '../session/session-context.tsx'
+import kit from '../ui/kit/controls.module.css'
+import {
+  ImageExportError,
+  imageFileStem,
+  downloadStageImage,
+  type ImageFormat,
+} from '../ui/stage/export-image.ts'
+import { captureScene } from '../ui/stage/scene-capture.ts'
+import styles from './SaveImageMenu.module.css'
+
+/** Buttons that save the stage as an SVG or PNG file. `onDone` is called on click, before the save completes. */
+export function SaveImageButtons({ onDone }: { readonly onDone: () => void }) {
+  const t = useT()
+  const session = useSession()
+  const save = (kind: ImageFormat): void => {
+    onDone()
+    const scene = captureScene()
+    if (scene === null) return
+    const stem = imageFileStem(session.playhead())
+    downloadStageImage(scene, kind, stem).then(
+      () => session.showNotice('news', t('shell.pictureSaved', { name: `${stem}.${kind}` })),
+      (error: unknown) => {
+        const why = error instanceof ImageExportError ? error.why : null
+        session.showNotice('news', t('shell.pictureFailed', { why }))
+      },
+    )
+  }
+  return (
+    <span className={styles.buttons}>
+      <button className={kit.button} type="button" onClick={() => save('svg')}>
+        SVG
+      </button>
+      <button className={kit.button} type="button" onClick={() => save('png')}>
+        PNG
+      </button>
+    </span>
+  )
+}

@@ -1,0 +1,82 @@
+import { useT } from '../i18n/use-t.ts'
+import { buildLaneSpans } from '../scene/timeline/lanes.ts'
+import { selectPlaybackMode } from '../session/machines/modes.ts'
+import { useApp, useMode, useSession, useStory } from '../session/session-context.tsx'
+import { sourceToPageName } from '../../model/story/source.ts'
+import controls from '../ui/kit/controls.module.css'
+import { GUIDE_TEXTS } from '../ui/kit/guide-texts.ts'
+import { getExerciseRequests } from '../ui/kit/lesson-layers.ts'
+import styles from './SimpleLayoutFooter.module.css'
+
+/**
+ * Strip below the stage in the simplified layout: an exercise's few tools, or a lesson's leadership timeline once it
+ * has been introduced.
+ */
+export function SimpleLayoutFooter() {
+  const page = useStory(({ context: { source } }) => (source === null ? '' : sourceToPageName(source)))
+  const hasTime = useApp(({ view }) => view.detail.layers.includes('time'))
+  return getExerciseRequests(page).length > 0 ? (
+    <ExerciseToolbar page={page} />
+  ) : (
+    hasTime && <LeaderChangeTimeline />
+  )
+}
+
+function ExerciseToolbar({ page }: { readonly page: string }) {
+  const t = useT(GUIDE_TEXTS)
+  const session = useSession()
+  const isPlaying = useMode(selectPlaybackMode) === 'playing'
+  return (
+    <div className={styles.tools} role="toolbar" aria-label={t('fewTools')}>
+      <p>{t('pressServer')}</p>
+      {getExerciseRequests(page).map((request) => (
+        <button
+          key={request.verb}
+          type="button"
+          className={controls.button}
+          onClick={() => {
+            session.updateForm({ ...request, to: null })
+            void session.sendForm()
+            if (session.store.getState().view.motion === 'full') session.play()
+          }}
+        >
+          {t(request.verb === 'put' ? 'writeIt' : 'readIt', request)}
+        </button>
+      ))}
+      <button type="button" className={controls.button} onClick={() => session.toggle()}>
+        {t(isPlaying ? 'stopTime' : 'letTimeRun')}
+      </button>
+    </div>
+  )
+}
+
+/** Draws the latest leader change to scale: the old leader, the leaderless gap and the new leader. */
+function LeaderChangeTimeline() {
+  const t = useT(GUIDE_TEXTS)
+  const [marks, now] = useApp(({ run, moment }) => [run.marks, moment?.pos.at ?? 0])
+  const [before, after] = buildLaneSpans(marks, now + 1)
+    .filter(({ role, status }) => role === 'leader' && status === 'running')
+    .sort((a, b) => a.from - b.from)
+    .slice(-2)
+  if (before === undefined || after === undefined) return <div className={styles.time} />
+  const gap = after.from - before.to
+  const start = before.to - gap / 2
+  const x = (at: number): string => `${(100 * (at - start)) / Math.max(now - start, 2.1 * gap)}%`
+  const label = t('leaderless', { seconds: (gap / 1_000_000).toFixed(1) })
+  return (
+    <svg className={styles.time} role="img" aria-label={label}>
+      <line x1="0" x2="100%" y1="26" y2="26" strokeWidth="1" opacity="0.25" />
+      <line x1="0" x2={x(before.to)} y1="26" y2="26" strokeWidth="6" />
+      <line x1={x(before.to)} x2={x(after.from)} y1="26" y2="26" strokeWidth="2" strokeDasharray="2 5" />
+      <line x1={x(after.from)} x2={x(now)} y1="26" y2="26" strokeWidth="6" />
+      <circle cx={x(now)} cy="26" r="6" />
+      <text y="14">{t('led', { name: before.member })}</text>
+      <text x={x(after.from)} y="14">
+        {t('leadsNow', { name: after.member })}
+      </text>
+      <text x={x(before.to)} y="50" fontWeight="680">
+        {label}
+      </text>
+    </svg>
+  )
+}

@@ -1,0 +1,24 @@
+import type { Recording } from '../../model/recording/recording.ts'
+import type { ViewState } from '../session/store/app-state.ts'
+import { EMPTY_SHARE_STATE, formatUrlHash } from '../session/store/share-state.ts'
+import { runToUrlFields } from '../session/store/run-url-fields.ts'
+
+/** Converts an embed's link into a link to the same moment in the full app, keeping the theme and language. */
+export function toFullPageUrl(link: string, { lang, theme }: Pick<ViewState, 'lang' | 'theme'>): string {
+  const [page = '', hash = ''] = link.split('#')
+  const kept = hash
+    .split('&')
+    .filter((part) => !/^(embed|controls|lock|signs|allow|play|lang|theme)=/.test(part))
+  return `${page}#${[...kept, `lang=${lang}`, `theme=${theme}`].join('&')}`
+}
+
+/**
+ * Prepares a link for sharing: drops any selection that would open a menu, and uses the short form for a run with no
+ * user actions.
+ */
+export function toShareUrl(link: string, recording: Recording): string {
+  const shared = link.replace(/&select=(member|link|msg|client|wall)\b[^&]*/, '')
+  const run = runToUrlFields(recording)
+  if (run.recording != null || /&(exercise|drill|story)=/.test(shared)) return shared
+  return shared.replace(/&r=[^&]*$/, formatUrlHash({ ...EMPTY_SHARE_STATE, ...run }).replace('v=1', ''))
+}

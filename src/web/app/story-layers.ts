@@ -1,0 +1,79 @@
+import { FULL_DETAIL, type CalloutTarget, type DetailLevel } from '../../model/protocol/view/layers.ts'
+import { findVisibleGlyphDetails } from '../scene/annotations.ts'
+import { getStoryMode, type StoryContext } from '../session/machines/story-state.ts'
+import { useApp, useStory } from '../session/session-context.tsx'
+import type { Session } from '../session/session.ts'
+import { sourceToPageName } from '../../model/story/source.ts'
+import type { StoryStep } from '../../model/story/story.ts'
+import { getSeenCallouts } from '../ui/kit/seen-callouts.ts'
+import { getLessonDetail, chooseCallout } from '../ui/kit/lesson-layers.ts'
+
+/**
+ * Keeps the stage's visible layers in sync with the open story step, as listed in `lesson-layers.ts`. Embeds use
+ * `useMinimalLayers` instead.
+ */
+export function syncStoryLayers(session: Session): void {
+  const { store, story: storyActor } = session
+  if (store.getState().view.embed !== null) return
+  /** The callout chosen for each step, cached so that going back shows the same one. */
+  let calloutByStep = new WeakMap<StoryStep, CalloutTarget | undefined>()
+  let wasOpen = false
+  const calloutForStep = (stop: StoryStep | undefined): CalloutTarget | undefined => {
+    const { view, moment, run } = store.getState()
+    if (stop === undefined || moment === null) return undefined
+    if (!calloutByStep.has(stop))
+      calloutByStep.set(
+        stop,
+        chooseCallout(
+          stop,
+          findVisibleGlyphDetails(moment.world, stop.pos.at, run.flights.values()),
+          getSeenCallouts(view.present),
+        ),
+      )
+    return calloutByStep.get(stop)
+  }
+  const sync = (): void => {
+    const now = storyActor.getSnapshot()
+    const { source, story, captionAt, step } = now.context
+    const { view } = store.getState()
+    if (source === null && !wasOpen) return
+    wasOpen = source !== null
+    // A layer appears with its caption, and its callout stays as long as that caption is shown.
+    const at = captionAt?.step ?? step
+    const simpleDetail = view.simplifiesLessons ? simpleDetailOf(now.context, at) : null
+    const { explains: introduced, ...signs } = simpleDetail ?? FULL_DETAIL
+    const isCaptionShown = now.matches('here') && captionAt?.answer === null
+    const explains = !isCaptionShown
+      ? undefined
+      : simpleDetail === null && story?.task === null
+        ? calloutForStep(story.steps[at])
+        : introduced
+    const detail = explains === undefined ? signs : { ...signs, explains }
+    if (JSON.stringify(detail) !== JSON.stringify(view.detail)) session.setView({ detail })
+  }
+  storyActor.subscribe(sync)
+  store.subscribe(({ view }, before) => {
+    if (view.present !== before.view.present) calloutByStep = new WeakMap()
+    if (view.simplifiesLessons !== before.view.simplifiesLessons || view.present !== before.view.present)
+      sync()
+  })
+}
+
+/**
+ * Returns the simplified detail level of a story step, or null for full detail. Random quiz questions always get full
+ * detail.
+ */
+function simpleDetailOf({ source, randomQuestion }: StoryContext, step: number): DetailLevel | null {
+  return source === null || randomQuestion !== null ? null : getLessonDetail(sourceToPageName(source), step)
+}
+
+/** Returns whether the open story supports the simplified layout. */
+export function useHasSimpleLayout(): boolean {
+  return useStory(({ context }) => simpleDetailOf(context, 0) !== null)
+}
+
+/** Returns whether the simplified layout (stage, caption and step navigation only) is active. */
+export function useIsSimpleLayout(): boolean {
+  const isStoryOpen = useStory(({ context }) => ['story', 'exercise'].includes(getStoryMode(context) ?? ''))
+  return useApp(({ view }) => view.detail.arrangement !== undefined) && isStoryOpen
+}

@@ -1,0 +1,21 @@
+import { useT } from '../i18n/use-t.ts'
+import { useSession } from '../session/session-context.tsx'
+import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { copyText } from '../ui/kit/copy-text.ts'
+import { toShareUrl } from './share-url.ts'
+
+/** Returns a handler that copies a link to the current moment. If the clipboard is unavailable, it shows the link in a notice. */
+export function useShareLink(): () => void {
+  const t = useT()
+  const session = useSession()
+  return () => {
+    if (session.store.getState().view.hasPrivateFiles)
+      return session.showNotice('refusal', t('shell.privateOpen'))
+    const link = toShareUrl(session.link(), session.recording())
+    void copyText(link).then((copied) => {
+      const off = getDisabledRules(session.recording().config).length > 0
+      if (copied) session.showNotice('news', t('shell.linkCopied') + (off ? ` ${t('rules.linkSays')}` : ''))
+      else session.showNotice('news', link)
+    })
+  }
+}

@@ -1,0 +1,78 @@
+import { asCaptionData, pluralize, memberListParts, partsToPlainText } from '../text-part.ts'
+
+/** Facts about the cluster from which the alt text of a stage image is generated. */
+export interface AltTextFacts {
+  readonly members: number
+  readonly leader: string | null
+  readonly term: number
+  /** Whether the leader has lost contact with a majority. */
+  readonly alone: boolean
+  readonly down: readonly string[]
+  /** Member names on each side of a partition. Empty if there is no partition. */
+  readonly sides: readonly (readonly string[])[]
+  readonly selected: string | null
+}
+
+const names = (list: readonly string[]): string =>
+  partsToPlainText(memberListParts(asCaptionData(list), 'en'))
+
+export const embedDialogTexts = {
+  title: 'Put this into your page',
+  close: 'Close',
+
+  shows: 'Shows',
+  narration: 'Words',
+  tape: 'Time',
+  beside: 'Beside the picture',
+  nothing: 'nothing',
+
+  opens: 'Opens at',
+  exercise: 'The exercise',
+  step: (p: { step: number; steps: number }) => `Step ${p.step} of ${p.steps}`,
+  moment: 'This moment',
+  start: 'Start of the run',
+
+  size: 'Size',
+  asText: 'As wide as the text',
+  fixed: 'Fixed',
+  ratio: 'Width to height',
+
+  colours: 'Colours',
+  asSite: 'As the page',
+  paper: 'Light',
+  night: 'Dark',
+  language: 'Language',
+
+  keys: 'Buttons',
+  keysNone: 'None',
+  keysPlay: 'Play and step',
+  keysFull: 'All',
+  may: 'Your reader may',
+  moves: 'move in time',
+  breaks: 'break things',
+
+  still: 'Still picture',
+  stillWhat: 'for print and slides',
+  copyAlt: 'Copy its description',
+
+  width: 'Width of your text',
+  code: 'Code',
+  element: 'Custom element',
+  copy: 'Copy',
+  copied: 'Copied',
+  notCopied: 'Select and copy it',
+
+  frame: 'An etcd cluster, live',
+  run: (p: { seconds: string }) => `A simulated etcd cluster, ${p.seconds} seconds after its start.`,
+  picture: (p: AltTextFacts) =>
+    [
+      p.leader === null
+        ? `An etcd cluster of ${p.members} without a leader.`
+        : `An etcd cluster of ${p.members}: ${p.leader} leads in term ${p.term}${p.alone ? ', and no majority follows it' : ''}.`,
+      p.down.length > 0 && `${names(p.down)} ${pluralize(p.down.length, 'is', 'are')} down.`,
+      p.sides.length > 1 && `A partition separates ${p.sides.map(names).join(' from ')}.`,
+      p.selected !== null && `${p.selected} is marked.`,
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(' '),
+} as const

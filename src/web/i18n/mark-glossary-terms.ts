@@ -1,0 +1,39 @@
+import type { Lang } from '../../base/lang.ts'
+import { GLOSSARY_TERMS, type TermId } from '../../model/story/terms.ts'
+import type { GlossaryEntry } from './en/glossary.ts'
+import type { TextPart } from './text-part.ts'
+
+export type GlossaryTextPart = TextPart & { readonly about: TermId | null }
+
+/** Splits text parts at glossary terms and tags the first occurrence of each term with its id. */
+export function markGlossaryTerms(
+  parts: readonly TextPart[],
+  terms: Readonly<Record<TermId, GlossaryEntry>>,
+  lang: Lang,
+): readonly GlossaryTextPart[] {
+  const ids = Object.keys(GLOSSARY_TERMS) as readonly TermId[]
+  const known = new Map(ids.flatMap((id) => terms[id].forms.map((form) => [form.toLowerCase(), id])))
+  // Match longer forms first, so that "pre-vote" is not taken for "vote".
+  const forms = [...known.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp)
+  const any = forms.join('|')
+  // 票 also means "ticket". The lookbehind excludes 张票 and 门票, which are not votes.
+  const pattern = new RegExp(lang === 'en' ? `(?<![\\w-])(${any})(?![\\w-])` : `(?<![张门])(${any})`, 'i')
+  const seen = new Set<TermId>()
+  return parts.flatMap((part): readonly GlossaryTextPart[] =>
+    part.kind !== 'text'
+      ? [{ ...part, about: null }]
+      : part.text
+          .split(pattern)
+          .filter((text) => text !== '')
+          .map((text) => {
+            const id = known.get(text.toLowerCase()) ?? null
+            const about = id === null || seen.has(id) ? null : id
+            if (about !== null) seen.add(about)
+            return { ...part, text, about }
+          }),
+  )
+}
+
+function escapeRegExp(text: string): string {
+  return text.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)
+}

@@ -1,0 +1,71 @@
+import type { Lang } from '../../base/lang.ts'
+import { defined } from '../../base/assert.ts'
+import type { MessageCatalog, CatalogTranslator, BilingualCatalog } from './catalog.ts'
+import { en } from './en.ts'
+
+type Texts = typeof en
+type AreaName = keyof Texts
+
+/** Key of a text in the main catalogs, in the form `area.key`. */
+export type TextKey = { [A in AreaName]: `${A}.${keyof Texts[A] & string}` }[AreaName]
+
+type TextOf<K> = K extends `${infer A}.${infer B}`
+  ? A extends AreaName
+    ? B extends keyof Texts[A]
+      ? Texts[A][B]
+      : never
+    : never
+  : never
+type Params<K> = TextOf<K> extends (p: infer P) => string ? [params: P] : []
+
+/** Translation function for the main catalogs: `t('shell.share')`, `t('shell.quorum', { n: 2 })`. */
+export interface Translator {
+  <K extends TextKey>(key: K, ...params: Params<K>): string
+  readonly lang: Lang
+}
+
+/**
+ * Returns the translator for a language, always the same object. Throws unless the language is English or
+ * `loadTranslations` has loaded it.
+ */
+export function getTranslator(lang: Lang): Translator {
+  return defined(LOADED.get(lang), `the texts of ${lang} have been loaded`)
+}
+
+/** Returns whether a language's catalogs are loaded, so that `getTranslator` will not throw. */
+export function hasTranslations(lang: Lang): boolean {
+  return LOADED.has(lang)
+}
+
+/** Loads the catalogs of a language, once. Rejects if loading fails, and can then be retried. */
+export async function loadTranslations(lang: Lang): Promise<void> {
+  if (lang === 'zh' && !hasTranslations(lang))
+    LOADED.set(lang, createTranslator((await import('./zh.ts')).zh, lang))
+}
+
+const LOADED = new Map<Lang, Translator>([['en', createTranslator(en, 'en')]])
+
+function createTranslator(catalogs: Readonly<Record<string, MessageCatalog>>, lang: Lang): Translator {
+  const read = (key: string, ...params: readonly unknown[]): string => {
+    const dot = key.indexOf('.')
+    return resolveText(catalogs[key.slice(0, dot)]?.[key.slice(dot + 1)], key, params)
+  }
+  return Object.assign(read, { lang })
+}
+
+export function createCatalogTranslator<A extends MessageCatalog>(
+  area: BilingualCatalog<A>,
+  lang: Lang,
+): CatalogTranslator<A> {
+  const catalog: MessageCatalog = area[lang]
+  const read = (key: string, ...params: readonly unknown[]): string => resolveText(catalog[key], key, params)
+  return Object.assign(read, { lang })
+}
+
+function resolveText(
+  text: MessageCatalog[string] | undefined,
+  key: string,
+  [params]: readonly unknown[],
+): string {
+  return typeof text === 'function' ? text(params as never) : (text ?? key)
+}

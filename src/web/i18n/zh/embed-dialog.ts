@@ -1,0 +1,67 @@
+import type { TranslatedCatalog } from '../catalog.ts'
+import type { embedDialogTexts as en } from '../en/embed-dialog.ts'
+import { asCaptionData, memberListParts, partsToPlainText } from '../text-part.ts'
+
+const names = (list: readonly string[]): string =>
+  partsToPlainText(memberListParts(asCaptionData(list), 'zh'))
+
+export const embedDialogTexts: TranslatedCatalog<typeof en> = {
+  title: '放进你的网页',
+  close: '关闭',
+
+  shows: '显示',
+  narration: '解说',
+  tape: '时间轴',
+  beside: '图旁边',
+  nothing: '什么都不放',
+
+  opens: '打开时',
+  exercise: '练习开头',
+  step: (p) => `第 ${p.step} 步，共 ${p.steps} 步`,
+  moment: '这一刻',
+  start: '从头开始',
+
+  size: '大小',
+  asText: '和正文一样宽',
+  fixed: '固定',
+  ratio: '宽高比',
+
+  colours: '颜色',
+  asSite: '随网页',
+  paper: '浅色',
+  night: '深色',
+  language: '语言',
+
+  keys: '按钮',
+  keysNone: '不要',
+  keysPlay: '播放和单步',
+  keysFull: '全部',
+  may: '读者可以',
+  moves: '前后移动时间',
+  breaks: '动手搞破坏',
+
+  still: '静态图片',
+  stillWhat: '用于打印和幻灯片',
+  copyAlt: '复制图片说明',
+
+  width: '正文宽度',
+  code: '代码',
+  element: '自定义元素',
+  copy: '复制',
+  copied: '已复制',
+  notCopied: '请选中后自己复制',
+
+  frame: '正在运行的 etcd 集群',
+  run: (p) => `模拟的 etcd 集群，启动后 ${p.seconds} 秒。`,
+  picture: (p) =>
+    [
+      p.leader === null
+        ? `${p.members} 个成员的 etcd 集群，没有领导者。`
+        : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随者不够半数' : ''}。`,
+      p.down.length > 0 && `${names(p.down)} 未运行。`,
+      p.sides.length > 1 && `网络分区把 ${p.sides.map(names).join('同 ')} 隔开。`,
+      p.selected !== null && `图中标出了 ${p.selected}。`,
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(''),
+}

@@ -1,0 +1,37 @@
+import type { TranslatedCatalog } from '../catalog.ts'
+import type { whyCardTexts as en } from '../en/why-card.ts'
+
+export const whyCardTexts: TranslatedCatalog<typeof en> = {
+  narration: '旁白',
+  why: '为什么？',
+  whyKey: 'w',
+  close: '关闭',
+  escape: 'Esc',
+  undone: '已撤销：',
+  whatThisIs: '这个标签页里运行着整个 etcd 集群，画面就是集群的实时状态。数据不会离开这里。',
+  invite: (p) => `${p.touch ? '点按' : '点击'} ${p.member}，再点“宕机”`,
+  events: '事件',
+  noEvents: '还什么都没发生。',
+  goThere: (p) => `跳到 ${p.time}`,
+
+  lastEntry: '最后一个条目',
+  term: '任期',
+  index: '索引',
+  decides: '由它决定',
+  tie: '一样，接着比',
+  rule: '规则',
+  source: '出处',
+  departs: 'etcd 不一样',
+  bugsHere: '这个版本的 etcd 有缺陷，可能违反这条规则，后来的版本已修复：',
+  offHere: '这次运行不一定，因为关掉了：',
+  answer: 'etcd 的原话',
+  newer: '新版 etcd',
+  code: '做出决定的代码',
+  codeGives: '代入这次运行的数，标出的那一行得到',
+  toCause: '回到起因',
+  ruleOn: '和规则都在的那次对比',
+  causeHere: '少了那条规则，从这里开始不一样：规则都在的话，接下来是另一回事。',
+  noCause: '规则都在，到这里为止也是一样的。',
+  playAgain: '换个条件再来一遍',
+  seeIt: '看演示',
+}

@@ -1,0 +1,107 @@
+import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
+import type { Name } from '../../model/input/input.ts'
+import type { SimMicros } from '../../model/position.ts'
+import { termAtIndex } from './member-glyph.ts'
+import type { EntryLookup } from './entry-lookup.ts'
+import type { StageTarget } from './selection.ts'
+
+/** The things that a caption refers to, which are highlighted on the stage and in the log. */
+export interface Highlights {
+  /**
+   * Members that the caption names. The log table dims all others, unless this is empty. The stage dims only members
+   * that are down.
+   */
+  readonly members: readonly Name[]
+  /** Members whose last entry is highlighted. */
+  readonly logEnds: readonly Name[]
+  readonly entries: readonly HighlightedEntry[]
+  /** Entries that are highlighted in every log that has them. */
+  readonly writes: readonly LogPoint[]
+  readonly targets: readonly StageTarget[]
+}
+
+export interface HighlightedEntry extends LogPoint {
+  readonly member: Name
+}
+
+/** Returns whether a member is dimmed because the caption names only other members. */
+export function isMemberDimmed(highlights: Highlights | null, member: Name): boolean {
+  return highlights !== null && highlights.members.length > 0 && !highlights.members.includes(member)
+}
+
+/** Returns whether an entry in a member's log is highlighted. */
+export function isEntryHighlighted(
+  highlights: Highlights | null,
+  { name, last }: MemberView,
+  at: LogPoint,
+): boolean {
+  if (highlights === null) return false
+  const isEnd = highlights.logEnds.includes(name) && last.index === at.index
+  return (
+    isEnd ||
+    highlights.entries.some((one) => one.member === name && isSame(one, at)) ||
+    highlights.writes.some((one) => isSame(one, at))
+  )
+}
+
+/** Returns the highlighted entries that are already in their members' logs. Entries still in flight are excluded. */
+export function findHighlightedEntries(
+  highlights: Highlights | null,
+  { members }: Pick<World, 'members'>,
+): readonly HighlightedEntry[] {
+  if (highlights === null) return []
+  return members.flatMap(({ name, last, runs }) => {
+    const requested = highlights.entries.filter(({ member }) => member === name)
+    const written = highlights.writes.filter((write) => !requested.some((one) => isSame(one, write)))
+    const has = [
+      ...requested,
+      ...written.map((write) => ({ member: name, index: write.index, term: write.term })),
+    ].filter(({ index, term }) => index <= last.index && termAtIndex(runs, index) === term)
+    const ends = highlights.logEnds.includes(name) && last.index > 0 && !has.some((one) => isSame(one, last))
+    return ends ? [...has, { member: name, index: last.index, term: last.term }] : has
+  })
+}
+
+/** A message due within this many microseconds already overlaps its receiver. */
+const ARRIVING_MICROS = 500
+
+/**
+ * Returns whether a caption could be about a message. Excludes messages that have ended or involve a down member,
+ * appends that are empty or carry only internal entries, votes for a finished election, and responses that change
+ * nothing.
+ */
+export function isRelevantToCaption(
+  flight: Flight,
+  at: SimMicros,
+  members: readonly Pick<MemberView, 'name' | 'status' | 'role' | 'commit'>[],
+  entryAt: EntryLookup,
+): boolean {
+  const [from, to] = [flight.from, flight.to].map((end) => members.find(({ name }) => name === end))
+  const isInternal = (index: number, term: number): boolean =>
+    ['attributes', 'version', 'no-op'].includes(entryAt(index, term)?.kind ?? '')
+  if (at >= (flight.dropped?.at ?? flight.arrivesAt - ARRIVING_MICROS)) return false
+  if (from?.status === 'down' || to?.status === 'down') return false
+  switch (flight.type) {
+    case 'MsgApp':
+      return Array.from({ length: flight.entries }).some(
+        (_, i) => !isInternal(flight.index + 1 + i, flight.entriesTerm),
+      )
+    case 'MsgAppResp':
+      return flight.reject || (flight.index > (to?.commit ?? 0) && !isInternal(flight.index, flight.term))
+    case 'MsgVote':
+    case 'MsgPreVote':
+      return from?.role.endsWith('candidate') === true
+    case 'MsgVoteResp':
+    case 'MsgPreVoteResp':
+      return to?.role.endsWith('candidate') === true
+    case 'MsgHeartbeatResp':
+      return flight.reads
+    default:
+      return true
+  }
+}
+
+function isSame(a: LogPoint, b: LogPoint): boolean {
+  return a.index === b.index && a.term === b.term
+}

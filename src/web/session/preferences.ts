@@ -1,0 +1,19 @@
+import type { ViewState } from './store/app-state.ts'
+import { readStored } from './store/browser-storage.ts'
+
+/**
+ * Returns the theme, language and motion settings stored on an earlier visit, falling back to the browser's
+ * preferences.
+ */
+export function loadViewPreferences(): Pick<ViewState, 'theme' | 'lang' | 'motion'> {
+  const theme = readStored('theme')
+  const lang = readStored('lang')
+  const motion = readStored('motion')
+  const reduced = matchMedia('(prefers-reduced-motion: reduce)').matches
+  return {
+    theme: theme === 'paper' || theme === 'night' ? theme : 'auto',
+    lang:
+      lang === 'en' || lang === 'zh' ? lang : navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en',
+    motion: motion === 'full' || motion === 'reduced' ? motion : reduced ? 'reduced' : 'full',
+  }
+}

@@ -1,0 +1,130 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import { err, type Result } from '../../base/result.ts'
+import type { EngineClient, EngineRequest } from './engine-client.ts'
+import type { UserActionPoint, WorkerResponse, SeekTarget } from '../../model/protocol/messages.ts'
+import { parseRecording } from '../../model/recording/recording-parse.ts'
+import type { Pos } from '../../model/position.ts'
+import { formatUserError } from '../../model/recording/user-error-text.ts'
+import type { UserError } from '../../model/recording/user-error.ts'
+import type { AppState } from './store/app-state.ts'
+import type { ModesActor } from './machines/modes.ts'
+import type { NoticeBoard } from './notice-board.ts'
+
+export interface LoadOptions {
+  /** The user actions in the recording that can be undone. */
+  readonly undo?: readonly UserActionPoint[]
+  /** True if the recording was built from text pasted into Inspect. */
+  readonly isPasted?: boolean
+}
+
+type PendingResponse = Promise<Result<WorkerResponse, UserError>>
+
+/** Manages the run in the worker: opens it before any other request and applies changes one at a time. */
+export class RunClient {
+  private opening: Promise<void> = Promise.resolve()
+  private lastChange: Promise<unknown> = Promise.resolve()
+
+  constructor(
+    private readonly client: EngineClient,
+    private readonly store: StoreApi<AppState>,
+    private readonly modes: ModesActor,
+    private readonly notices: NoticeBoard,
+  ) {}
+
+  /** Starts a worker and loads a recording. The store's `status` reports success or failure. */
+  open(recording: unknown, at: Pos | null, undo?: readonly UserActionPoint[]): Promise<void> {
+    this.opening = this.startAndLoad(recording, at, undo)
+    return this.opening
+  }
+
+  /** Resolves once the run has opened or failed to open. Requests wait for this. */
+  opened(): Promise<void> {
+    return this.opening
+  }
+
+  /** Resolves when the run is open and every change requested so far is applied. A change moves the playhead, so seeks wait for this. */
+  async settled(): Promise<void> {
+    await Promise.all([this.opening, this.lastChange])
+  }
+
+  /** Loads another run in the same worker. If it is rejected, the current run stays. */
+  async load(
+    recording: unknown,
+    at: Pos | null,
+    { undo, isPasted = false }: LoadOptions = {},
+  ): Promise<void> {
+    await this.opening
+    const before = this.store.getState()
+    const markPasted = (isRunPasted: boolean): void =>
+      this.store.setState(({ view }) => ({ view: { ...view, isRunPasted } }))
+    // Mark it first, so that the router never sees the run unmarked.
+    if (isPasted) markPasted(true)
+    const response = this.reportIfError(await this.requestLoad(recording, at, undo))
+    // Changing a setting reloads the run, but its members still have the pasted names.
+    if (before.view.isRunPasted && !isPasted && !hasSameMembers(before, this.store.getState()))
+      markPasted(false)
+    if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
+  }
+
+  async seek(to: SeekTarget): PendingResponse {
+    return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0 }))
+  }
+
+  /** Queues a change to the run. `buildRequest` is called only after all earlier changes have been applied. */
+  change(buildRequest: () => EngineRequest): PendingResponse {
+    this.modes.send({ type: 'CHANGE' })
+    const turn = Promise.all([this.opening, this.lastChange])
+    const response = turn
+      .then(() => this.client.request(buildRequest()))
+      .finally(() => this.modes.send({ type: 'CHANGED' }))
+    this.lastChange = response.catch(() => undefined)
+    return response
+  }
+
+  /**
+   * Shows a failed response as a notice and returns the response. Worker crashes are reported through `status` instead.
+   */
+  reportIfError(response: Result<WorkerResponse, UserError>): Result<WorkerResponse, UserError> {
+    if (!response.ok && this.client.isAlive()) this.notices.showError(response.error)
+    return response
+  }
+
+  private async startAndLoad(
+    recording: unknown,
+    at: Pos | null,
+    undo?: readonly UserActionPoint[],
+  ): Promise<void> {
+    this.store.setState({ status: { kind: 'loading' } })
+    try {
+      await this.client.start()
+    } catch (error) {
+      const text = error instanceof Error ? error.message : 'The worker could not be started.'
+      this.fail({ why: 'words', text })
+      return
+    }
+    const response = await this.requestLoad(recording, at, undo)
+    if (!response.ok && this.store.getState().status.kind === 'loading') this.fail(response.error)
+  }
+
+  /** Validates a recording and sends it to the worker to load. */
+  private async requestLoad(
+    recording: unknown,
+    at: Pos | null,
+    undo?: readonly UserActionPoint[],
+  ): PendingResponse {
+    const parsed = parseRecording(recording)
+    if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
+    return this.client.request({ kind: 'load', recording: parsed.value, at, ...(undo && { undo }) })
+  }
+
+  private fail(error: UserError): void {
+    this.store.setState({ status: { kind: 'failed', reason: formatUserError(error), error } })
+  }
+}
+
+function hasSameMembers(a: AppState, b: AppState): boolean {
+  const identity = ({ run }: AppState): string =>
+    JSON.stringify([run.recording?.seed, run.recording?.config.initialCluster])
+  return identity(a) === identity(b)
+}

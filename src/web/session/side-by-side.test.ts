@@ -1,0 +1,59 @@
+import { afterEach, expect, test } from 'vitest'
+
+import { applySettingChange } from '../../model/recording/setting-change.ts'
+import { defaultConfig } from '../../model/recording/config.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
+import { createSession } from './create-session.ts'
+import { selectPlaybackMode } from './machines/modes.ts'
+import type { Session } from './session.ts'
+
+const open: Session[] = []
+afterEach(() => {
+  for (const session of open.splice(0)) session.dispose()
+})
+
+const RECORDING: Recording = { version: 1, seed: 7, config: defaultConfig(5), inputs: [] }
+
+function started(recording: Recording, mainSession?: Session): Session {
+  const session = createSession({
+    spawn: spawnInProcess,
+    recording,
+    at: { at: 1_000_000, seq: 0 },
+    view: {},
+    play: false,
+    ...(mainSession === undefined ? {} : { mainSession }),
+  })
+  open.push(session)
+  return session
+}
+
+/** Runs the workers and advances the sessions one frame at a time until the condition holds. */
+async function until(sessions: readonly Session[], condition: () => boolean): Promise<void> {
+  for (let i = 0; !condition() && i < 100_000; i++) {
+    await new Promise((resolve) => setTimeout(resolve, 0))
+    for (const session of sessions) session.frame(i * 20)
+  }
+  expect(condition()).toBe(true)
+}
+
+test('a side-by-side run stays in sync with the main run during playback and seeks', async () => {
+  const first = started(RECORDING)
+  const again = applySettingChange(RECORDING, { key: 'preVote', value: 'false' })
+  if (!again.ok) throw new Error(again.error)
+  const second = started(again.value, first)
+  const both = [first, second]
+  await until(both, () => both.every(({ store }) => store.getState().moment !== null))
+  first.play(1)
+  await until(both, () => first.playhead() > 1_100_000)
+  first.pause()
+  await until(both, () => second.playhead() === first.playhead())
+
+  for (const at of [200_000, 9_000_000]) {
+    await first.seek({ at, seq: 0 })
+    await until(both, () => second.playhead() === at)
+  }
+  second.dispose()
+  first.play()
+  expect(selectPlaybackMode(first.modes.getSnapshot())).toBe('playing')
+})

@@ -1,0 +1,85 @@
+import type { EntryView } from '../../../model/protocol/view/world.ts'
+import { isSameEntry } from '../../../model/events/entry-summary.ts'
+
+type Conflicts = ReadonlyMap<string, readonly EntryView[]>
+
+/** Maximum number of recent entries that an update copies. */
+const MAX_RECENT_ENTRIES = 1024
+
+/** Returns the key under which `EntryStore` holds an entry. */
+export function entryKey(index: number, term: number): string {
+  return `${index}:${term}`
+}
+
+/**
+ * Immutable map of a run's log entries by `index:term`. `with` returns an extended copy, and usually copies only the
+ * recent entries, so its cost does not grow with the log.
+ */
+export class EntryStore {
+  static readonly EMPTY = new EntryStore(new Map(), new Map(), new Map(), '', Infinity)
+
+  private constructor(
+    private readonly older: ReadonlyMap<string, EntryView>,
+    private readonly recent: ReadonlyMap<string, EntryView>,
+    /** For keys shared by different entries: every append of one of them, in order. */
+    private readonly conflicts: Conflicts,
+    /** The etcd key that all puts so far have written: '' before the first put, null if there are several. */
+    readonly onlyKey: string | null,
+    /** Number of trace events at the displayed moment. The worker runs ahead, so entries reported later are ignored. */
+    private readonly eventCount: number,
+  ) {}
+
+  /** Returns the entry as `member` currently has it or, without a member, as it was last appended. */
+  get(key: string, member?: string): EntryView | undefined {
+    const conflicts = this.conflicts.get(key)
+    if (conflicts === undefined) return this.recent.get(key) ?? this.older.get(key)
+    const isOwn = (one: EntryView): boolean => member === undefined || one.member === member
+    return conflicts.findLast((one) => (one.eventId ?? 0) < this.eventCount && isOwn(one)) ?? conflicts[0]
+  }
+
+  /** Returns a view of the store at the moment when `eventCount` trace events had occurred. */
+  at(eventCount: number): EntryStore {
+    const { older, recent, conflicts, onlyKey } = this
+    return conflicts.size === 0 ? this : new EntryStore(older, recent, conflicts, onlyKey, eventCount)
+  }
+
+  /** Returns whether different entries have had this index and term. */
+  hasConflicts(key: string): boolean {
+    return this.conflicts.has(key)
+  }
+
+  with(more: readonly EntryView[]): EntryStore {
+    if (more.length === 0) return this
+    const onlyKey = more.reduce<string | null>(
+      (key, entry) => (entry.kind !== 'put' || key === entry.key ? key : key === '' ? entry.key : null),
+      this.onlyKey,
+    )
+    const named = more.map((entry) => [entryKey(entry.index, entry.term), entry] as const)
+    const conflicts = this.conflictsWith(named)
+    const { older, recent, eventCount } = this
+    if (recent.size + more.length <= MAX_RECENT_ENTRIES)
+      return new EntryStore(older, new Map([...recent, ...named]), conflicts, onlyKey, eventCount)
+    return new EntryStore(new Map([...older, ...recent, ...named]), new Map(), conflicts, onlyKey, eventCount)
+  }
+
+  private conflictsWith(named: readonly (readonly [string, EntryView])[]): Conflicts {
+    const firsts = new Map<string, EntryView>()
+    let conflicts: Map<string, readonly EntryView[]> | null = null
+    for (const [key, entry] of named) {
+      const first = firsts.get(key) ?? this.get(key) ?? entry
+      firsts.set(key, first)
+      const known = (conflicts ?? this.conflicts).get(key)
+      if (known === undefined && isSameEntry(first, entry)) continue
+      // After a seek the worker reports entries again, so drop the duplicate.
+      const others = (known ?? [first]).filter(
+        ({ eventId }) => eventId === undefined || eventId !== entry.eventId,
+      )
+      conflicts ??= new Map(this.conflicts)
+      conflicts.set(
+        key,
+        [...others, entry].sort((a, b) => (a.eventId ?? 0) - (b.eventId ?? 0)),
+      )
+    }
+    return conflicts ?? this.conflicts
+  }
+}

@@ -1,0 +1,231 @@
+import { isInEventLog } from '../../../model/events/event-display.ts'
+import { comparePos, type Pos } from '../../../model/position.ts'
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import type { FrameBatch, RunWindow } from '../../../model/protocol/messages.ts'
+import { trimEventLog } from '../../../model/protocol/view/event-log.ts'
+import type { Flight, World } from '../../../model/protocol/view/world.ts'
+import { updateOldBranches, findOldBranch } from './old-branches.ts'
+import { EntryStore } from './entry-store.ts'
+import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
+import { patchWorld } from './patch-world.ts'
+import type { AppState, DisplayedMoment, RunState, AppSelection, PlaybackFrame } from './app-state.ts'
+
+/** Maximum number of event log entries that a moment carries. */
+const MAX_MOMENT_EVENTS = 500
+/** Number of frames kept before the displayed moment. Older ones are merged into the first. */
+const FRAMES_KEPT = 3000
+const FLIGHTS_KEPT = 6000
+/** Maximum number of crossed frames for which a moment's events are updated incrementally. */
+const MAX_INCREMENTAL_FRAMES = 50
+/** Length above which the event log is trimmed. */
+const EVENT_LOG_TRIM_LENGTH = 4000
+
+/** Applies a new window from the worker, resetting the loaded frames and displaying `window.pos`. */
+export function applyWindow(state: AppState, window: RunWindow): AppState {
+  const before = state.run
+  const recent = window.recent.filter(isInEventLog)
+  const frame: PlaybackFrame = {
+    pos: window.pos,
+    hash: window.hash,
+    eventCount: window.eventCount,
+    world: window.world,
+    events: recent,
+  }
+  const seenTo = Math.max(window.pos.at, playedExtentOf(before, window))
+  const run: RunState = {
+    epoch: window.epoch,
+    recording: window.recording,
+    done: window.done,
+    undoable: window.undoable,
+    userActions: window.acts,
+    redoable: window.redoable,
+    undone: window.undone,
+    lastAction: lastAction(before, window),
+    frames: [frame],
+    flights: new Map([
+      // After a seek within the same run, keep the messages already on the timeline.
+      ...(window.reason === 'seek' ? before.flights : []),
+      ...window.flights.map((flight) => [flight.id, flight] as const),
+    ]),
+    // An abandoned future has different entries at the same index and term, which would look like those of a second
+    // leader.
+    entries: (window.reason === 'seek' ? before.entries : EntryStore.EMPTY)
+      .with(window.entries)
+      .at(window.eventCount),
+    marks: window.marks,
+    eventLog: window.eventLog,
+    segments: window.segments,
+    simulatedTo: window.pos.at,
+    seenTo,
+    branches: updateOldBranches(before, window),
+  }
+  const moment = momentOf(frame, recent.slice(-MAX_MOMENT_EVENTS))
+  return { ...state, run, moment, view: withValidSelection(state, window), status: { kind: 'ready' } }
+}
+
+/** Appends frames that the worker has simulated ahead. Frames from another epoch are ignored. */
+export function applyFrames(state: AppState, report: FrameBatch): AppState {
+  if (report.epoch !== state.run.epoch) return state
+  const frames = report.frames.length === 0 ? state.run.frames : [...state.run.frames]
+  if (frames !== state.run.frames) {
+    let world = frames.at(-1)?.world
+    for (const frame of report.frames) {
+      if (world === undefined) break
+      world = patchWorld(world, frame.patch)
+      ;(frames as PlaybackFrame[]).push({
+        pos: frame.pos,
+        hash: frame.hash,
+        eventCount: frame.eventCount,
+        world,
+        events: frame.events,
+      })
+    }
+  }
+  const run: RunState = {
+    ...state.run,
+    frames,
+    flights: withFlights(state.run.flights, report.flights),
+    entries: state.run.entries.with(report.entries).at(state.moment?.eventCount ?? Infinity),
+    marks: report.marks.length === 0 ? state.run.marks : [...state.run.marks, ...report.marks],
+    eventLog: withEventLog(state.run.eventLog, report.eventLog),
+    segments: withSegments(state.run.segments, report.segments),
+    simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
+  }
+  return { ...state, run }
+}
+
+/**
+ * Displays the last frame at or before `pos` and extends `seenTo`. The moment is unchanged unless a frame was crossed.
+ */
+export function applyPlayheadPos(state: AppState, pos: Pos): AppState {
+  const { frames, seenTo } = state.run
+  const index = frameIndexAt(frames, pos)
+  const frame = frames[index]
+  if (frame === undefined) return state
+  const crossed = state.moment === null || comparePos(state.moment.pos, frame.pos) !== 0
+  const seen = Math.max(seenTo, Math.floor(pos.at))
+  if (!crossed && seen === seenTo) return state
+  if (!crossed) return { ...state, run: { ...state.run, seenTo: seen } }
+  const moment = momentOf(frame, eventsSinceMoment(state, index) ?? eventsUpTo(frames, index))
+  const pruned = index > 2 * FRAMES_KEPT ? dropOldFrames(frames, index - FRAMES_KEPT) : frames
+  const entries = state.run.entries.at(moment.eventCount ?? Infinity)
+  return { ...state, run: { ...state.run, frames: pruned, seenTo: seen, entries }, moment }
+}
+
+function momentOf(frame: PlaybackFrame, events: DisplayedMoment['events']): DisplayedMoment {
+  return { pos: frame.pos, hash: frame.hash, eventCount: frame.eventCount ?? 0, world: frame.world, events }
+}
+
+/** Returns the index of the last frame at or before `pos`, or -1 if there is none. */
+export function frameIndexAt(frames: readonly PlaybackFrame[], pos: Pos): number {
+  let low = 0
+  let high = frames.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (comparePos((frames[middle] as PlaybackFrame).pos, pos) <= 0) low = middle + 1
+    else high = middle
+  }
+  return low - 1
+}
+
+/**
+ * Returns the last `MAX_MOMENT_EVENTS` event log entries up to the frame at `index`. The first frame also holds those
+ * before it.
+ */
+function eventsUpTo(frames: readonly PlaybackFrame[], index: number): readonly TraceEvent[] {
+  const groups: TraceEvent[][] = []
+  let count = 0
+  for (let i = index; i >= 0 && count < MAX_MOMENT_EVENTS; i--) {
+    const logged = (frames[i] as PlaybackFrame).events.filter(isInEventLog)
+    groups.push(logged)
+    count += logged.length
+  }
+  return groups.reverse().flat().slice(-MAX_MOMENT_EVENTS)
+}
+
+/**
+ * Incremental version of `eventsUpTo` for a moment a few frames earlier, or null if not applicable. Returns the same
+ * array if only heartbeats happened.
+ */
+function eventsSinceMoment({ run, moment }: AppState, index: number): readonly TraceEvent[] | null {
+  if (moment === null) return null
+  const from = frameIndexAt(run.frames, moment.pos)
+  if (
+    from < 0 ||
+    from > index ||
+    index - from > MAX_INCREMENTAL_FRAMES ||
+    run.frames[from]?.world !== moment.world
+  )
+    return null
+  const more = run.frames.slice(from + 1, index + 1).flatMap(({ events }) => events.filter(isInEventLog))
+  return more.length === 0 ? moment.events : [...moment.events, ...more].slice(-MAX_MOMENT_EVENTS)
+}
+
+function dropOldFrames(frames: readonly PlaybackFrame[], from: number): readonly PlaybackFrame[] {
+  const first = frames[from] as PlaybackFrame
+  return [{ ...first, events: eventsUpTo(frames, from) }, ...frames.slice(from + 1)]
+}
+
+function withFlights(flights: RunState['flights'], more: readonly Flight[]): RunState['flights'] {
+  if (more.length === 0) return flights
+  const out = new Map(flights)
+  for (const flight of more) {
+    // Updating a flight keeps its position in the map. Pruning relies on the oldest being first.
+    out.set(flight.id, flight)
+  }
+  const surplus = out.size - FLIGHTS_KEPT
+  if (surplus > FLIGHTS_KEPT / 4) {
+    for (const id of [...out.keys()].slice(0, surplus)) out.delete(id)
+  }
+  return out
+}
+
+function withEventLog(eventLog: RunState['eventLog'], more: FrameBatch['eventLog']): RunState['eventLog'] {
+  if (more.length === 0) return eventLog
+  const all = [...eventLog, ...more]
+  return all.length > EVENT_LOG_TRIM_LENGTH ? trimEventLog(all) : all
+}
+
+function withSegments(segments: RunState['segments'], more: FrameBatch['segments']): RunState['segments'] {
+  const first = more[0]
+  if (first === undefined) return segments
+  return [...segments.filter((segment) => comparePos(segment.from, first.from) < 0), ...more]
+}
+
+/** Returns the user's latest action, as long as it is still part of the run. */
+function lastAction(before: RunState, window: RunWindow): RunState['lastAction'] {
+  if (window.reason === 'load' || window.reason === 'undo') return null
+  if (window.reason === 'seek') return before.lastAction
+  return window.recording.inputs[window.done - 1] ?? null
+}
+
+/**
+ * Returns how far a window's run has been played: up to its divergence from the previous run or, for a restored branch,
+ * as far as before.
+ */
+function playedExtentOf({ recording, seenTo, branches }: RunState, window: RunWindow): number {
+  if (window.reason === 'seek') return seenTo
+  if (window.reason === 'load') return 0
+  const known = window.reason === 'redo' ? findOldBranch(branches, window.recording) : undefined
+  const fork = recording === null ? null : findRecordingDivergence(recording, window.recording)
+  return known?.seenTo ?? Math.min(seenTo, fork?.at ?? window.pos.at)
+}
+
+/** Clears a selection that does not exist in the new run, and fills in a selected entry's missing term. */
+function withValidSelection(state: AppState, window: RunWindow): AppState['view'] {
+  const { view } = state
+  const selection = resolveSelection(view.selection, window.world)
+  return selection === view.selection ? view : { ...view, selection }
+}
+
+function resolveSelection(selection: AppSelection | null, world: World): AppSelection | null {
+  if (selection === null) return null
+  const named = (name: string) => world.members.find((member) => member.name === name)
+  if (selection.kind === 'member') return named(selection.member) === undefined ? null : selection
+  if (selection.kind !== 'entry') return selection
+  const member = named(selection.member)
+  if (member === undefined) return null
+  if (selection.term !== 0) return selection
+  const run = member.runs.findLast(({ index }) => index <= selection.index)
+  return run === undefined ? selection : { ...selection, term: run.term }
+}

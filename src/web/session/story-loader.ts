@@ -1,0 +1,149 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import { assert } from '../../base/assert.ts'
+import type { GuideResponse, GuideQuery, StoryQuery } from '../../model/protocol/view/guide.ts'
+import { comparePos, endOfInstant, type Pos } from '../../model/position.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { formatUserError } from '../../model/recording/user-error-text.ts'
+import { formatSetting } from '../../model/recording/settings.ts'
+import { loadPage } from '../../model/story/load-guide.ts'
+import { generateQuestionPage } from '../../model/story/questions/generate-question.ts'
+import {
+  actsBeforeStart,
+  recordingStartsWith,
+  storyPartAt,
+  type DueLine,
+  type PlayedStory,
+} from '../../model/story/story.ts'
+import type { EngineClient } from './engine-client.ts'
+import type { StoryLoadRequest } from './machines/story-machine.ts'
+import type { GoalStatus, LoadedStory } from './machines/story-state.ts'
+import type { AppState } from './store/app-state.ts'
+
+/**
+ * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
+ * member names.
+ */
+const SEED = 1
+/** Minimum interval in milliseconds between goal checks. */
+const GOAL_CHECK_INTERVAL_MS = 200
+
+/** The parts of a session needed to load stories and check goals. */
+export interface StoryLoaderContext {
+  readonly store: StoreApi<AppState>
+  readonly client: EngineClient
+  readonly currentPos: () => Pos
+  /** Runs a scripted line on behalf of another operator at its position, discarding the run after it. */
+  readonly runScriptedLine: (due: DueLine) => Promise<unknown>
+}
+
+/** Loads a story's page in the user's language and has the worker simulate it. Rejects with an English message. */
+export async function loadAndSimulateStory(
+  { store, client }: StoryLoaderContext,
+  { source, settings, resumes, randomQuestion, isAssignment, step }: StoryLoadRequest,
+): Promise<LoadedStory> {
+  const { run, view } = store.getState()
+  const play = async (how: Omit<StoryQuery, 'about'>): Promise<PlayedStory> =>
+    (await queryGuide(client, { about: 'story', ...how })).story
+  if (randomQuestion !== null) {
+    const text = generateQuestionPage(randomQuestion.id, randomQuestion.seed, view.lang)
+    return { source, text, story: await play({ text, seed: randomQuestion.seed }) }
+  }
+  const found = await loadPage(source, view.lang)
+  if (!found.ok) throw new Error(found.error)
+  const attempt = resumes ? run.recording : null
+  const how = {
+    text: found.value.text,
+    seed: attempt?.seed ?? SEED,
+    settings,
+    untrusted: source.kind === 'story',
+  }
+  const story = storyPartAt(await play(how), resumes || isAssignment ? Infinity : step)
+  const config = story.runs[0]?.recording.config
+  if (attempt === null || config === undefined) return { ...found.value, story }
+  // If the attempt changed an adjustable setting, simulate the story again with that value.
+  const changed = (story.task?.free ?? [])
+    .map((key) => [key, formatSetting(attempt.config, key)] as const)
+    .filter(([key, value]) => value !== formatSetting(config, key))
+  const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
+  return { ...found.value, story: storyPartAt(again, Infinity) }
+}
+
+/**
+ * Checks the goal whenever the run advances or changes, one request at a time, and reports each result. Returns a
+ * function that stops checking.
+ */
+export function watchGoal(
+  { store, client, currentPos, runScriptedLine }: StoryLoaderContext,
+  { text, story: { task, runs } }: LoadedStory,
+  onResult: (status: GoalStatus) => void,
+): () => void {
+  const start = runs[0]?.recording
+  if (task === null || start === undefined) return () => undefined
+  const { begins } = task
+  let lastChecked: { readonly recording: Recording; readonly until: Pos } | null = null
+  /**
+   * The recording right after the last scripted line was run. Prevents an endless retry if it still lacks that line.
+   */
+  let afterScriptedLine: Recording | null = null
+  let due: DueLine | null = null
+  const isDue = (): boolean => due !== null && currentPos().at > due.pos.at
+  let busy = false
+  let isStopped = false
+  const checkGoal = async (
+    recording: Recording,
+    until: Pos,
+  ): Promise<GoalStatus & { readonly due?: DueLine | null }> => {
+    const isAlike =
+      recordingStartsWith(recording, start) &&
+      !actsBeforeStart(recording, start, begins) &&
+      JSON.stringify(recording.config) === JSON.stringify(start.config)
+    if (isAlike)
+      return {
+        ...(await queryGuide(client, { about: 'goal', text, recording, begins, until })),
+        setupDiffers: false,
+      }
+    const { grade } = await queryGuide(client, { about: 'grade', text, recording, until })
+    const setupDiffers = grade.differs.length > 0
+    return {
+      solved: grade.at,
+      goalsReached: setupDiffers ? [] : grade.parts,
+      captionValues: {},
+      setupDiffers,
+    }
+  }
+  const check = async (): Promise<void> => {
+    const { recording, seenTo } = store.getState().run
+    const until = currentPos().at >= seenTo ? currentPos() : endOfInstant(seenTo)
+    if (busy || isStopped || recording === null) return
+    if (lastChecked?.recording === recording && comparePos(lastChecked.until, until) === 0 && !isDue()) return
+    busy = true
+    lastChecked = { recording, until }
+    // A worker crash is reported elsewhere.
+    const found = await checkGoal(recording, until).catch(() => null)
+    if (isStopped) return
+    if (found !== null) onResult(found)
+    // If the user undid the scripted line, it runs again as soon as time advances.
+    due = recording === afterScriptedLine ? null : (found?.due ?? null)
+    if (due !== null && isDue() && store.getState().run.recording === recording) {
+      await runScriptedLine(due)
+      afterScriptedLine = store.getState().run.recording
+    }
+    await new Promise((resolve) => setTimeout(resolve, GOAL_CHECK_INTERVAL_MS))
+    busy = false
+    void check()
+  }
+  const unsubscribe = store.subscribe(() => void check())
+  void check()
+  return () => {
+    isStopped = true
+    unsubscribe()
+  }
+}
+
+async function queryGuide<Q extends GuideQuery>(client: EngineClient, query: Q): Promise<GuideResponse<Q>> {
+  const response = await client.request({ kind: 'guide', query })
+  if (!response.ok) throw new Error(formatUserError(response.error))
+  assert(response.value.kind === 'guide', 'a guide query gets a guide response')
+  return response.value.view as GuideResponse<Q>
+}

@@ -1,0 +1,295 @@
+import { useEffect } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { isKeyRequest } from '../../../model/input/client-request.ts'
+import { describeInput } from '../../../model/input/input-text.ts'
+import { endOfInstant } from '../../../model/position.ts'
+import { TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
+import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import { guessSetupLength } from '../../../model/story/assignment.ts'
+import { recordingStartsWith } from '../../../model/story/story.ts'
+import { toSolutionStats } from '../../../model/story/solution-stats.ts'
+import { MAX_TEXT_LENGTHS, formatAssignmentPage } from '../../../model/story/write-page.ts'
+import controls from '../kit/controls.module.css'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
+import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip } from './EditorFrame.tsx'
+import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
+import { useAssignmentDraft } from './assignment-draft.ts'
+import styles from './Authoring.module.css'
+
+const change = useAssignmentDraft.setState
+/** Number of actions listed on each side of the setup/solution slider. */
+const MAX_LISTED_ACTIONS = 3
+const WRITES = 'writes are answered'
+
+/** Counts the leading inputs that are not the author's own: those of the tour or the background workload. */
+function countPresetInputs(recording: Recording): number {
+  if (recordingStartsWith(recording, TOUR_RECORDING)) return TOUR_RECORDING.inputs.length
+  const { inputs, config } = recording
+  const firstOwn = inputs.findIndex(
+    ({ input }) => input.kind !== 'client' || input.client !== config.workloadClient,
+  )
+  return firstOwn < 0 ? inputs.length : firstOwn
+}
+
+function useSetupLength(): {
+  readonly recording: Recording | null
+  readonly setupLength: number
+  readonly given: number
+} {
+  const recording = useApp(({ run }) => run.recording)
+  const chosen = useAssignmentDraft((draft) => draft.setupLength)
+  if (recording === null) return { recording, setupLength: 0, given: 0 }
+  const given = countPresetInputs(recording)
+  return {
+    recording,
+    given,
+    setupLength: Math.max(given, Math.min(chosen ?? guessSetupLength(recording), recording.inputs.length)),
+  }
+}
+
+export function AssignmentEditorPanel() {
+  const t = useT(AUTHORING_TEXTS)
+  const { recording, setupLength, given } = useSetupLength()
+  const { waitsForAlert, alert, covered, title, description, includesSolution, offer } = useAssignmentDraft()
+  const inputs = recording?.inputs ?? []
+  const canCover = offer?.canCover ?? true
+  return (
+    <EditorPanel title={t('taskHead')}>
+      <div className={styles.setupSplit}>
+        <ActionList head={t('beginning')} inputs={inputs.slice(given, setupLength)} last />
+        <ActionList head={t('solution')} inputs={inputs.slice(setupLength)} />
+        {inputs.length > given && (
+          <label>
+            <input
+              type="range"
+              aria-valuetext={t('cutAt', { n: setupLength - given, of: inputs.length - given })}
+              min={given}
+              max={inputs.length}
+              value={setupLength}
+              onChange={({ target }) => change({ setupLength: target.valueAsNumber })}
+            />
+            <small>{t('cut')}</small>
+          </label>
+        )}
+      </div>
+      <GoalPicker />
+      <div className={styles.row} role="group" aria-label={t('beginsWith')}>
+        <h3>{t('beginsWith')}</h3>
+        <span className={controls.segments}>
+          {[false, true].map((is) => (
+            <button
+              key={String(is)}
+              type="button"
+              className={controls.segment}
+              aria-pressed={waitsForAlert === is}
+              onClick={() => change({ waitsForAlert: is, offer: null })}
+            >
+              {t(is ? 'alert' : 'question')}
+            </button>
+          ))}
+        </span>
+        {waitsForAlert && offer?.alerts.length === 0 && <small>{t('noAlert')}</small>}
+        {waitsForAlert && offer !== null && offer.alerts.length > 0 && (
+          <select
+            className={controls.select}
+            aria-label={t('alert')}
+            value={alert ?? offer.alerts[0]}
+            onChange={({ target }) => change({ alert: target.value })}
+          >
+            {offer.alerts.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        )}
+      </div>
+      <div className={styles.description} role="group" aria-label={t('yourWords')}>
+        <input
+          className={`${styles.field} ${styles.title}`}
+          aria-label={t('title')}
+          placeholder={t('titleHint')}
+          maxLength={MAX_TEXT_LENGTHS.title}
+          value={title}
+          onChange={({ target }) => change({ title: target.value })}
+        />
+        <input
+          className={styles.field}
+          aria-label={t('yourWords')}
+          placeholder={t('wordsHint')}
+          maxLength={MAX_TEXT_LENGTHS.words}
+          value={description}
+          onChange={({ target }) => change({ description: target.value })}
+        />
+      </div>
+      <div>
+        <label className={styles.choice}>
+          <input
+            type="checkbox"
+            checked={covered && canCover}
+            disabled={!canCover}
+            onChange={({ target }) => change({ covered: target.checked })}
+          />
+          {t('cover')} {!canCover && <small>{t('noCover')}</small>}
+        </label>
+        <label className={styles.choice}>
+          <input
+            type="checkbox"
+            checked={includesSolution}
+            onChange={({ target }) => change({ includesSolution: target.checked })}
+          />
+          {t('travels')} <small>{t('travelsNot')}</small>
+        </label>
+      </div>
+    </EditorPanel>
+  )
+}
+
+/** Lists the first few actions, or with `last` the last few, and a count of the rest. */
+function ActionList({
+  head,
+  inputs,
+  last = false,
+}: {
+  readonly head: string
+  readonly inputs: readonly RecordedInput[]
+  readonly last?: boolean
+}) {
+  const t = useT(AUTHORING_TEXTS)
+  const named = last ? inputs.slice(-MAX_LISTED_ACTIONS) : inputs.slice(0, MAX_LISTED_ACTIONS)
+  return (
+    <div>
+      <h3>{head}</h3>
+      <code>{named.map(({ input }) => describeInput(input)).join(', ')}</code>{' '}
+      {inputs.length > MAX_LISTED_ACTIONS && (
+        <small>{t('more', { n: inputs.length - MAX_LISTED_ACTIONS })}</small>
+      )}
+      {inputs.length === 0 && <small>{t('nothingYet')}</small>}
+    </div>
+  )
+}
+
+function GoalPicker() {
+  const t = useT(AUTHORING_TEXTS)
+  const { offer, goal } = useAssignmentDraft()
+  const session = useSession()
+  const goals = offer?.goals ?? []
+  // Replays the same actions in a cluster with a workload of one write per second.
+  const enableWorkload = (): void => {
+    const recording = session.recording()
+    change({ goal: WRITES })
+    void session.load(
+      { ...recording, config: { ...recording.config, workload: 1 } },
+      endOfInstant(Math.floor(session.playhead())),
+    )
+  }
+  const chosen =
+    goals.find(({ condition, is }) => condition === goal && is === 'reached')?.condition ??
+    offer?.result?.script.goal
+  return (
+    <div role="radiogroup" aria-label={t('solvedWhen')} className={styles.goals}>
+      <div className={styles.row}>
+        <h3>{t('solvedWhen')}</h3>
+        {goals.some(({ is }) => is === 'nobody writes') && (
+          <button type="button" className={controls.link} onClick={enableWorkload}>
+            {t('letWrite')}
+          </button>
+        )}
+      </div>
+      {goals.map(({ condition, zh, is, after }) => (
+        <label key={condition} className={styles.choice}>
+          <input
+            type="radio"
+            name="goal"
+            disabled={is !== 'reached'}
+            checked={condition === chosen}
+            onChange={() => change({ goal: condition })}
+          />
+          {t.lang === 'zh' ? zh : condition}
+          <small>{is === 'reached' ? t('you', { s: formatSeconds(after) }) : t(is)}</small>
+        </label>
+      ))}
+      {goals.length === 0 && <small>{t('trying')}</small>}
+    </div>
+  )
+}
+
+/**
+ * Status strip of the assignment editor. Replays the author's solution after every change and offers a link only once
+ * it is verified.
+ */
+export function AssignmentEditorStrip() {
+  const t = useT(AUTHORING_TEXTS)
+  const session = useSession()
+  const { recording, setupLength, given } = useSetupLength()
+  const { waitsForAlert, alert, goal, covered, title, description, includesSolution } = useAssignmentDraft()
+  const { data, isFresh } = useWorkerQuery(
+    recording === null
+      ? null
+      : { about: 'make-task', options: { recording, setupLength, waitsForAlert, alert, goal, covered } },
+    session.queryGuide,
+    { debounceMs: 150 },
+  )
+  const result = data?.result
+  const offer = result?.ok === true ? result.value : null
+  useEffect(() => change({ offer }), [offer])
+  // The slider position applies only to this run, so reset it on unmount.
+  useEffect(() => () => change({ setupLength: null }), [])
+  const none = <CopyLinkButton link={null} />
+  const actions = recording?.inputs.length ?? 0
+  if (result?.ok === false)
+    return (
+      <EditorStrip headline={t('noTask')} note={result.error}>
+        {none}
+      </EditorStrip>
+    )
+  // Reads and writes alone break nothing, unless they still yield a valid assignment.
+  const hasNoFaults = recording?.inputs
+    .slice(given)
+    .every(({ input }) => input.kind === 'client' && isKeyRequest(input.request))
+  if (actions === given || (hasNoFaults === true && offer?.result == null))
+    return (
+      <EditorStrip headline={t('breakFirst')} note={t('breakHow')}>
+        {none}
+      </EditorStrip>
+    )
+  if (actions === setupLength)
+    return (
+      <EditorStrip headline={t('mendFirst')} detail={t('mendWhy')} note={t('mendHow')}>
+        {none}
+      </EditorStrip>
+    )
+  if (!isFresh)
+    return (
+      <EditorStrip headline="" detail={t('trying')} note="">
+        {none}
+      </EditorStrip>
+    )
+  if (offer?.result == null)
+    return (
+      <EditorStrip headline={t('unsolved')} note={t('unsolvedHow')}>
+        {none}
+      </EditorStrip>
+    )
+  const { script, summary } = offer.result
+  const figures = { n: summary.actions.length, s: formatSeconds(summary.took) }
+  const page = formatAssignmentPage(script, {
+    lang: t.lang,
+    title: title.trim() === '' ? t('someTask') : title,
+    assignment:
+      offer.goals.find(({ condition }) => condition === script.goal)?.assignment[t.lang] ?? script.goal,
+    description,
+    includesSolution,
+    stats: toSolutionStats(summary),
+  })
+  return (
+    <EditorStrip
+      headline={t('solvable')}
+      detail={t('solvableBy', figures)}
+      note={t('proven')}
+      links={<StoryPageLinks page={page} open={t('tryIt')} />}
+    >
+      <CopyLinkButton link={storyPageUrl(page)} />
+    </EditorStrip>
+  )
+}

@@ -1,0 +1,197 @@
+import { Check, Copy, X } from 'lucide-react'
+import { useEffect, useRef, useState, type ReactNode, type RefObject } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { encodeLinkText } from '../../../model/recording/text-link.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { copyText } from '../kit/copy-text.ts'
+import { AUTHORING_TEXTS } from './authoring-texts.ts'
+import styles from './Authoring.module.css'
+import { PLAYGROUND } from '../../session/route.ts'
+
+const COPIED_MS = 2000
+
+/** Props of an authoring strip, which replaces the caption area below the stage. */
+export interface AuthoringStripProps {
+  /** The default content of the caption area. */
+  readonly children: ReactNode
+  /** Wraps a strip so that the page's notices are shown with it. */
+  readonly withNotices: (strip: ReactNode) => ReactNode
+}
+
+/** Side panel of an authoring tool, with a heading, a close button and its fields. */
+export function EditorPanel({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const t = useT(AUTHORING_TEXTS)
+  const session = useSession()
+  // Focus the heading so that keyboard users continue from here.
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => {
+    if (document.activeElement?.role !== 'tab') heading.current?.focus()
+  }, [])
+  return (
+    <section className={styles.panel} aria-label={title}>
+      <header>
+        <h2 ref={heading} tabIndex={-1}>
+          {title}
+        </h2>
+        <button
+          type="button"
+          className={controls.quiet}
+          aria-label={t('close')}
+          onClick={() => session.navigate(PLAYGROUND)}
+        >
+          <X size={20} aria-hidden />
+        </button>
+      </header>
+      {children}
+    </section>
+  )
+}
+
+/** Strip below the stage with an authoring tool's status and its primary button. */
+export function EditorStrip({
+  headline,
+  detail = '',
+  note,
+  links,
+  children,
+}: {
+  readonly headline: ReactNode
+  readonly detail?: ReactNode
+  readonly note: ReactNode
+  readonly links?: ReactNode
+  readonly children?: ReactNode
+}) {
+  return (
+    <section className={styles.strip}>
+      <div>
+        <p className={styles.status} data-testid="task-status" aria-live="polite">
+          <b>{headline}</b> {detail}
+        </p>
+        <p className={styles.note} data-testid="task-note">
+          {note}
+        </p>
+        <p className={styles.links}>{links}</p>
+      </div>
+      {children}
+    </section>
+  )
+}
+
+/**
+ * Primary action button with a hint. It is disabled while `onClick` is null. With `autoFocus`, it takes the focus once
+ * enabled.
+ */
+export function PrimaryButton({
+  hint,
+  autoFocus = false,
+  onClick,
+  children,
+  ref,
+}: {
+  readonly ref?: RefObject<HTMLButtonElement | null> | undefined
+  readonly hint?: string
+  readonly autoFocus?: boolean
+  readonly onClick: (() => void) | null
+  readonly children: ReactNode
+}) {
+  const localRef = useRef<HTMLButtonElement>(null)
+  const button = ref ?? localRef
+  const takesFocus = autoFocus && onClick !== null
+  useEffect(() => {
+    if (takesFocus && hasKeyboard()) button.current?.focus()
+  }, [takesFocus, button])
+  return (
+    <p className={styles.primary}>
+      <button
+        ref={button}
+        type="button"
+        className={`${controls.button} ${onClick === null ? '' : controls.solid}`}
+        disabled={onClick === null}
+        onClick={() => onClick?.()}
+      >
+        {children}
+      </button>
+      <span>{hint}</span>
+    </p>
+  )
+}
+
+/** Primary button that copies a link. It is disabled while `link` is null. */
+export function CopyLinkButton({
+  link,
+  label,
+  hint,
+  onCopied,
+  ref,
+}: {
+  readonly ref?: RefObject<HTMLButtonElement | null>
+  readonly link: string | null
+  readonly label?: string
+  readonly hint?: string
+  readonly onCopied?: () => void
+}) {
+  const t = useT(AUTHORING_TEXTS)
+  const session = useSession()
+  const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
+  const [copied, setCopied] = useState(false)
+  const copy = async (text: string): Promise<void> => {
+    if (isPrivate) return session.showNotice('refusal', t('private'))
+    if (!(await copyText(text))) return session.showNotice('news', text)
+    setCopied(true)
+    onCopied?.()
+    setTimeout(() => setCopied(false), COPIED_MS)
+  }
+  return (
+    <PrimaryButton
+      ref={ref}
+      hint={hint ?? t('inTheLink')}
+      onClick={link === null ? null : () => void copy(link)}
+    >
+      {copied ? <Check size={20} aria-hidden /> : <Copy size={20} aria-hidden />}
+      <span aria-live="polite">{copied ? t('copied') : (label ?? t('copyLink'))}</span>
+    </PrimaryButton>
+  )
+}
+
+/** Links to open a finished story page in a new tab or save it as Markdown. `open` is the label of the first. */
+export function StoryPageLinks({ page, open }: { readonly page: string | null; readonly open: string }) {
+  const t = useT(AUTHORING_TEXTS)
+  const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
+  if (page === null || isPrivate) return null
+  return (
+    <>
+      <a className={controls.link} href={storyPageUrl(page)} target="_blank" rel="noopener">
+        {open}
+      </a>
+      <button type="button" className={controls.link} onClick={() => downloadTextFile('story.md', page)}>
+        {t('saveMd')}
+      </button>
+    </>
+  )
+}
+
+/**
+ * Returns whether the device probably has a keyboard. On touch screens, moving the focus only draws a ring or opens the
+ * on-screen keyboard.
+ */
+export function hasKeyboard(): boolean {
+  return !matchMedia('(pointer: coarse)').matches
+}
+
+export function urlWithHash(hash: string): string {
+  return `${location.href.split('#', 1)[0] ?? ''}#${hash}`
+}
+
+export function storyPageUrl(page: string): string {
+  return urlWithHash(`story=${encodeLinkText(page)}`)
+}
+
+export function downloadTextFile(name: string, text: string): void {
+  const link = document.createElement('a')
+  link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain;charset=utf-8' }))
+  link.download = name
+  link.click()
+  setTimeout(() => URL.revokeObjectURL(link.href), 10_000)
+}

@@ -1,0 +1,299 @@
+import { useEffect, useRef, useState } from 'react'
+import { create } from 'zustand'
+
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { comparePos, endOfInstant, START_POS, type Pos } from '../../../model/position.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { StoryContext } from '../../session/machines/story-state.ts'
+import { useApp, useSession, useStory } from '../../session/session-context.tsx'
+import { EMPTY_SHARE_STATE, formatUrlHash } from '../../session/store/share-state.ts'
+import { writeStored, readStored } from '../../session/store/browser-storage.ts'
+import { MAX_NAME_LENGTH } from '../../../model/story/attempts.ts'
+import type { SolutionSummary } from '../../../model/story/assignment.ts'
+import type { Prose } from '../../../model/story/page.ts'
+import { parseAuthorStats, toSolutionStats } from '../../../model/story/solution-stats.ts'
+import controls from '../kit/controls.module.css'
+import { RichText } from '../kit/RichText.tsx'
+import { useWorkerQuery } from '../kit/use-worker-query.ts'
+import {
+  urlWithHash,
+  CopyLinkButton,
+  hasKeyboard,
+  PrimaryButton,
+  EditorStrip,
+  type AuthoringStripProps,
+} from './EditorFrame.tsx'
+import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
+import { SolutionComparison } from './SolutionComparison.tsx'
+import styles from './Authoring.module.css'
+
+/** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
+const useStashedAttempt = create<{
+  readonly text: string
+  readonly recording: Recording | null
+  readonly at: Pos
+  readonly ends: Pos | null
+}>(() => ({ text: '', recording: null, at: START_POS, ends: null }))
+
+/** Returns the user's attempt and, once it has ended, its summary. */
+function useUserAttempt() {
+  const session = useSession()
+  const { text, story, solved, revealedAt } = useStory((now) => now.context)
+  const shown = useApp(({ run }) => run.recording)
+  const stash = useStashedAttempt()
+  const isViewingSolution = stash.text === text && stash.recording !== null
+  const recording = isViewingSolution ? stash.recording : shown
+  // The latest goal check may have been of the author's solution.
+  const kept = stash.text === text ? stash.ends : null
+  const now = revealedAt ?? solved
+  const until = isViewingSolution || (now !== null && kept !== null && comparePos(kept, now) > 0) ? kept : now
+  const begins = story?.task?.begins ?? START_POS
+  const given = story?.runs[0]?.recording.inputs.length ?? 0
+  const result = useWorkerQuery(
+    until === null || recording === null ? null : { about: 'way', text, recording, given, begins, until },
+    session.queryGuide,
+  ).data?.result
+  const way: SolutionSummary | null = result?.ok === true ? result.value : null
+  return { isViewingSolution, recording, until, way }
+}
+
+/** Returns the name of the student who submitted the attempt on screen, if any. */
+function useAuthor(): string | null {
+  return useApp(({ route }) =>
+    route.page === 'story' ? (route.author?.slice(0, MAX_NAME_LENGTH) ?? null) : null,
+  )
+}
+
+/** Renders prose from the assignment's author, with its placeholders filled. */
+function AuthorProse({
+  prose,
+  context,
+}: {
+  readonly prose: Prose | null | undefined
+  readonly context: StoryContext
+}) {
+  const { story, captionValues } = context
+  return (
+    <RichText
+      parts={proseToTextParts(
+        prose ?? [],
+        { ...story?.steps[0]?.values, ...captionValues },
+        story?.lang ?? 'en',
+      )}
+    />
+  )
+}
+
+/** Introduction to a received assignment: the author's text, the goal and the available tools. */
+export function AssignmentBrief() {
+  const t = useT(AUTHORING_TEXTS)
+  const context = useStory((now) => now.context)
+  const { story } = context
+  return (
+    <section className={styles.brief}>
+      <small>{t('sent')}</small>
+      <h2>{story?.title}</h2>
+      <p>
+        <AuthorProse prose={story?.steps[0]?.note} context={context} />
+      </p>
+      <dl>
+        {story?.task?.alert != null && (
+          <div>
+            <dt>{t('rings')}</dt>
+            <dd>
+              <code>{story.task.alert}</code>
+            </dd>
+          </div>
+        )}
+        <div>
+          <dt>{t('goal')}</dt>
+          <dd>{story?.task?.goals.map(({ text, zh }) => (t.lang === 'zh' ? zh : text)).join(' · ')}</dd>
+        </div>
+        <div>
+          <dt>{t('youHave')}</dt>
+          <dd>{t(story?.task?.covered === true ? 'terminal' : 'everything')}</dd>
+        </div>
+      </dl>
+    </section>
+  )
+}
+
+export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void }) {
+  const t = useT(AUTHORING_TEXTS)
+  const now = useStory((state) => state)
+  const { context } = now
+  return (
+    <EditorStrip
+      headline={<AuthorProse prose={context.story?.steps[0]?.say} context={context} />}
+      detail={t('thenSolved')}
+      note={t('waits')}
+    >
+      <PrimaryButton autoFocus hint={t('clockStarts')} onClick={now.hasTag('tried') ? onBegin : null}>
+        {t('begin')}
+      </PrimaryButton>
+    </EditorStrip>
+  )
+}
+
+/** Shows a received assignment's text while the user works on it, and afterward their results next to the author's. */
+export function ReceivedAssignmentPanel() {
+  const author = useAuthor()
+  const t = useT(AUTHORING_TEXTS)
+  const session = useSession()
+  const context = useStory((now) => now.context)
+  const { text, story, resumes } = context
+  const { isViewingSolution, recording, until, way } = useUserAttempt()
+  const result = useWorkerQuery({ about: 'solution', text, seed: story?.seed ?? 1 }, session.queryGuide).data
+    ?.result
+  const authorSolution = result?.ok === true ? result.value : null
+  const watch = async (run: Recording): Promise<void> => {
+    useStashedAttempt.setState({
+      text,
+      recording,
+      at: endOfInstant(Math.floor(session.playhead())),
+      ends: until,
+    })
+    await session.load(run, story?.task?.begins ?? null)
+    session.play(1)
+  }
+  const authorSummary = authorSolution?.way ?? null
+  const metrics = parseAuthorStats(text) ?? (authorSummary && toSolutionStats(authorSummary))
+  const solutions = [
+    ...(way === null
+      ? []
+      : [
+          {
+            name: resumes ? (author ?? t('thisRun')) : t('mine'),
+            metrics: toSolutionStats(way),
+            summary: way,
+          },
+        ]),
+    ...(metrics === null || (way === null && !isViewingSolution)
+      ? []
+      : [{ name: t('author'), metrics, summary: authorSummary }]),
+  ]
+  return (
+    <section className={styles.panel} aria-label={story?.title}>
+      <header>
+        <h2>{story?.title}</h2>
+      </header>
+      {solutions.length > 0 ? (
+        <SolutionComparison solutions={solutions} />
+      ) : (
+        <p>
+          <AuthorProse prose={story?.steps[0]?.note} context={context} />
+        </p>
+      )}
+      {way !== null &&
+        story?.task?.solved.map((prose, index) => (
+          <p key={index}>
+            <AuthorProse prose={prose} context={context} />
+          </p>
+        ))}
+      {authorSolution !== null && !isViewingSolution && (
+        <p>
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() => void watch(authorSolution.recording)}
+          >
+            {t('showWay')}
+          </button>
+        </p>
+      )}
+    </section>
+  )
+}
+
+/**
+ * Strip for a received assignment: the normal exercise strip while the user works, and the submission controls once it
+ * has ended.
+ */
+export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStripProps) {
+  const t = useT(AUTHORING_TEXTS)
+  const session = useSession()
+  const { source, revealedAt } = useStory((now) => now.context)
+  const { isViewingSolution, recording, until, way } = useUserAttempt()
+  const isOver = way !== null && (way.solved !== null || revealedAt !== null)
+  const [name, setName] = useState(() => readStored('name') ?? '')
+  const [isCopied, setCopied] = useState(false)
+  const field = useRef<HTMLInputElement>(null)
+  const send = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (!isOver) return
+    session.setView({ panel: 'guide' })
+    session.select(null)
+    if (hasKeyboard()) field.current?.focus()
+  }, [session, isOver])
+  useEffect(() => () => useStashedAttempt.setState({ text: '', recording: null }), [])
+  const back = async (): Promise<void> => {
+    session.pause()
+    session.setSpeed('director')
+    await session.load(recording, until ?? useStashedAttempt.getState().at)
+    useStashedAttempt.setState({ recording: null })
+  }
+  if (isViewingSolution)
+    return withNotices(
+      <EditorStrip headline={t('watching')} note="">
+        <PrimaryButton onClick={() => void back()}>{t('backToMine')}</PrimaryButton>
+      </EditorStrip>,
+    )
+  if (!isOver) return children
+  const hash = formatUrlHash({
+    ...EMPTY_SHARE_STATE,
+    story: source?.id ?? null,
+    recording,
+    at: way.solved ?? until,
+    play: false,
+  })
+  const again = (): void => {
+    useStashedAttempt.setState({ ends: null })
+    setCopied(false)
+    session.story.send({ type: 'AGAIN' })
+  }
+  return withNotices(
+    <EditorStrip
+      headline={t(way.solved === null ? 'notSolved' : 'solved')}
+      detail={
+        way.solved === null
+          ? t('lifted')
+          : t('solvedBy', { n: way.actions.length, s: formatSeconds(way.took) })
+      }
+      note={isCopied ? t('sendHow') : ''}
+      links={
+        <>
+          <input
+            ref={field}
+            className={styles.field}
+            aria-label={t('yourName')}
+            placeholder={t('yourName')}
+            autoComplete="name"
+            maxLength={MAX_NAME_LENGTH}
+            value={name}
+            onChange={({ target }) => setName(target.value)}
+            onKeyDown={({ key, nativeEvent }) => {
+              if (key === 'Enter' && !nativeEvent.isComposing) send.current?.click()
+            }}
+          />
+          <button type="button" className={controls.link} onClick={again}>
+            {t('again')}
+          </button>
+        </>
+      }
+    >
+      <CopyLinkButton
+        ref={send}
+        link={urlWithHash(
+          name.trim() === '' ? hash : hash.replace('&', `&by=${encodeURIComponent(name.trim())}&`),
+        )}
+        label={t('sendBack')}
+        hint={t('sendHint')}
+        onCopied={() => {
+          setCopied(true)
+          writeStored('name', name)
+        }}
+      />
+    </EditorStrip>,
+  )
+}

@@ -1,0 +1,29 @@
+import type { AssignmentDraft, AssignmentOptions } from '../../../model/story/assignment.ts'
+import { createDraftStore } from './draft-store.ts'
+
+/** State of the assignment editor. It survives switching panels and reloading. */
+interface AssignmentEditorState extends Omit<AssignmentOptions, 'recording' | 'setupLength'> {
+  /** Number of inputs that form the setup, or null to guess it as the author keeps acting. */
+  readonly setupLength: number | null
+  readonly title: string
+  readonly description: string
+  readonly includesSolution: boolean
+  /** The worker's latest analysis of the draft, or null. */
+  readonly offer: AssignmentDraft | null
+}
+
+export const useAssignmentDraft = createDraftStore<AssignmentEditorState>(
+  'task',
+  {
+    setupLength: null,
+    waitsForAlert: false,
+    alert: null,
+    goal: null,
+    covered: false,
+    title: '',
+    description: '',
+    includesSolution: false,
+    offer: null,
+  },
+  ['setupLength', 'waitsForAlert', 'alert', 'goal', 'covered', 'title', 'description', 'includesSolution'],
+)

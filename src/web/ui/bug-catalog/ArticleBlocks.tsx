@@ -1,0 +1,40 @@
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { useT } from '../../i18n/use-t.ts'
+import type { StoryBlock, Prose } from '../../../model/story/page.ts'
+import { linkedPageName, pageNameToSource } from '../../../model/story/source.ts'
+import { RichText } from '../kit/RichText.tsx'
+
+/** Renders the headings, paragraphs and code blocks of a built-in guide page that has no simulation. */
+export function ArticleBlocks({ blocks }: { readonly blocks: readonly StoryBlock[] }) {
+  return blocks.map((block) => {
+    if (block.kind === 'code') return <pre key={block.line}>{block.text}</pre>
+    if (block.kind !== 'say' && block.kind !== 'heading') return null
+    const Tag = block.kind === 'say' ? 'p' : 'h3'
+    return (
+      <Tag key={block.line}>
+        <LinkedProse prose={block.prose} />
+      </Tag>
+    )
+  })
+}
+
+export function LinkedProse({ prose }: { readonly prose: Prose }) {
+  const { lang } = useT()
+  return proseToTextParts(prose, {}, lang).map((part, i) => {
+    const content = <RichText key={i} parts={[part]} />
+    const name = linkedPageName(part.href ?? '')
+    return name === null ? (
+      content
+    ) : (
+      <a key={i} href={guidePageHash(name)}>
+        {content}
+      </a>
+    )
+  })
+}
+
+/** Returns the URL hash that opens the named guide page. */
+function guidePageHash(name: string): string {
+  const { kind, id } = pageNameToSource(name)
+  return `#${kind}=${id}`
+}

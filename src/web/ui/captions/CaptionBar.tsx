@@ -1,0 +1,247 @@
+import type { LogPoint } from '../../../model/pb/raft-state.ts'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
+
+import { partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
+import { formatCompletedInput } from '../../i18n/captions/input.ts'
+import { formatIdleCaption } from '../../i18n/captions/idle.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import { selectPlaybackMode } from '../../session/machines/modes.ts'
+import { useApp, useMode, useSession } from '../../session/session-context.tsx'
+import { comparePos } from '../../../model/position.ts'
+import type { AppState } from '../../session/store/app-state.ts'
+import { stableWorld } from '../../session/store/stable-world.ts'
+import { ViolationIcon } from '../kit/ViolationIcon.tsx'
+import controls from '../kit/controls.module.css'
+import { RichText } from '../kit/RichText.tsx'
+import { termLineCss } from '../kit/term-colors.ts'
+import { SHORT_SCREEN_QUERY, PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { useWhyCard } from '../kit/why-context.tsx'
+import { hasWhyCard } from '../../../model/events/event-display.ts'
+import { WhyCard } from '../explain/LazyWhyCard.tsx'
+import { lazyComponent } from '../kit/lazy-component.tsx'
+import styles from './CaptionBar.module.css'
+import { useCaption, type CurrentCaption } from './use-caption.ts'
+
+const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
+
+/**
+ * Shows the current caption, its actions (Why?, Undo) and a hint for new users, and announces the caption through
+ * aria-live.
+ *
+ * Its height follows its text, so give it an `auto` grid row of at least 64 px. It grows when the why-card opens
+ * inline. In short windows, on phones and in embeds, the layout shows the card elsewhere.
+ */
+export function CaptionBar() {
+  const t = useT()
+  const why = useWhyCard()
+  const [isHovered, setHovered] = useState(false)
+  const caption = useCaption(t.lang, isHovered)
+  const idleCaption = useIdleCaption(caption === null)
+  const [low, phone] = [useMediaQuery(SHORT_SCREEN_QUERY), useMediaQuery(PHONE_QUERY)]
+  const embed = useApp(({ view }) => view.embed !== null)
+  // A notice is drawn over the caption.
+  const covered = useApp(({ notice }) => notice !== null)
+  const showsCardInline = why.target !== null && !embed && !low && !phone
+  const parts = caption?.parts ?? idleCaption
+  const isViolation = caption?.event.kind === 'violation'
+  const explainable = caption !== null && hasWhyCard(caption.event) ? caption.event : null
+  // Remember the last explainable event, so that the shortcut still works just after its caption has gone.
+  const [last, setLast] = useState(explainable)
+  if (explainable !== null && explainable !== last) setLast(explainable)
+  const explainedId = why.target?.kind === 'event' ? why.target.event.id : null
+  const isOpen = why.target !== null && (explainable === null || explainedId === explainable.id)
+  const toggle = (event: typeof explainable): void =>
+    isOpen ? why.close() : event !== null ? why.open({ kind: 'event', event }) : undefined
+  useWhyKey(() => toggle(explainable ?? last))
+  return (
+    <section
+      onPointerEnter={(event) => setHovered(event.pointerType === 'mouse')}
+      onPointerLeave={() => setHovered(false)}
+      className={styles.captionBar}
+      aria-label={t('why.narration')}
+      data-embed={embed || undefined}
+      data-unfolds={showsCardInline || undefined}
+    >
+      {/* Keyed by language, so that no text in the previous language remains. */}
+      <CaptionAnnouncer key={t.lang} text={parts === null ? '' : partsToPlainText(parts)} />
+      {showsCardInline ? (
+        <WhyCard />
+      ) : (
+        <div className={styles.row} inert={covered}>
+          <div className={styles.text}>
+            <p className={styles.caption} data-narration="" data-long={lengthClass(parts)}>
+              {isViolation && (
+                <span className={styles.violation}>
+                  <ViolationIcon size={22} />
+                </span>
+              )}
+              {parts !== null && <RichText parts={parts} />}
+            </p>
+            {isViolation ? <ViolationActions /> : <NoteLine />}
+          </div>
+          <div className={styles.side}>
+            <LogComparison caption={caption} />
+            {explainable !== null && (
+              <button
+                type="button"
+                className={`${controls.button} ${styles.why}`}
+                aria-expanded={isOpen}
+                onClick={() => toggle(explainable)}
+              >
+                {t('why.why')} <kbd className={controls.key}>{t('why.whyKey')}</kbd>
+              </button>
+            )}
+          </div>
+        </div>
+      )}
+    </section>
+  )
+}
+
+/**
+ * Classifies a caption by length: `long` overflows two lines on a narrow stage, `longest` on any stage. A Han character
+ * counts as two.
+ */
+function lengthClass(parts: readonly TextPart[] | null): 'long' | 'longest' | undefined {
+  const letters = parts === null ? 0 : partsToPlainText(parts).replace(/\p{Script=Han}/gu, 'mm').length
+  return letters > 100 ? 'longest' : letters > 72 ? 'long' : undefined
+}
+
+/** Returns the caption that describes the idle cluster, or null while an event caption is shown. */
+function useIdleCaption(isIdle: boolean): readonly TextPart[] | null {
+  const t = useT()
+  const world = useApp(({ moment }) => (isIdle && moment !== null ? stableWorld(moment.world) : null))
+  return world === null ? null : formatIdleCaption(world, t.lang)
+}
+
+/** Shows the last log entries that a voter compared before rejecting a vote: `n5 3·20 > 3·19 n4`. */
+function LogComparison({ caption }: { readonly caption: CurrentCaption }) {
+  const event = caption?.event
+  if (event?.kind !== 'vote' || event.granted || event.reason !== 'stale-log') return null
+  return (
+    <span className={styles.comparison} aria-hidden="true">
+      {event.member} <Chip point={event.own} /> &gt; <Chip point={event.theirs} /> {event.candidate}
+    </span>
+  )
+}
+
+function Chip({ point }: { readonly point: LogPoint }) {
+  return (
+    <span className={styles.chip} style={{ borderColor: termLineCss(point.term) }}>
+      {point.term}·{point.index}
+    </span>
+  )
+}
+
+/**
+ * The line under the caption: *n2 crashed · Undo* after an action, *Undone: n2 crashed · Redo* after an undo. Before
+ * the first action it shows an introduction, then a hint.
+ */
+function NoteLine() {
+  const t = useT()
+  const session = useSession()
+  const { action, undone, undoable, redoable, leader, invited } = useApp((state) => ({
+    action: lastActionBeforePlayhead(state),
+    undone: state.run.undone,
+    undoable: state.run.undoable,
+    redoable: state.run.redoable,
+    leader: state.moment?.world.cluster.leaderHasQuorum === true ? state.moment.world.cluster.leader : null,
+    invited: state.view.invited && state.view.embed?.lock !== 'act' && state.view.embed?.lock !== 'all',
+  }))
+  const hasFullDetail = useApp(({ view }) => isFullDetail(view.detail))
+  const touch = useMediaQuery('(pointer: coarse)')
+  const phone = useMediaQuery(PHONE_QUERY)
+  const redo = (
+    <button type="button" className={controls.link} onClick={() => void session.redo()}>
+      {t('shell.redo')}
+    </button>
+  )
+  if (undone !== null) {
+    return (
+      <p className={styles.note}>
+        {t('why.undone')}
+        <RichText parts={formatCompletedInput(undone, t.lang)} /> · {redo}
+        {/* On a phone, the header has no room for the Undo button. */}
+        {undoable && phone && (
+          <>
+            {' · '}
+            <button type="button" className={controls.link} onClick={() => void session.undo()}>
+              {t('shell.undo')}
+            </button>
+          </>
+        )}
+      </p>
+    )
+  }
+  if (undoable && action !== null) {
+    return (
+      <p className={styles.note}>
+        <RichText parts={formatCompletedInput(action.input, t.lang)} /> ·{' '}
+        <button type="button" className={controls.link} onClick={() => void session.undo()}>
+          {t('shell.undo')}
+        </button>
+      </p>
+    )
+  }
+  if (redoable && phone) return <p className={styles.note}>{redo}</p>
+  // Below full detail, a click on a member crashes it directly, so the hint about a second button does not apply.
+  if (!invited || !hasFullDetail) return null
+  return (
+    <p className={styles.note}>
+      {leader === null ? (
+        t('why.whatThisIs')
+      ) : (
+        <i className={styles.hint}>{t('why.invite', { member: leader, touch })}</i>
+      )}
+    </p>
+  )
+}
+
+/** Returns the user's last action, or null if there is none or the playhead is before it. */
+function lastActionBeforePlayhead({ run: { lastAction }, moment }: AppState): AppState['run']['lastAction'] {
+  const future = lastAction === null || moment === null || comparePos(lastAction.pos, moment.pos) > 0
+  return future ? null : lastAction
+}
+
+const ANNOUNCE_PLAYING_MS = 4000
+/** Minimum time between screen reader announcements while paused or stepping, when the user expects a prompt one. */
+const ANNOUNCE_PAUSED_MS = 400
+
+/**
+ * Live region that announces the caption: at most once every four seconds during playback, and never while scrubbing.
+ */
+function CaptionAnnouncer({ text }: { readonly text: string }) {
+  const mode = useMode(selectPlaybackMode)
+  const [isScrubbing, isPlaying] = [mode === 'scrubbing', mode === 'playing']
+  const line = useRef<HTMLSpanElement>(null)
+  const announcedAt = useRef(-Infinity)
+  useEffect(() => {
+    if (isScrubbing || text === '') return
+    const everyMs = isPlaying ? ANNOUNCE_PLAYING_MS : ANNOUNCE_PAUSED_MS
+    const wait = Math.max(0, announcedAt.current + everyMs - performance.now())
+    const timer = setTimeout(() => {
+      announcedAt.current = performance.now()
+      if (line.current !== null) line.current.textContent = text
+    }, wait)
+    return () => clearTimeout(timer)
+  }, [isScrubbing, isPlaying, text])
+  return <span className={controls.srOnly} ref={line} aria-live="polite" role="status" />
+}
+
+/** Binds the `w` key, which toggles the why-card, everywhere except in form fields and dialogs. */
+function useWhyKey(press: () => void): void {
+  const pressed = useEffectEvent((event: KeyboardEvent) => {
+    const { target } = event
+    const field =
+      target instanceof Element ? target.closest('input, textarea, select, [contenteditable], dialog') : null
+    if (event.key !== 'w' || event.ctrlKey || event.metaKey || event.altKey) return
+    if (event.defaultPrevented || field !== null) return
+    event.preventDefault()
+    press()
+  })
+  useEffect(() => {
+    addEventListener('keydown', pressed)
+    return () => removeEventListener('keydown', pressed)
+  }, [])
+}

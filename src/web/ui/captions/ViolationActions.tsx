@@ -1,0 +1,57 @@
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import type { Session } from '../../session/session.ts'
+import { applySettingChange } from '../../../model/recording/setting-change.ts'
+import { endOfInstant } from '../../../model/position.ts'
+import controls from '../kit/controls.module.css'
+import styles from './CaptionBar.module.css'
+
+const ENABLE_ALL_RULES = { key: 'rulesOff', value: '' } as const
+
+/**
+ * Actions shown under an invariant violation: seek to where the disabled safety rule first mattered, or compare with a
+ * run that has it enabled.
+ */
+export function ViolationActions() {
+  const t = useT()
+  const session = useSession()
+  const hasDisabledRules = useApp(
+    ({ run, view }) => view.embed === null && run.recording?.config.rulesOff.length !== 0,
+  )
+  if (!hasDisabledRules) return null
+  const rewind = async (): Promise<void> => {
+    session.showNotice('news', t((await seekToViolationCause(session)) ? 'why.causeHere' : 'why.noCause'))
+  }
+  return (
+    <p className={styles.note}>
+      <button type="button" className={controls.link} onClick={() => void rewind()}>
+        {t('why.toCause')}
+      </button>{' '}
+      ·{' '}
+      <button type="button" className={controls.link} onClick={() => session.compare(ENABLE_ALL_RULES)}>
+        {t('why.ruleOn')}
+      </button>
+    </p>
+  )
+}
+
+/**
+ * Pauses at the point where the run first diverges from one with all safety rules enabled. Returns false if they do not
+ * diverge.
+ */
+export async function seekToViolationCause(session: Session): Promise<boolean> {
+  const a = session.recording()
+  const withAllRules = applySettingChange(a, ENABLE_ALL_RULES)
+  if (!withAllRules.ok) return false
+  const view = await session.queryGuide({
+    about: 'two-runs',
+    a,
+    b: withAllRules.value,
+    until: session.playhead(),
+  })
+  const divergence = view?.runs.divergence ?? null
+  if (divergence === null) return false
+  session.pause()
+  await session.seek(endOfInstant(divergence.at))
+  return true
+}

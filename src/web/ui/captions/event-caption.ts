@@ -1,0 +1,76 @@
+import type { Lang } from '../../../base/lang.ts'
+import { asCaptionData, partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
+import { shortCommitCaption } from '../../i18n/captions/replication.ts'
+import { formatEventCaption } from '../../i18n/captions/event-caption.ts'
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import { captionRank, isRoutineCommit, type RankedEvent } from './caption-scheduler.ts'
+
+export interface EventCaption extends RankedEvent {
+  readonly parts: readonly TextPart[]
+}
+
+const captionCache: Readonly<Record<Lang, WeakMap<TraceEvent, EventCaption | 'untold'>>> = {
+  en: new WeakMap(),
+  zh: new WeakMap(),
+}
+
+/** Rank of events that appear only in the event feed, never in the caption bar. */
+export const FEED_ONLY_RANK = 99
+
+/** Returns the captions of all events that have one. Captions are cached per event and language. */
+export function captionsForEvents(events: readonly TraceEvent[], lang: Lang): readonly EventCaption[] {
+  return events.flatMap((_, i) => {
+    const caption = captionAt(events, i, lang)
+    return caption === 'untold' ? [] : [caption]
+  })
+}
+
+/**
+ * Returns the last `count` captions that the caption bar may show, oldest first. Skips events for which `shouldSkip` is
+ * true.
+ */
+export function latestCaptions(
+  events: readonly TraceEvent[],
+  lang: Lang,
+  count: number,
+  shouldSkip: (event: TraceEvent) => boolean,
+): readonly EventCaption[] {
+  const last: EventCaption[] = []
+  for (let i = events.length - 1; i >= 0 && last.length < count; i--) {
+    const caption = captionAt(events, i, lang)
+    if (caption !== 'untold' && caption.rank < FEED_ONLY_RANK && !shouldSkip(caption.event))
+      last.push(caption)
+  }
+  return last.reverse()
+}
+
+function captionAt(events: readonly TraceEvent[], i: number, lang: Lang): EventCaption | 'untold' {
+  const event = events[i] as TraceEvent
+  const known = captionCache[lang].get(event)
+  if (known !== undefined) return known
+  const before = CONTEXT_DEPENDENT_KINDS.has(event.kind) ? events.slice(Math.max(0, i - 400), i) : []
+  const caption = buildCaption(event, before, lang)
+  captionCache[lang].set(event, caption)
+  return caption
+}
+
+/** Event kinds whose caption or priority depends on earlier events. */
+const CONTEXT_DEPENDENT_KINDS: ReadonlySet<TraceEvent['kind']> = new Set(['committed', 'client-done'])
+
+function buildCaption(event: TraceEvent, before: readonly TraceEvent[], lang: Lang): EventCaption | 'untold' {
+  const parts = routineCommitParts(event, before, lang) ?? formatEventCaption(event, lang)
+  if (parts === null) return 'untold'
+  const rank = captionRank(event, before) ?? FEED_ONLY_RANK
+  return { event, rank, parts, length: partsToPlainText(parts).length, zh: lang === 'zh' }
+}
+
+/** Returns the short caption for a routine commit, or null for any other event. */
+function routineCommitParts(
+  event: TraceEvent,
+  before: readonly TraceEvent[],
+  lang: Lang,
+): readonly TextPart[] | null {
+  return event.kind === 'committed' && isRoutineCommit(event, before)
+    ? shortCommitCaption[lang](asCaptionData(event))
+    : null
+}

@@ -1,0 +1,33 @@
+import { afterEach, expect, test } from 'vitest'
+
+import { createSession } from '../../session/create-session.ts'
+import type { Session } from '../../session/session.ts'
+import { defaultConfig } from '../../../model/recording/config.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { spawnInProcess } from '../../../../tests/support/in-process-worker.ts'
+import { seekToViolationCause } from './ViolationActions.tsx'
+
+const open: Session[] = []
+afterEach(() => {
+  for (const session of open.splice(0)) session.dispose()
+})
+
+test('seeks from an invariant violation back to where the disabled safety rule first changed the run', async () => {
+  const config = { ...defaultConfig(3), preVote: false, rulesOff: ['majority-quorum'] as const }
+  const recording: Recording = {
+    version: 1,
+    seed: 1,
+    config,
+    inputs: [
+      { pos: { at: 2_500_000, seq: 0 }, input: { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] } },
+    ],
+  }
+  const session = createSession({ spawn: spawnInProcess, recording, at: null, view: {}, play: false })
+  open.push(session)
+  await session.seek({ at: 6_000_000, seq: 0 })
+  expect(session.store.getState().moment?.world.violations).not.toEqual([])
+  expect(await seekToViolationCause(session)).toBe(true)
+  expect(session.playhead()).toBeLessThan(6_000_000)
+  const { world } = session.store.getState().moment ?? { world: null }
+  expect(world?.violations).toEqual([])
+})

@@ -1,0 +1,27 @@
+import { useT } from '../../i18n/use-t.ts'
+import { useSession, useStory } from '../../session/session-context.tsx'
+import styles from '../story/StoryTitle.module.css'
+import { DRILL_TEXTS } from './drill-texts.ts'
+import { PLAYGROUND } from '../../session/route.ts'
+
+/** Header title of the current drill, with a link that leaves it. */
+export function DrillTitle() {
+  const t = useT(DRILL_TEXTS)
+  const session = useSession()
+  const title = useStory(({ context }) => context.story?.title)
+  const leave = (): void => {
+    session.navigate(PLAYGROUND)
+    session.setView({ panel: 'guide' })
+  }
+  return (
+    <div className={styles.title}>
+      <button type="button" className={styles.guide} title={t('leave')} onClick={leave}>
+        {t('onCall')}
+      </button>
+      <span className={styles.slash} aria-hidden="true">
+        /
+      </span>
+      <h2>{title}</h2>
+    </div>
+  )
+}

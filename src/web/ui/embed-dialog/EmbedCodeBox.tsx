@@ -1,0 +1,45 @@
+import { Copy } from 'lucide-react'
+import { useState } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import controls from '../kit/controls.module.css'
+import { copyText } from '../kit/copy-text.ts'
+import styles from './EmbedDialog.module.css'
+import {
+  EMBED_CODE_GENERATORS,
+  EMBED_CODE_FORMATS,
+  type EmbedCodeFormat,
+  type EmbedSpec,
+} from './embed-code.ts'
+import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
+
+/** Shows the embed code in a choice of formats, with a copy button. */
+export function EmbedCodeBox({ spec }: { readonly spec: EmbedSpec }) {
+  const t = useT(EMBED_DIALOG_TEXTS)
+  const [kind, setKind] = useState<EmbedCodeFormat>('html')
+  /** The code copied last, and whether copying succeeded. */
+  const [copied, setCopied] = useState<readonly [code: string, done: boolean] | null>(null)
+  const code = EMBED_CODE_GENERATORS[kind](spec)
+  const names = { html: 'HTML', element: t('element'), mdx: 'MDX', markdown: 'Markdown' }
+  const done = copied?.[0] === code ? copied[1] : null
+  return (
+    <section className={styles.code} aria-label={t('code')}>
+      <div>
+        {EMBED_CODE_FORMATS.map((one) => (
+          <button key={one} type="button" aria-pressed={one === kind} onClick={() => setKind(one)}>
+            {names[one]}
+          </button>
+        ))}
+        <button
+          type="button"
+          className={`${controls.button} ${controls.solid}`}
+          onClick={() => void copyText(code).then((allowed) => setCopied([code, allowed]))}
+        >
+          <Copy size={15} aria-hidden />
+          <span role="status">{t(done === null ? 'copy' : done ? 'copied' : 'notCopied')}</span>
+        </button>
+      </div>
+      <pre tabIndex={0}>{code}</pre>
+    </section>
+  )
+}

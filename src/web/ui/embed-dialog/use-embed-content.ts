@@ -1,0 +1,154 @@
+import { useState } from 'react'
+
+import { posterPath } from '../../../embed/element/frame-url.ts'
+import type { SnippetPoster } from '../../../embed/element/snippet.ts'
+import { markGlossaryTerms } from '../../i18n/mark-glossary-terms.ts'
+import { partsToPlainText } from '../../i18n/text-part.ts'
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { useGlossary } from '../../i18n/story-texts.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { FULL_DETAIL } from '../../../model/protocol/view/layers.ts'
+import { useApp, useSession, useStory } from '../../session/session-context.tsx'
+import type { StoryState } from '../../session/machines/story-machine.ts'
+import { getCurrentStep } from '../../session/machines/story-state.ts'
+import { computeFingerprint, ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
+import { START_POS, type Pos } from '../../../model/position.ts'
+import { entryKey } from '../../session/store/entry-store.ts'
+import { EMPTY_SHARE_STATE, formatStoryHash, formatUrlHash } from '../../session/store/share-state.ts'
+import { buildHighlights } from '../kit/build-highlights.ts'
+import { layersForCaption } from '../kit/layers-for-caption.ts'
+import { layersForRun } from '../kit/layers-for-run.ts'
+import { imageFileStem, createHexColorResolver } from '../stage/export-image.ts'
+import type { EmbedSpec } from './embed-code.ts'
+import {
+  resolveEmbedStart,
+  formatEmbedParts,
+  embedAspectRatio,
+  DEFAULT_EMBED_OPTIONS,
+  type EmbedOptions,
+  type EmbedStartHashes,
+} from './embed-options.ts'
+import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
+import { DEFAULT_POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
+
+/** The content to embed: the displayed moment and the scene or lesson it belongs to. */
+export interface EmbedContent extends Omit<EmbedSpec, 'options' | 'attributes'> {
+  readonly startHashes: EmbedStartHashes
+  /** Label for the story's current position, such as "Step 2 of 5", or null if no story is open. */
+  readonly storyLabel: string | null
+  readonly selected: string | null
+}
+
+/**
+ * Returns the current content to embed. Playback is held while the dialog is open, but a story may still be advancing.
+ */
+export function useEmbedContent(options: EmbedOptions): EmbedContent {
+  const t = useT(EMBED_DIALOG_TEXTS)
+  const { lang } = t
+  const session = useSession()
+  const moment = useApp((state) => state.moment)
+  const selected = useApp(({ view: { selection } }) =>
+    selection?.kind === 'member' ? selection.member : null,
+  )
+  const now = useStory((state) => state)
+  const glossary = useGlossary(lang)
+  const [palettes] = useState(pagePalettes)
+  const { source, story, step } = now.context
+  const currentStep = getCurrentStep(now.context)
+  const named = source !== null && currentStep !== null && hasStoryUrl(now) ? source : null
+  const recording = session.recording()
+  const expect = moment === null ? null : computeFingerprint(moment.world)
+  const hash = (at: Pos | null, more: object = {}): string =>
+    formatUrlHash({ ...EMPTY_SHARE_STATE, recording, at, ...more })
+  const site = session.link().split('#', 1)[0] ?? ''
+  const startHashes = {
+    story: named === null ? null : formatStoryHash(named, step),
+    moment: hash(moment?.pos ?? null, { engine: ETCDSCOPE_VERSION, expect }),
+    start: hash(START_POS),
+  }
+  const opens = resolveEmbedStart(options.startsAt, startHashes)
+  const needsFullDetail =
+    options.controls === 'full' || formatEmbedParts({ ...options, narration: false }) !== 'stage'
+  // The build has prerendered exactly this image.
+  const isPrebuilt =
+    opens === 'story' &&
+    (named?.kind === 'scene' || named?.kind === 'lesson') &&
+    story?.task == null &&
+    options.ratio === DEFAULT_EMBED_OPTIONS.ratio &&
+    selected === null
+  const poster = isPrebuilt
+    ? new URL(posterPath(lang, named.id, step + 1, needsFullDetail ? 'all' : null), site).href
+    : null
+
+  function picture(): SnippetPoster {
+    const { run } = session.store.getState()
+    const seen = (opens === 'start' ? run.frames[0] : null) ?? moment
+    if (seen === null) return { ...DEFAULT_POSTER_SIZE, src: '', alt: t('frame'), sentence: '' }
+    const at = opens === 'start' ? seen.pos.at : session.playhead()
+    const still = {
+      world: seen.world,
+      flights: [...run.flights.values()],
+      entries: [],
+      at,
+      electionMs: recording.config.electionMs,
+    }
+    const storyStep = opens === 'story' ? currentStep : null
+    const caption =
+      storyStep === null ? [] : proseToTextParts(storyStep.say, storyStep.values, story?.lang ?? lang)
+    const minimalDetail =
+      storyStep === null || glossary === null
+        ? layersForRun(FULL_DETAIL, [], still)
+        : layersForCaption(storyStep.highlights, markGlossaryTerms(caption, glossary.terms, lang), still)
+    const drawn = renderPoster(
+      {
+        still,
+        entryAt: (index, term) => run.entries.get(entryKey(index, term)),
+        highlights: storyStep === null ? null : buildHighlights(storyStep.highlights, caption),
+        detail: needsFullDetail ? FULL_DETAIL : minimalDetail,
+        caption: storyStep === null ? null : partsToPlainText(caption),
+      },
+      { lang, palettes, ratio: embedAspectRatio(options), selected },
+    )
+    return { ...drawn, src: poster ?? drawn.src }
+  }
+
+  return {
+    site,
+    startHashes,
+    selected,
+    link: `${site}#${startHashes.story ?? startHashes.moment}`,
+    storyLabel:
+      named === null
+        ? null
+        : story?.task != null
+          ? t('exercise')
+          : t('step', { step: step + 1, steps: story?.steps.length ?? 1 }),
+    title: named === null || story === null ? t('frame') : story.title,
+    picture: picture(),
+    file: poster ?? `${imageFileStem(session.playhead())}.svg`,
+  }
+}
+
+/**
+ * Returns whether the displayed moment has a story URL. False while the user explores freely and for random quiz
+ * questions.
+ */
+function hasStoryUrl(now: StoryState): boolean {
+  return !now.matches('away') && now.context.randomQuestion === null
+}
+
+/** Reads color tokens for both themes by briefly switching the document's theme, which is restored before any paint. */
+function pagePalettes(): ThemePalettes {
+  const root = document.documentElement
+  const of = (theme: string): ThemePalettes['paper'] => {
+    const colors = createHexColorResolver(root)
+    return (token) => {
+      const original = root.dataset.theme ?? theme
+      root.dataset.theme = theme
+      const color = colors(token)
+      root.dataset.theme = original
+      return color
+    }
+  }
+  return { paper: of('paper'), night: of('night') }
+}

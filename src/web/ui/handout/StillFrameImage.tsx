@@ -1,0 +1,36 @@
+import { useMemo } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import type { StillFrame } from '../../../model/protocol/view/guide.ts'
+import type { DetailLevel } from '../../../model/protocol/view/layers.ts'
+import type { Highlights } from '../../scene/highlights.ts'
+import { buildStillFrameScene } from '../../scene/still-scene.ts'
+import { SvgMarks } from '../stage/SvgMarks.tsx'
+import { sceneTexts } from '../stage/scene-texts.ts'
+
+/** Stage size for print. It uses the presentation layout, whose few, large labels match the text beside it. */
+const SIZE = { width: 470, height: 300, isPresenting: true }
+
+/** Renders the cluster at one moment as an SVG for print. */
+export function StillFrameImage({
+  still,
+  detail,
+  highlights,
+  label,
+}: {
+  readonly still: StillFrame
+  readonly detail: DetailLevel
+  readonly highlights: Highlights | null
+  readonly label: string
+}) {
+  const t = useT()
+  const marks = useMemo(
+    () => buildStillFrameScene(still, highlights, SIZE, sceneTexts(t, [], detail), detail),
+    [still, highlights, detail, t],
+  )
+  return (
+    <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} role="img" aria-label={label}>
+      <SvgMarks marks={marks} />
+    </svg>
+  )
+}

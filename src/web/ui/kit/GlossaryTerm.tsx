@@ -1,0 +1,26 @@
+import { useState, type ReactNode } from 'react'
+
+import type { TermId } from '../../../model/story/terms.ts'
+import { GlossaryCard, type OpenGlossaryTerm } from './GlossaryCard.tsx'
+import styles from './GlossaryCard.module.css'
+
+/** A glossary term in a panel, rendered as a button that opens its definition. */
+export function GlossaryTerm({ about, children }: { readonly about: TermId; readonly children: ReactNode }) {
+  const [openTerm, setOpenTerm] = useState<OpenGlossaryTerm | null>(null)
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.term}
+        aria-haspopup="dialog"
+        aria-expanded={openTerm !== null}
+        onClick={({ currentTarget }) =>
+          setOpenTerm(openTerm === null ? { term: about, button: currentTarget } : null)
+        }
+      >
+        {children}
+      </button>
+      {openTerm !== null && <GlossaryCard openTerm={openTerm} onClose={() => setOpenTerm(null)} />}
+    </>
+  )
+}

@@ -1,0 +1,46 @@
+import type { TextPart } from '../../i18n/text-part.ts'
+import styles from './RichText.module.css'
+import { termLineCss, termColorStyle } from './term-colors.ts'
+
+/** Renders text parts with their styles: Raft terms in their color, keys in monospace. */
+export function RichText({ parts }: { readonly parts: readonly TextPart[] }) {
+  return parts.map((part, i) => <PartSpan key={i} part={part} />)
+}
+
+function PartSpan({ part }: { readonly part: TextPart }) {
+  const name = [styles[part.kind], part.strong ? styles.strong : ''].join(' ')
+  if (part.kind === 'text' && !part.strong) return part.text
+  if (part.kind === 'write') return <WriteChip part={part} />
+  return (
+    <span className={name} style={part.kind === 'term' ? { color: termLineCss(part.term) } : undefined}>
+      {part.kind === 'key' ? <CodeText text={part.text} /> : part.text}
+    </span>
+  )
+}
+
+/** Renders code text, keeping each `--flag` on one line, since browsers may break after any hyphen. */
+function CodeText({ text }: { readonly text: string }) {
+  return text.split(/(--[\w-]+)/).map((piece, i) =>
+    i % 2 === 0 ? (
+      piece
+    ) : (
+      <span key={i} className={styles.flag}>
+        {piece}
+      </span>
+    ),
+  )
+}
+
+/** Renders a write like its log entry, with its term and content. A leading space stays outside the chip. */
+function WriteChip({ part }: { readonly part: TextPart & { readonly kind: 'write' } }) {
+  const text = part.text.trimStart()
+  return (
+    <>
+      {text === part.text ? '' : ' '}
+      <span className={styles.write} style={termColorStyle(part.term)}>
+        <i aria-hidden="true">{part.term}</i>
+        <span>{text}</span>
+      </span>
+    </>
+  )
+}

@@ -1,0 +1,28 @@
+import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
+import type { TextPart } from '../../i18n/text-part.ts'
+import type { Highlights } from '../../scene/highlights.ts'
+
+/** Combines a story step's highlight targets with the members and writes that its caption names. */
+export function buildHighlights(
+  highlighted: readonly HighlightTarget[],
+  caption: readonly TextPart[],
+): Highlights {
+  const named = new Set(caption.flatMap((part) => (part.kind === 'member' ? [part.member] : [])))
+  for (const one of highlighted) for (const name of membersOf(one)) named.add(name)
+  return {
+    members: [...named],
+    logEnds: highlighted.flatMap((one) => (one.kind === 'log-end' ? [one.member] : [])),
+    entries: highlighted.flatMap((one) => (one.kind === 'entry' ? [one] : [])),
+    writes: caption.flatMap((part) => (part.kind === 'write' ? [part] : [])),
+    targets: highlighted.flatMap((one) =>
+      one.kind === 'link' || one.kind === 'wall' || one.kind === 'client' || one.kind === 'message'
+        ? [one]
+        : [],
+    ),
+  }
+}
+
+function membersOf(target: HighlightTarget): readonly string[] {
+  if (target.kind === 'link') return [target.a, target.b]
+  return 'member' in target ? [target.member] : []
+}

@@ -1,0 +1,13 @@
+let pending: string | null = null
+
+/** Stores text for the Inspect panel to read when it is next shown. Panels do not import each other. */
+export function setPendingInspectText(text: string): void {
+  pending = text
+}
+
+/** Returns and clears the text stored for the Inspect panel, or null if there is none. */
+export function takePendingInspectText(): string | null {
+  const text = pending
+  pending = null
+  return text
+}

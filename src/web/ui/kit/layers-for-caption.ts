@@ -1,0 +1,123 @@
+import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
+import type { TermId } from '../../../model/story/terms.ts'
+import type { GlossaryTextPart } from '../../i18n/mark-glossary-terms.ts'
+import { FULL_DETAIL, LAYERS, type DetailLevel, type Layer } from '../../../model/protocol/view/layers.ts'
+import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
+import type { LogPoint } from '../../../model/pb/raft-state.ts'
+import { termAtIndex } from '../../scene/member-glyph.ts'
+
+/** The world and the messages in flight at the moment that a caption describes. */
+export interface CaptionMoment {
+  readonly world: World
+  readonly flights: Iterable<Flight>
+}
+
+const LISTS: readonly Layer[] = ['list', 'value', 'client']
+const NAMES: readonly Layer[] = ['name', 'crown']
+const LOGS: readonly Layer[] = ['log', 'term']
+
+/** Layers required by glossary terms. Other terms need only the members and their key lists. */
+const BY_TERM: Partial<Record<TermId, readonly Layer[]>> = {
+  leader: NAMES,
+  follower: NAMES,
+  candidate: ['name', 'votes'],
+  vote: ['name', 'votes'],
+  heartbeat: ['crown', 'heartbeat'],
+  'election-timeout': ['timer'],
+  term: LOGS,
+  log: LOGS,
+  entry: LOGS,
+  truncated: LOGS,
+}
+
+const BY_MESSAGE: Partial<Record<Flight['type'], readonly Layer[]>> = {
+  MsgVote: ['name', 'votes'],
+  MsgVoteResp: ['name', 'votes'],
+  MsgPreVoteResp: ['name', 'votes'],
+  MsgHeartbeat: ['crown', 'heartbeat'],
+  MsgHeartbeatResp: ['crown', 'heartbeat'],
+  MsgApp: [],
+  ClientRequest: [],
+  ClientReply: [],
+}
+
+/**
+ * Returns the minimal layers that a caption needs, based on its text and highlights. An applied write needs the key
+ * lists, an unapplied one the logs, and one not yet on disk the full detail.
+ */
+export function layersForCaption(
+  highlighted: readonly HighlightTarget[],
+  caption: readonly GlossaryTextPart[],
+  { world, flights }: CaptionMoment,
+): DetailLevel {
+  const types = new Map([...flights].map(({ id, type }) => [id, type]))
+  const needs = new Set<Layer>([
+    ...LISTS,
+    ...caption.flatMap((part) => layersForPart(part, world)),
+    ...highlighted.flatMap((one) => layersForHighlight(one, world, types)),
+  ])
+  if (needs.has('instrument')) return FULL_DETAIL
+  // Names are more useful than key lists that have always been empty.
+  if (needs.has('name') && !hasWrites(world)) needs.delete('list')
+  return { layers: LAYERS.filter((layer) => needs.has(layer)), named: null }
+}
+
+function layersForPart(part: GlossaryTextPart, world: World): readonly Layer[] {
+  switch (part.kind) {
+    case 'member':
+      return NAMES
+    case 'term':
+    case 'entry':
+      return LOGS
+    case 'write':
+      return layersForWrite(part, world)
+    default:
+      return part.about === null ? [] : (BY_TERM[part.about] ?? [])
+  }
+}
+
+function layersForHighlight(
+  one: HighlightTarget,
+  world: World,
+  types: ReadonlyMap<number, Flight['type']>,
+): readonly Layer[] {
+  switch (one.kind) {
+    case 'timer':
+      return ['name', 'timer']
+    case 'votes':
+      return ['name', 'votes']
+    case 'log-end':
+      return LOGS
+    case 'entry':
+      return layersForWrite(one, world)
+    case 'disk':
+      return world.members.some((member) => member.name === one.member && hasUnsyncedEntries(member))
+        ? ['instrument']
+        : []
+    case 'message': {
+      const type = types.get(one.id)
+      return type === undefined ? [] : (BY_MESSAGE[type] ?? ['instrument'])
+    }
+    default:
+      return []
+  }
+}
+
+function layersForWrite(at: LogPoint, { members }: World): readonly Layer[] {
+  const isApplied = members.some(
+    ({ runs, applied }) => at.index <= applied && termAtIndex(runs, at.index) === at.term,
+  )
+  return isApplied ? [] : ['log']
+}
+
+/** Returns whether a member is up and has entries that are not yet on disk. */
+function hasUnsyncedEntries({ status, durable, last }: MemberView): boolean {
+  return status !== 'down' && durable < last.index
+}
+
+function hasWrites({ members, clients }: World): boolean {
+  return (
+    members.some(({ list }) => list.items.length > 0) ||
+    clients.some(({ requests }) => requests.some(({ what }) => what.verb === 'put'))
+  )
+}

@@ -1,0 +1,35 @@
+import { useMemo } from 'react'
+
+import { useApp, useStory } from '../../session/session-context.tsx'
+import type { StoryState } from '../../session/machines/story-machine.ts'
+import { findHighlightedEntries, type Highlights } from '../../scene/highlights.ts'
+import { buildHighlights } from './build-highlights.ts'
+import { getCurrentCaption } from './current-caption.ts'
+
+/** Returns the highlights of the current story caption, or null if none is shown. */
+export function useHighlights(): Highlights | null {
+  const context = useStory(selectContextAtStep)
+  const highlights = useMemo(() => {
+    const caption = context === null ? null : getCurrentCaption(context)
+    return caption === null ? null : buildHighlights(caption.source.highlights, caption.text)
+  }, [context])
+  const holders = useApp(({ moment }) =>
+    highlights === null || moment === null || highlights.members.length === 0
+      ? ''
+      : findHighlightedEntries(highlights, moment.world)
+          .map(({ member }) => member)
+          .join(),
+  )
+  return useMemo(
+    () =>
+      highlights === null || holders === ''
+        ? highlights
+        : { ...highlights, members: [...new Set([...highlights.members, ...holders.split(',')])] },
+    [highlights, holders],
+  )
+}
+
+/** Returns the story context while the story rests at a step, or null otherwise, such as during playback toward one. */
+export function selectContextAtStep(now: StoryState): StoryState['context'] | null {
+  return now.matches('here') ? now.context : null
+}

@@ -1,0 +1,79 @@
+import { use, type KeyboardEvent } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession, useStory } from '../../session/session-context.tsx'
+import { selectHiddenByQuiz, isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/panels.ts'
+import { AuthoringPanelContext } from '../kit/authoring-panel-context.ts'
+import { useSideViewTab } from '../kit/use-side-view.ts'
+import { PANEL_COMPONENTS } from './index.ts'
+import { LazyStoryFigure } from './LazyStoryFigure.tsx'
+import styles from './PanelTabs.module.css'
+
+/** The tab bar of all panels, above the body of the selected one. Fills its container. */
+export function PanelTabs() {
+  const t = useT()
+  const session = useSession()
+  const wanted = useApp(({ view }) => view.panel)
+  const embed = useApp(({ view }) => view.embed)
+  // An embed offers only the panels that its URL names.
+  const offered = embed === null ? PANEL_IDS : EMBEDDABLE_PANEL_IDS.filter((id) => embed.parts.includes(id))
+  const panel = offered.includes(wanted) ? wanted : (offered[0] ?? wanted)
+  const [subject, isSubject] = useSideViewTab()
+  const activeTab = isSubject ? 'subject' : panel
+  const covered = useStory(selectHiddenByQuiz) !== null && activeTab !== 'guide'
+  const customPanel = use(AuthoringPanelContext)
+  const titleOf = (id: typeof activeTab): string =>
+    (id === 'guide' ? customPanel?.title : null) ?? t(`lens.${id}`)
+  const Body = PANEL_COMPONENTS[panel]
+  // Hide the Guide tab during a story, because the header already links back to the guide.
+  const panelIds =
+    useStory(isStoryNarrating) && activeTab !== 'guide' ? offered.filter((id) => id !== 'guide') : offered
+  const ids = subject === null ? panelIds : (['subject', ...panelIds] as const)
+  const selectTab = (id: typeof activeTab): void =>
+    session.setView(id === 'subject' ? { showsSideView: true } : { panel: id })
+  return (
+    <div className={styles.panels}>
+      {ids.length > 1 && (
+        <div className={styles.tabs} role="tablist" aria-label={t('lens.lenses')} onKeyDown={moveTab}>
+          {ids.map((id) => (
+            <button
+              key={id}
+              id={`lens-tab-${id}`}
+              type="button"
+              role="tab"
+              aria-selected={id === activeTab}
+              aria-controls="lens-body"
+              tabIndex={id === activeTab ? 0 : -1}
+              className={styles.tab}
+              onClick={() => selectTab(id)}
+            >
+              {titleOf(id)}
+            </button>
+          ))}
+        </div>
+      )}
+      <div className={styles.body} id="lens-body" role="tabpanel" aria-label={titleOf(activeTab)}>
+        {covered ? (
+          <p className={styles.covered}>{t('lens.covered')}</p>
+        ) : activeTab === 'guide' && customPanel !== null ? (
+          customPanel.body
+        ) : isSubject && subject !== null ? (
+          <LazyStoryFigure shown={subject} />
+        ) : (
+          <Body />
+        )}
+      </div>
+    </div>
+  )
+
+  function moveTab(event: KeyboardEvent<HTMLDivElement>): void {
+    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
+    const next = ids[(ids.findIndex((id) => id === activeTab) + step + ids.length) % ids.length]
+    if (step === 0 || next === undefined) return
+    event.preventDefault()
+    event.stopPropagation()
+    selectTab(next)
+    document.getElementById(`lens-tab-${next}`)?.focus()
+  }
+}

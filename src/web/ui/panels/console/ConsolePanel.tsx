@@ -1,0 +1,185 @@
+import { useEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode } from 'react'
+
+import { selectPlaybackMode } from '../../../session/machines/modes.ts'
+import { useApp, useMode } from '../../../session/session-context.tsx'
+import { useT } from '../../../i18n/use-t.ts'
+import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
+import { requestConsoleFocus } from '../../kit/console-focus.ts'
+import controls from '../../kit/controls.module.css'
+import { usePanelQuery } from '../use-panel-query.ts'
+import styles from './ConsolePanel.module.css'
+import { CommandBlock } from './CommandBlock.tsx'
+import { ConsolePrompt } from './ConsolePrompt.tsx'
+import { consoleTexts } from './console-texts.ts'
+import { useConsoleInput } from './use-console-input.ts'
+
+const EMPTY_CONSOLE: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints: [] }
+const CONSOLE_QUERY = { about: 'console' } as const
+/** Number of the first console line that the user has not cleared. Kept until the page is reloaded. */
+let clearedTo = 0
+
+/**
+ * Returns the number of the first unfinished line. Clearing stops there, so that running and queued commands stay
+ * visible.
+ */
+function firstUnfinishedLine(lines: ConsoleView['lines']): number {
+  return lines.find(({ endedAt }) => endedAt === null)?.number ?? (lines.at(-1)?.number ?? -1) + 1
+}
+
+/** The "Console" panel: the user's terminal at the playhead. `note` is extra help shown before the first command. */
+export function ConsolePanel({ note = null }: { readonly note?: ReactNode }) {
+  const t = useT()
+  const response = usePanelQuery(CONSOLE_QUERY)
+  const consoleView = useStableView(
+    response === null || typeof response === 'string' ? null : response.view.console,
+  )
+  const locked = useApp(({ view: { embed } }) => embed?.lock === 'act' || embed?.lock === 'all')
+  const type = useConsoleInput(response)
+  const [cleared, setCleared] = useState(clearedTo)
+  const [chosen, setChosen] = useState<number | null>(null)
+  const shown = consoleView ?? EMPTY_CONSOLE
+  // During a drill, hide the commands that were run in a colleague's terminal.
+  const covered = useApp(({ view }) => view.drill?.covered === true)
+  const userLines = covered ? shown.lines.filter(({ fromScript }) => !fromScript) : shown.lines
+  const lines = userLines.filter(({ number }) => number >= cleared)
+  const hidden = userLines.length - lines.length
+  const last = lines.at(-1)
+  const body = useStickToBottom(`${last?.number ?? ''} ${last?.pieces.length ?? 0} ${last?.exit ?? ''}`)
+  const clear = (to: number): void => setCleared((clearedTo = to))
+  return (
+    <section className={styles.panel} aria-label={t('lens.console')} onPointerUp={focusPromptOnClick}>
+      <div className={styles.body} ref={body}>
+        {hidden > 0 && <ShowClearedButton n={hidden} show={() => clear(0)} />}
+        {consoleView !== null && lines.length === 0 && (
+          <EmptyConsole type={type} locked={locked} note={note} />
+        )}
+        {lines.length > 0 && (
+          <Transcript lines={lines} chosen={chosen} choose={setChosen} type={locked ? null : type} />
+        )}
+        {typeof response === 'string' && <p role="alert">{response}</p>}
+      </div>
+      {!locked && (
+        <ConsolePrompt
+          consoleView={shown}
+          type={type}
+          clear={() => clear(firstUnfinishedLine(shown.lines))}
+        />
+      )}
+    </section>
+  )
+}
+
+/** Focuses the prompt on a mouse click in the console, unless the click selected text or hit a control. */
+function focusPromptOnClick({ pointerType, target }: PointerEvent): void {
+  const hasSelection = getSelection()?.isCollapsed === false
+  const isControl = target instanceof Element && target.closest('button, a, input, summary') !== null
+  if (pointerType === 'mouse' && !hasSelection && !isControl) requestConsoleFocus()
+}
+
+function Transcript({
+  lines,
+  chosen,
+  choose,
+  type,
+}: {
+  readonly lines: ConsoleView['lines']
+  readonly chosen: number | null
+  readonly choose: (number: number | null) => void
+  readonly type: ((text: string) => void) | null
+}) {
+  const t = useT(consoleTexts)
+  const scrubbing = useMode(selectPlaybackMode) === 'scrubbing'
+  return (
+    <div role="log" aria-label={t('transcript')} aria-live={scrubbing ? 'off' : 'polite'}>
+      <ol className={styles.lines}>
+        {lines.map((line) => (
+          <CommandBlock
+            key={line.number}
+            line={line}
+            isSelected={line.number === chosen}
+            onSelect={() => choose(line.number === chosen ? null : line.number)}
+            type={type}
+          />
+        ))}
+      </ol>
+    </div>
+  )
+}
+
+function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () => void }) {
+  const t = useT(consoleTexts)
+  return (
+    <button type="button" className={controls.link} onClick={show}>
+      {t('showAll', { n })}
+    </button>
+  )
+}
+
+const SUGGESTED_COMMANDS = ['endpoint status -w table', 'put color red', 'watch color &', 'get color -w json']
+/** Commands suggested during a drill. They are read-only, because nobody writes test keys during an incident. */
+const DRILL_SUGGESTED_COMMANDS = ['endpoint health', 'endpoint status -w table', 'member list', 'alarm list']
+
+function EmptyConsole({
+  type,
+  locked,
+  note,
+}: {
+  readonly type: (text: string) => void
+  readonly locked: boolean
+  readonly note: ReactNode
+}) {
+  const t = useT(consoleTexts)
+  // Hide the extra hints during a drill, because many of the commands they mention are unavailable.
+  const covered = useApp(({ view }) => view.drill?.covered === true)
+  if (locked) return <p className={styles.note}>{keepFlagsUnbroken(t('empty'))}</p>
+  return (
+    <div className={styles.note}>
+      <p>{keepFlagsUnbroken(t('empty'))}</p>
+      {!covered && (
+        <p>
+          <span className={styles.keyboard}>{t('emptyKeys')} </span>
+          {t('emptyAlso')}
+        </p>
+      )}
+      {note}
+      <p className={styles.suggestions}>
+        {t('tryThis')}{' '}
+        {(covered ? DRILL_SUGGESTED_COMMANDS : SUGGESTED_COMMANDS).map((line) => (
+          <button key={line} type="button" className={styles.choice} onClick={() => type(line)}>
+            {line}
+          </button>
+        ))}
+      </p>
+    </div>
+  )
+}
+
+/** Returns the same object for as long as its content is equal, so that memoized components do not re-render. */
+function useStableView(consoleView: ConsoleView | null): ConsoleView | null {
+  const text = JSON.stringify(consoleView)
+  return useMemo(() => JSON.parse(text) as ConsoleView | null, [text])
+}
+
+/** Keeps an element scrolled to the bottom as `content` changes, unless the user has scrolled up. */
+function useStickToBottom(content: string) {
+  const body = useRef<HTMLDivElement>(null)
+  const atEnd = useRef(true)
+  useEffect(() => {
+    const element = body.current
+    if (element === null) return
+    const handleScroll = (): void => {
+      atEnd.current = element.scrollHeight - element.scrollTop - element.clientHeight < 24
+    }
+    element.addEventListener('scroll', handleScroll, { passive: true })
+    return () => element.removeEventListener('scroll', handleScroll)
+  }, [])
+  useEffect(() => {
+    if (atEnd.current && body.current !== null) body.current.scrollTop = body.current.scrollHeight
+  }, [content])
+  return body
+}
+
+/** Wraps command-line flags in `<code>`, so that the text does not break at their hyphens. */
+function keepFlagsUnbroken(text: string): ReactNode {
+  return text.split(/(--[a-z-]+)/).map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))
+}

@@ -1,0 +1,235 @@
+import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
+import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/terminal-keys.ts'
+import { onConsoleFocusRequest } from '../../kit/console-focus.ts'
+import controls from '../../kit/controls.module.css'
+import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
+import { applyCompletion } from './tab-completion.ts'
+import styles from './ConsolePanel.module.css'
+import { mentionsEndpoints, EndpointList, insertEndpoint, completionLabel } from './EndpointList.tsx'
+import { getHistoryEntry, addToHistory } from './command-history.ts'
+import { consoleTexts } from './console-texts.ts'
+
+/**
+ * The console's input line, with buttons for terminal keys. Playback is held while the user types a command, except
+ * during a drill.
+ */
+export function ConsolePrompt({
+  consoleView,
+  type,
+  clear,
+}: {
+  readonly consoleView: ConsoleView
+  readonly type: (text: string) => void
+  readonly clear: () => void
+}) {
+  const t = useT(consoleTexts)
+  const session = useSession()
+  const field = useRef<HTMLInputElement>(null)
+  const [draft, setDraft] = useState('')
+  const [historyOffset, setHistoryOffset] = useState(0)
+  const [choices, setChoices] = useState<readonly string[] | null>(null)
+  const [typing, setTyping] = useState(false)
+  const [endpointsToggle, setEndpointsToggle] = useState<boolean | null>(null)
+  const { next, endpoints } = consoleView
+  const showsEndpoints = endpoints.length > 0 && (endpointsToggle ?? mentionsEndpoints(consoleView, draft))
+  const open = consoleView.lines.some(({ startedAt, endedAt }) => startedAt !== null && endedAt === null)
+  const covered = useApp(({ view }) => view.drill?.covered === true)
+  usePlaybackHold(typing && draft !== '' && next === 'command' && !covered)
+  useEffect(() => onConsoleFocusRequest(() => field.current?.focus()), [])
+
+  const write = (text: string): void => {
+    setDraft(text)
+    setChoices(null)
+  }
+  const run = (text: string): void => {
+    write('')
+    setHistoryOffset(0)
+    if (next === 'input') return type(text)
+    // Handle `clear` here, because the screen belongs to the page and not to the simulated shell.
+    const lines = text.split('\n').filter((line) => line.trim() !== 'clear')
+    if (lines.length < text.split('\n').length) clear()
+    for (const line of lines) addToHistory(line)
+    const typed = lines.join('\n')
+    if (typed.trim() !== '') type(typed)
+  }
+  const browseHistory = (step: number): void => {
+    const at = Math.max(0, historyOffset + step)
+    const line = at === 0 ? '' : getHistoryEntry(at)
+    if (line === null) return
+    setHistoryOffset(at)
+    write(line)
+  }
+  const complete = async (): Promise<void> => {
+    const caret = field.current?.selectionStart ?? draft.length
+    const response = await session.queryPanel({ about: 'completion', text: draft, caret })
+    if (!response.ok) return
+    const { line, at, choices: left } = applyCompletion(draft, caret, response.value.view.completion)
+    setDraft(line)
+    setChoices(left)
+    requestAnimationFrame(() => field.current?.setSelectionRange(at, at))
+  }
+  const choose = (word: string): void => {
+    const caret = field.current?.selectionStart ?? draft.length
+    const begun = choices === null ? 0 : overlap(draft.slice(0, caret), word)
+    write(`${draft.slice(0, caret - begun)}${word}${word.endsWith('=') ? '' : ' '}${draft.slice(caret)}`)
+    field.current?.focus()
+  }
+  const writeEndpoint = (address: string): void => {
+    const { line, at } = insertEndpoint(draft, field.current?.selectionStart ?? draft.length, address)
+    write(line)
+    field.current?.focus()
+    requestAnimationFrame(() => field.current?.setSelectionRange(at, at))
+  }
+  const handleKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    const handler = keyHandler(event)
+    if (handler === null) return
+    event.preventDefault()
+    event.stopPropagation()
+    handler()
+  }
+  const keyHandler = (event: KeyboardEvent<HTMLInputElement>): (() => void) | null => {
+    if (event.nativeEvent.isComposing || event.altKey || event.metaKey) return null
+    if (event.ctrlKey) return controlKey(event.key.toLowerCase())
+    switch (event.key) {
+      case 'Enter':
+        return () => run(draft)
+      case 'ArrowUp':
+        return () => browseHistory(1)
+      case 'ArrowDown':
+        return () => browseHistory(-1)
+      case 'Tab':
+        // With nothing to complete, Tab moves the focus as usual.
+        return event.shiftKey || draft.trim() === '' ? null : () => void complete()
+      case 'Escape':
+        return () => (choices === null ? field.current?.blur() : setChoices(null))
+      default:
+        return null
+    }
+  }
+  const controlKey = (key: string): (() => void) | null => {
+    if (key === 'c' && !hasTextSelection(field.current)) {
+      return () => {
+        write('')
+        if (open) type(CTRL_C)
+      }
+    }
+    if (key === 'd' && draft === '') return () => (next === 'input' ? type(CTRL_D) : undefined)
+    return key === 'l' ? clear : null
+  }
+  /** Runs the complete lines of a multi-line paste, and leaves the remainder in the prompt. */
+  const handlePaste = (event: ClipboardEvent<HTMLInputElement>): void => {
+    const text = event.clipboardData.getData('text').replace(/\r\n?/g, '\n')
+    if (!text.includes('\n')) return
+    event.preventDefault()
+    const { selectionStart, selectionEnd } = event.currentTarget
+    const combined = `${draft.slice(0, selectionStart ?? 0)}${text}${draft.slice(selectionEnd ?? draft.length)}`
+    const end = combined.lastIndexOf('\n')
+    run(combined.slice(0, end))
+    setDraft(combined.slice(end + 1))
+  }
+
+  const hint =
+    next === 'input' ? t('placeholderInput') : next === 'waits' ? t('placeholderWaits') : t('placeholder')
+  return (
+    <form
+      className={styles.prompt}
+      onSubmit={(event) => {
+        event.preventDefault()
+        run(draft)
+      }}
+    >
+      {choices !== null && (
+        <div className={styles.choices} role="group" aria-label={t('choices')}>
+          {choices.length === 0 && <span role="status">{t('noCompletion')}</span>}
+          {choices.map((word) => (
+            <button key={word} type="button" className={styles.choice} onClick={() => choose(word)}>
+              {completionLabel(word, endpoints)}
+            </button>
+          ))}
+        </div>
+      )}
+      {showsEndpoints && <EndpointList endpoints={endpoints} onInsert={writeEndpoint} />}
+      <div className={styles.row}>
+        <span className={styles.sign} aria-hidden>
+          {next === 'input' ? '>' : '$'}
+        </span>
+        <input
+          ref={field}
+          className={styles.field}
+          data-prompt=""
+          aria-label={next === 'input' ? t('promptInput') : t('prompt')}
+          placeholder={hint}
+          value={draft}
+          onChange={(event) => write(event.target.value)}
+          onKeyDown={handleKeyDown}
+          onPaste={handlePaste}
+          onFocus={() => setTyping(true)}
+          onBlur={() => setTyping(false)}
+          autoComplete="off"
+          autoCapitalize="off"
+          autoCorrect="off"
+          spellCheck={false}
+          enterKeyHint="send"
+        />
+        <button type="submit" className={controls.button}>
+          {t('run')}
+        </button>
+      </div>
+      <div className={styles.keys}>
+        {consoleView.foreground !== null && (
+          <button type="button" className={controls.quiet} onClick={() => type(CTRL_Z)}>
+            {t('behind')}
+          </button>
+        )}
+        {open && (
+          <button type="button" className={controls.quiet} onClick={() => type(CTRL_C)}>
+            {t('stop')}
+          </button>
+        )}
+        <button type="button" className={controls.quiet} onClick={() => void complete()}>
+          {t('complete')}
+        </button>
+        <button type="button" className={controls.quiet} onClick={() => browseHistory(1)}>
+          {t('earlier')}
+        </button>
+        {endpoints.length > 0 && (
+          <button
+            type="button"
+            className={controls.quiet}
+            aria-expanded={showsEndpoints}
+            onClick={() => setEndpointsToggle(!showsEndpoints)}
+          >
+            {t('endpoints')}
+          </button>
+        )}
+        <button type="button" className={controls.quiet} onClick={clear}>
+          {t('clear')}
+        </button>
+        {next === 'input' && (
+          <button type="button" className={controls.quiet} onClick={() => type(CTRL_D)}>
+            {t('endInput')}
+          </button>
+        )}
+      </div>
+    </form>
+  )
+}
+
+/** Returns the length of the longest prefix of `word` that `text` ends with. */
+function overlap(text: string, word: string): number {
+  for (let n = Math.min(word.length, text.length); n > 0; n--) if (text.endsWith(word.slice(0, n))) return n
+  return 0
+}
+
+/**
+ * Returns whether text is selected in the field or elsewhere on the page, in which case Ctrl-C copies instead of
+ * interrupting.
+ */
+function hasTextSelection(field: HTMLInputElement | null): boolean {
+  if (field !== null && field.selectionStart !== field.selectionEnd) return true
+  return (getSelection()?.toString() ?? '') !== ''
+}

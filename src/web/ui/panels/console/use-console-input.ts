@@ -1,0 +1,100 @@
+import { useCallback, useEffect, useRef } from 'react'
+
+import { findForbiddenDrillVerb } from './drill-restrictions.ts'
+import { recordingFromSetLines } from './set-command.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { selectPlaybackMode } from '../../../session/machines/modes.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { SimMicros } from '../../../../model/position.ts'
+import type { PanelQueryResult } from '../use-panel-query.ts'
+import { consoleTexts } from './console-texts.ts'
+
+/**
+ * Simulated time for which a command plays at normal auto speed, so that a put can be watched. After that, playback
+ * speeds up.
+ */
+const NORMAL_SPEED_MICROS: SimMicros = 300_000
+/** Speed multiplier for auto speed while a slow command is pending. Idle time then plays at 2×. */
+const PENDING_SPEED_FACTOR = 20
+
+/**
+ * Returns a function that submits console input at the playhead, in order: each input starts where the previous one
+ * left the playhead.
+ *
+ * A paused run plays until all commands finish and then pauses again. Streaming commands such as `watch` keep it
+ * playing.
+ */
+export function useConsoleInput(
+  response: PanelQueryResult<{ readonly about: 'console' }> | string | null,
+): (text: string) => void {
+  const t = useT(consoleTexts)
+  const session = useSession()
+  const queue = useRef<Promise<unknown>>(Promise.resolve())
+  /** Epoch of the run after the last command, if that command was entered while paused. Otherwise null. */
+  const pauseAfterEpoch = useRef<number | null>(null)
+
+  useEffect(() => {
+    const subscription = session.modes.subscribe((now) => {
+      // A manual pause cancels the pending automatic one.
+      if (selectPlaybackMode(now) !== 'playing') pauseAfterEpoch.current = null
+    })
+    return () => subscription.unsubscribe()
+  }, [session])
+  useEffect(() => {
+    if (response === null || typeof response === 'string') return
+    const isIdle = response.view.console.lines.every(({ state }) => state === 'ended' || state === 'reads')
+    // Ignore responses from an earlier epoch, which do not include the new command.
+    if (!isIdle || pauseAfterEpoch.current === null || response.epoch < pauseAfterEpoch.current) return
+    pauseAfterEpoch.current = null
+    session.pause()
+  }, [response, session])
+
+  const pendingSince = oldestPendingStart(response)
+  const isSlowPending = useApp(
+    ({ moment }) => pendingSince !== null && (moment?.pos.at ?? 0) - pendingSince >= NORMAL_SPEED_MICROS,
+  )
+  useEffect(() => {
+    if (!isSlowPending) return
+    session.setSpeedBoost(PENDING_SPEED_FACTOR)
+    return () => session.setSpeedBoost(1)
+  }, [isSlowPending, session])
+
+  return useCallback(
+    (text: string) => {
+      const verb = session.store.getState().view.drill?.covered === true ? findForbiddenDrillVerb(text) : null
+      if (verb !== null) return session.showNotice('refusal', t('outOfReach', { verb }))
+      const restarted = recordingFromSetLines(text, session.recording())
+      if (restarted !== null) {
+        if (!restarted.ok) return session.showNotice('refusal', restarted.error)
+        const message = t('anew', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
+        return void session.startRun(restarted.value).then(() => session.showNotice('news', message))
+      }
+      const type = async (): Promise<void> => {
+        const { stderr, exit } = await session.runLine(text, true, true)
+        if (exit !== 0) return stderr === '' ? undefined : session.showNotice('refusal', stderr)
+        const { run } = session.store.getState()
+        const isPlaying = selectPlaybackMode(session.modes.getSnapshot()) === 'playing'
+        if (isPlaying && pauseAfterEpoch.current === null) return
+        pauseAfterEpoch.current = run.epoch
+        if (!isPlaying) session.play()
+      }
+      queue.current = queue.current.then(type, type)
+    },
+    [session, t],
+  )
+}
+
+/**
+ * Returns the start time of the oldest pending command, or null. A `wait` is backdated, so that playback speeds up
+ * immediately.
+ */
+function oldestPendingStart(
+  response: PanelQueryResult<{ readonly about: 'console' }> | string | null,
+): SimMicros | null {
+  if (response === null || typeof response === 'string') return null
+  const line = response.view.console.lines.find(({ state }) => state === 'waits')
+  if (line?.startedAt == null) return null
+  return line.text.trimStart().startsWith('wait ')
+    ? line.startedAt.at - NORMAL_SPEED_MICROS
+    : line.startedAt.at
+}

@@ -1,0 +1,174 @@
+import { Search } from 'lucide-react'
+import { useContext, useId } from 'react'
+
+import { getStoryTitle, useGuide } from '../../../i18n/story-texts.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { getCaptionAt } from '../../../session/machines/story-state.ts'
+import { useApp, useStory } from '../../../session/session-context.tsx'
+import type { GuideSection, Guide } from '../../../../model/story/guide.ts'
+import {
+  sourceToPageName,
+  BUG_CATALOG_PAGE,
+  pageNameToSource,
+  storyKey,
+  type StorySource,
+} from '../../../../model/story/source.ts'
+import controls from '../../kit/controls.module.css'
+import { GuideOverrideContext } from '../../kit/guide-override.ts'
+import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
+import { lazyComponent } from '../../kit/lazy-component.tsx'
+import { useRetainedState } from '../../kit/use-retained-state.ts'
+import styles from './GuidePanel.module.css'
+import { NewClusterButton } from './NewClusterButton.tsx'
+import { PlaylistRow } from './PlaylistRow.tsx'
+import { InspectFilesLink, StoryRow, useOpenStory, useStoryProgress } from './StoryRow.tsx'
+
+const GuideSearchResults = lazyComponent(
+  async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
+)
+const FailoverDistribution = lazyComponent(
+  async () => (await import('./FailoverDistribution.tsx')).FailoverDistribution,
+)
+
+const COLLAPSED_STORY_COUNT = 3
+const COLLAPSED_LESSON_COUNT = 5
+/** Maximum number of characters of a pasted log to display in the search field. */
+const MAX_DISPLAYED_QUERY_LENGTH = 2000
+
+/** The "Guide" panel: lists all stories by topic, with a search field. */
+export function GuidePanel() {
+  const t = useT(GUIDE_TEXTS)
+  const guide = useGuide(t.lang)
+  const [query, setQuery] = useRetainedState('guide search', '')
+  const showsDistribution = useStory(
+    ({ context }) => getCaptionAt(context.story, context)?.sideView.view === 'runs',
+  )
+  const front = useContext(GuideOverrideContext)
+  if (showsDistribution) return <FailoverDistribution />
+  if (front !== null) return front
+  return (
+    <section className={styles.guide} aria-label={t('ask')} data-searching={query.trim() !== '' || undefined}>
+      <header className={styles.head}>
+        <h2>{t('ask')}</h2>
+        <NewClusterButton />
+      </header>
+      <label className={styles.search}>
+        <Search size={16} aria-hidden="true" />
+        <input
+          type="search"
+          placeholder={t('search')}
+          aria-label={t('search')}
+          value={query.slice(0, MAX_DISPLAYED_QUERY_LENGTH).replaceAll(/\r?\n/g, ' ')}
+          onChange={(event) => setQuery(event.target.value)}
+          onPaste={(event) => {
+            // Keep the line breaks of a pasted log or table, which the input would strip.
+            const text = event.clipboardData.getData('text').trim()
+            if (!text.includes('\n')) return
+            event.preventDefault()
+            setQuery(text)
+          }}
+        />
+      </label>
+      {query.trim() === '' && <InspectFilesLink />}
+      {guide !== null &&
+        (query.trim() === '' ? (
+          <StoryCatalog guide={guide} />
+        ) : (
+          <GuideSearchResults query={query} guide={guide} />
+        ))}
+    </section>
+  )
+}
+
+function StoryCatalog({ guide }: { readonly guide: Guide }) {
+  const { seen } = useStoryProgress()
+  return (
+    <>
+      <StartRow guide={guide} />
+      {guide.groups.map((group, index) => (
+        <StorySection key={index} group={group} index={index} guide={guide} seen={seen} />
+      ))}
+    </>
+  )
+}
+
+/** The guide's top row: starts the first lesson for a new user, or resumes where a returning user left off. */
+function StartRow({ guide }: { readonly guide: Guide }) {
+  const t = useT(GUIDE_TEXTS)
+  const open = useOpenStory()
+  const { last: saved, seen } = useStoryProgress()
+  const last = saved !== null && guide.cards.has(sourceToPageName(saved.source)) ? saved : null
+  // De-emphasize the button during the tour, so that a new user sees only one primary action.
+  const isInTour = useApp(({ view }) => view.tour !== null)
+  const lessons = guide.groups[0]?.links ?? []
+  const nextLesson =
+    lessons.find(({ name }) => !seen.includes(storyKey(pageNameToSource(name)))) ?? lessons[0]
+  if (nextLesson === undefined) return null
+  const source: StorySource = last?.source ?? pageNameToSource(nextLesson.name)
+  const minutes = lessons.find(({ name }) => name === sourceToPageName(source))?.annotation
+  const isNew = last === null && seen.length === 0
+  return (
+    <section className={styles.start}>
+      <h3>{getStoryTitle(source, guide)}</h3>
+      <p>{t(isNew ? 'startNote' : last === null ? 'nextNote' : 'goOnNote')}</p>
+      <button
+        type="button"
+        className={`${controls.button} ${isInTour ? '' : controls.solid}`}
+        onClick={() => open(source, last?.step ?? 0)}
+      >
+        <b>{t(isNew ? 'start' : 'goOn')}</b>
+        {minutes}
+      </button>
+    </section>
+  )
+}
+
+function StorySection({
+  group: { title, links },
+  index,
+  guide,
+  seen,
+}: {
+  readonly group: GuideSection
+  readonly index: number
+  readonly guide: Guide
+  readonly seen: readonly string[]
+}) {
+  const t = useT(GUIDE_TEXTS)
+  const id = useId()
+  const [isExpanded, setExpanded] = useRetainedState(`guide ${index}`, false)
+  const first = index === 0 ? COLLAPSED_LESSON_COUNT : COLLAPSED_STORY_COUNT
+  const rest = links.length - first
+  return (
+    <section className={styles.group} aria-labelledby={id}>
+      <h3 id={id}>{title}</h3>
+      <ul>
+        {(isExpanded || rest <= 1 ? links : links.slice(0, first)).map(({ name, annotation }) => {
+          const card = guide.cards.get(name)
+          return card?.links != null && name !== BUG_CATALOG_PAGE ? (
+            <PlaylistRow key={name} card={card} guide={guide} />
+          ) : (
+            <StoryRow
+              key={name}
+              source={pageNameToSource(name)}
+              beside={annotation}
+              guide={guide}
+              seen={seen}
+            />
+          )
+        })}
+      </ul>
+      {rest > 1 && (
+        <button
+          type="button"
+          className={styles.more}
+          aria-expanded={isExpanded}
+          aria-describedby={id}
+          onClick={() => setExpanded(!isExpanded)}
+        >
+          {isExpanded ? t('fewer') : t('more', { n: rest })}
+        </button>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,109 @@
+import { useDeferredValue, useMemo } from 'react'
+
+import { searchGuide } from '../../../../model/search/search-guide.ts'
+import { detectLang } from '../../../../model/search/tokenize.ts'
+import { diagnosisTexts as en } from '../../../i18n/en/diagnosis.ts'
+import { fillCaptionTemplate } from '../../../i18n/caption-template.ts'
+import { useGlossary, useGuide, type Glossary } from '../../../i18n/story-texts.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { diagnosisTexts as zh } from '../../../i18n/zh/diagnosis.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import type { Guide } from '../../../../model/story/guide.ts'
+import { BUG_CATALOG_PAGE, pageNameToSource } from '../../../../model/story/source.ts'
+import { GLOSSARY_TERMS, type TermId } from '../../../../model/story/terms.ts'
+import controls from '../../kit/controls.module.css'
+import { setPendingInspectText } from '../../kit/inspect-handoff.ts'
+import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
+import { RichText } from '../../kit/RichText.tsx'
+import styles from './GuidePanel.module.css'
+import { PlaylistRow } from './PlaylistRow.tsx'
+import { InspectFilesLink, StoryRow, useOpenStory, useStoryProgress } from './StoryRow.tsx'
+
+const DIAGNOSIS_TEXTS = { en, zh }
+
+/** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
+export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {
+  const t = useT(GUIDE_TEXTS)
+  const means = useT(DIAGNOSIS_TEXTS)
+  const glossary = useGlossary(t.lang)
+  const { seen } = useStoryProgress()
+  // The first query builds the search index. Defer it, so that typing stays responsive.
+  const deferredQuery = useDeferredValue(query)
+  const searched = useGuide(detectLang(deferredQuery)) ?? guide
+  const { knownErrors, terms, stories, inspect } = useMemo(
+    () => searchGuide(deferredQuery, searched),
+    [deferredQuery, searched],
+  )
+  const cards = stories.flatMap((name) => guide.cards.get(name) ?? [])
+  const n =
+    knownErrors.length + terms.length + cards.length + Number(inspect === 'text' && knownErrors.length === 0)
+  const rows = cards.map((card) => {
+    const source = pageNameToSource(card.name)
+    const beside = t(source.kind === 'exercise' ? 'yourTurn' : source.kind)
+    return card.links === null || card.name === BUG_CATALOG_PAGE ? (
+      <StoryRow key={card.name} source={source} guide={guide} seen={seen} beside={beside} />
+    ) : (
+      <PlaylistRow key={card.name} card={card} guide={guide} />
+    )
+  })
+  const isForInspect = inspect === 'text' || n === 0
+  return (
+    <section className={styles.results}>
+      <p role="status">{n > 0 ? t('found', { n }) : t('nothing')}</p>
+      {knownErrors.map((id) => (
+        <p key={id} className={styles.explanation}>
+          {means(`says-${id}`)}
+        </p>
+      ))}
+      <ul>
+        {glossary !== null && terms.map((id) => <TermRow key={id} id={id} texts={glossary} />)}
+        {rows.slice(0, 1)}
+        {n > 0 && inspect !== null && (
+          <li className={styles.term}>
+            {isForInspect ? <InspectTextLink text={deferredQuery} /> : <InspectFilesLink />}
+          </li>
+        )}
+        {rows.slice(1)}
+      </ul>
+      {n === 0 ? <InspectTextLink text={deferredQuery} /> : inspect === null && <InspectFilesLink />}
+    </section>
+  )
+}
+
+/** Link that opens the search text in the Inspect panel for diagnosis. */
+function InspectTextLink({ text }: { readonly text: string }) {
+  const t = useT(GUIDE_TEXTS)
+  const session = useSession()
+  const open = (): void => {
+    setPendingInspectText(text)
+    session.setView({ panel: 'inspect' })
+  }
+  return (
+    <p className={styles.files}>
+      {t('realText')}{' '}
+      <button type="button" className={controls.link} onClick={open}>
+        {t('inspectText')}
+      </button>
+    </p>
+  )
+}
+
+/** A glossary term with its definition and a link to the story that demonstrates it. */
+function TermRow({ id, texts }: { readonly id: TermId; readonly texts: Glossary }) {
+  const t = useT()
+  const open = useOpenStory()
+  const demo = GLOSSARY_TERMS[id]
+  const { term, definition } = texts.terms[id]
+  return (
+    <li className={styles.term}>
+      <p>
+        <b>{term}</b> <RichText parts={fillCaptionTemplate(definition, {}, texts.lang)} />
+      </p>
+      {demo !== null && (
+        <button type="button" className={controls.button} onClick={() => open(demo.source, demo.step)}>
+          {t('why.seeIt')}
+        </button>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,181 @@
+import { useId, useState, type ReactNode } from 'react'
+
+import type { BilingualCatalog } from '../../../i18n/catalog.ts'
+import { newClusterTexts as en } from '../../../i18n/en/new-cluster.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { newClusterTexts as zh } from '../../../i18n/zh/new-cluster.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import { settingRange } from '../../../../model/recording/settings.ts'
+import controls from '../../kit/controls.module.css'
+import { Dialog } from '../../kit/Dialog.tsx'
+import { ReleaseSelect } from '../../kit/ReleaseSelect.tsx'
+import {
+  CLUSTER_FORM_SETTINGS,
+  parseClusterForm,
+  recordingToClusterForm,
+  MAX_SEED,
+  type ClusterForm,
+  type ClusterFormError,
+} from './cluster-form.ts'
+import styles from './NewClusterButton.module.css'
+
+const TEXTS: BilingualCatalog<typeof en> = { en, zh }
+
+const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
+
+const UNITS = {
+  workload: null,
+  heartbeatMs: 'ms',
+  electionMs: 'ms',
+  snapshotCount: 'entries',
+  walSegmentBytes: 'bytes',
+} as const
+
+/** A button that opens a dialog for configuring a new cluster without editing the URL. */
+export function NewClusterButton() {
+  const t = useT(TEXTS)
+  const [open, setOpen] = useState(false)
+  return (
+    <>
+      <button type="button" className={`${controls.button} ${styles.open}`} onClick={() => setOpen(true)}>
+        {t('open')}
+      </button>
+      {open && <ClusterDialog onClose={() => setOpen(false)} />}
+    </>
+  )
+}
+
+function ClusterDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT(TEXTS)
+  const session = useSession()
+  const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
+  const parsed = parseClusterForm(form)
+  const update = (change: Partial<ClusterForm>): void => setForm((before) => ({ ...before, ...change }))
+  return (
+    <Dialog label={t('title')} className={styles.dialog} onClose={onClose}>
+      <form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault()
+          if (!parsed.ok) return
+          onClose()
+          void session.startRun(parsed.value)
+        }}
+      >
+        <h2>{t('title')}</h2>
+        <Row label={t('members')}>
+          {(id) => (
+            <select
+              id={id}
+              className={controls.select}
+              value={form.members}
+              onChange={(event) => update({ members: event.target.value })}
+            >
+              {SIZES.map((n) => (
+                <option key={n} value={n}>
+                  {t('membersOf', { n, spare: Math.floor((n - 1) / 2) })}
+                </option>
+              ))}
+            </select>
+          )}
+        </Row>
+        <Row label={t('release')}>
+          {(id) => <ReleaseSelect id={id} value={form.release} onChoose={(release) => update({ release })} />}
+        </Row>
+        {CLUSTER_FORM_SETTINGS.map((field) => (
+          <NumberRow
+            key={field}
+            label={t(field)}
+            hint={t(`${field}Hint`)}
+            unit={UNITS[field] === null ? '' : t(UNITS[field])}
+            range={settingRange(field)}
+            value={form[field]}
+            onChange={(value) => update({ [field]: value })}
+          />
+        ))}
+        <NumberRow
+          label={t('seed')}
+          hint={t('seedHint')}
+          unit=""
+          range={[0, MAX_SEED]}
+          value={form.seed}
+          onChange={(seed) => update({ seed })}
+        />
+        <p role="status" className={styles.problem}>
+          {parsed.ok ? '' : <FormErrorText problem={parsed.error} />}
+        </p>
+        <div className={styles.actions}>
+          <button type="button" className={controls.button} onClick={onClose}>
+            {t('cancel')}
+          </button>
+          <button type="submit" className={`${controls.button} ${controls.solid}`} disabled={!parsed.ok}>
+            {t('start')}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  )
+}
+
+function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {
+  const t = useT(TEXTS)
+  if (problem.why === 'too-short') return t('tooShort', { least: problem.min })
+  const { field, min, max } = problem
+  return t('notWhole', { field: t(field), least: min, most: max })
+}
+
+function NumberRow({
+  label,
+  hint,
+  unit,
+  range: [least, most],
+  value,
+  onChange,
+}: {
+  readonly label: string
+  readonly hint: string
+  readonly unit: string
+  readonly range: readonly [number, number]
+  readonly value: string
+  readonly onChange: (value: string) => void
+}) {
+  return (
+    <Row label={label} hint={hint}>
+      {(id) => (
+        <>
+          <input
+            id={id}
+            aria-describedby={`${id}-hint`}
+            type="number"
+            inputMode="numeric"
+            className={controls.field}
+            min={least}
+            max={most}
+            value={value}
+            onChange={(event) => onChange(event.target.value)}
+          />
+          <span>{unit}</span>
+        </>
+      )}
+    </Row>
+  )
+}
+
+function Row({
+  label,
+  hint = '',
+  children,
+}: {
+  readonly label: string
+  readonly hint?: string
+  readonly children: (id: string) => ReactNode
+}) {
+  const id = useId()
+  return (
+    <div className={styles.row}>
+      <label htmlFor={id}>{label}</label>
+      <div className={styles.input}>{children(id)}</div>
+      {hint !== '' && <small id={`${id}-hint`}>{hint}</small>}
+    </div>
+  )
+}

@@ -1,0 +1,118 @@
+import { ArrowUp, X } from 'lucide-react'
+import { useState } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import type { Guide } from '../../../../model/story/guide.ts'
+import { pageNameToSource } from '../../../../model/story/source.ts'
+import controls from '../../kit/controls.module.css'
+import { copyText } from '../../kit/copy-text.ts'
+import { Dialog } from '../../kit/Dialog.tsx'
+import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
+import { setPresentationMode } from '../../kit/presentation-mode.ts'
+import styles from './PlaylistEditor.module.css'
+
+/**
+ * A dialog in which a teacher picks and orders stories for a custom playlist. The playlist is stored entirely in its
+ * link.
+ */
+export function PlaylistEditor({
+  from,
+  guide,
+  onClose,
+}: {
+  readonly from: readonly string[]
+  readonly guide: Guide
+  readonly onClose: () => void
+}) {
+  const t = useT(GUIDE_TEXTS)
+  const session = useSession()
+  const [names, setNames] = useState(from)
+  const [copied, setCopied] = useState('')
+  const list = names.join()
+  const link = `${location.href.split('#', 1)[0] ?? ''}#playlist=${list}`
+  const titleOf = (name: string): string => guide.cards.get(name)?.title ?? name
+  const isOffered = (name: string): boolean =>
+    !names.includes(name) && guide.cards.get(name)?.links === null && pageNameToSource(name).kind !== 'drill'
+  const play = (): void => {
+    onClose()
+    session.openStory({ kind: 'scene', id: '', list })
+    setPresentationMode(session, true)
+  }
+  return (
+    <Dialog label={t('ownLecture')} className={styles.editor} onClose={onClose}>
+      <h2>{t('ownLecture')}</h2>
+      <ol>
+        {names.map((name, i) => (
+          <li key={name}>
+            <span>{titleOf(name)}</span>
+            <button
+              type="button"
+              aria-label={t('earlier', { title: titleOf(name) })}
+              disabled={i === 0}
+              onClick={() => setNames(names.toSpliced(i, 1).toSpliced(i - 1, 0, name))}
+            >
+              <ArrowUp size={16} aria-hidden="true" />
+            </button>
+            <button
+              type="button"
+              aria-label={t('leaveOut', { title: titleOf(name) })}
+              onClick={() => setNames(names.toSpliced(i, 1))}
+            >
+              <X size={16} aria-hidden="true" />
+            </button>
+          </li>
+        ))}
+      </ol>
+      <select
+        className={controls.select}
+        aria-label={t('addStory')}
+        value=""
+        onChange={({ target }) => setNames([...names, target.value])}
+      >
+        <option value="">{t('addStory')}</option>
+        {guide.groups.map(({ title, links }) => (
+          <optgroup key={title} label={title}>
+            {links
+              .filter(({ name }) => isOffered(name))
+              .map(({ name }) => (
+                <option key={name} value={name}>
+                  {titleOf(name)}
+                </option>
+              ))}
+          </optgroup>
+        ))}
+      </select>
+      <footer>
+        <span role="status">{copied === link ? t('copied') : copied === `!${link}` ? link : ''}</span>
+        <button type="button" className={controls.button} onClick={onClose}>
+          {t('close')}
+        </button>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={list === ''}
+          onClick={() => session.setView({ handout: list })}
+        >
+          {t('handout')}
+        </button>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={list === ''}
+          onClick={() => void copyText(link).then((done) => setCopied(done ? link : `!${link}`))}
+        >
+          {t('copyLink')}
+        </button>
+        <button
+          type="button"
+          className={`${controls.button} ${controls.solid}`}
+          disabled={list === ''}
+          onClick={play}
+        >
+          {t('present')}
+        </button>
+      </footer>
+    </Dialog>
+  )
+}

@@ -1,0 +1,57 @@
+import { useEffect, useState } from 'react'
+
+import { partsToPlainText } from '../../../i18n/text-part.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import { loadPage } from '../../../../model/story/load-guide.ts'
+import type { StorySource } from '../../../../model/story/source.ts'
+import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
+import styles from './GuidePanel.module.css'
+
+/**
+ * Lists the caption of each story step, so that the user can jump to one. Captions include values from the run, so the
+ * story is simulated first.
+ */
+export function StoryStepList({
+  source: { kind, id },
+  open,
+}: {
+  readonly source: StorySource
+  readonly open: (step: number) => void
+}) {
+  const t = useT(GUIDE_TEXTS)
+  const { lang } = t
+  const session = useSession()
+  const [captions, setCaptions] = useState<readonly string[] | null>(null)
+  useEffect(() => {
+    let isMounted = true
+    const play = async (): Promise<readonly string[]> => {
+      const found = await loadPage({ kind, id }, lang)
+      const played = found.ok
+        ? await session.queryGuide({ about: 'story', text: found.value.text, seed: 1 })
+        : null
+      return (
+        played?.story.steps.map(({ say, values }) => partsToPlainText(proseToTextParts(say, values, lang))) ??
+        []
+      )
+    }
+    void play()
+      .catch(() => [])
+      .then((texts) => isMounted && setCaptions(texts))
+    return () => void (isMounted = false)
+  }, [session, kind, id, lang])
+  return (
+    <ol className={styles.listed} data-searching>
+      {(captions?.length ?? 0) === 0 && <li>{t(captions === null ? 'staging' : 'failed')}</li>}
+      {captions?.map((caption, step) => (
+        <li key={step}>
+          <button type="button" className={styles.row} onClick={() => open(step)}>
+            <small>{step + 1}</small>
+            <span>{caption}</span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  )
+}

@@ -1,0 +1,69 @@
+import { type ChangeEvent, useEffect, useRef } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import type { DiagnosisError } from '../../../../model/diagnose/diagnose-text.ts'
+import controls from '../../kit/controls.module.css'
+import { collectPickedFiles } from './collect-files.ts'
+import styles from './InspectPanel.module.css'
+import type { InspectSession, InspectorState, InspectError } from './inspect-session.ts'
+import { inspectTexts, diagnosisTexts } from './inspect-texts.ts'
+import { PasteTextForm } from './PasteTextForm.tsx'
+
+/**
+ * The Inspect panel while nothing is open: file pickers, a paste box, a privacy note and the error from the last
+ * attempt.
+ */
+export function InspectEmptyState({
+  inspector,
+  state: { problem, draft },
+}: {
+  readonly inspector: InspectSession
+  readonly state: InspectorState
+}) {
+  const t = useT(inspectTexts)
+  const pastedT = useT(diagnosisTexts)
+  const files = useRef<HTMLInputElement>(null)
+  const dir = useRef<HTMLInputElement>(null)
+  // React does not support the `webkitdirectory` attribute.
+  useEffect(() => dir.current?.setAttribute('webkitdirectory', ''), [])
+  const handleFiles = (event: ChangeEvent<HTMLInputElement>): void => {
+    const { files: chosen } = event.target
+    if (chosen !== null && chosen.length > 0) void inspector.open(collectPickedFiles(chosen))
+    event.target.value = ''
+  }
+  return (
+    <div className={styles.open}>
+      <h2 className={styles.title}>{t('openTitle')}</h2>
+      <p>{t('openWhat')}</p>
+      <div className={styles.drop}>
+        <p>{t('openDrop')}</p>
+        <div className={styles.row}>
+          <button
+            type="button"
+            className={`${controls.button} ${controls.solid}`}
+            onClick={() => dir.current?.click()}
+          >
+            {t('chooseDir')}
+          </button>
+          <button type="button" className={controls.button} onClick={() => files.current?.click()}>
+            {t('chooseFiles')}
+          </button>
+        </div>
+        <input ref={dir} type="file" hidden multiple aria-label={t('chooseDir')} onChange={handleFiles} />
+        <input ref={files} type="file" hidden multiple aria-label={t('chooseFiles')} onChange={handleFiles} />
+      </div>
+      <PasteTextForm inspector={inspector} text={draft} />
+      {problem !== null && (
+        <p role="alert" className={styles.problem}>
+          {isDiagnosisError(problem.kind) ? pastedT(problem.kind) : t(problem.kind)}
+          {problem.reason !== '' && <code>{problem.reason}</code>}
+        </p>
+      )}
+      <p className={styles.note}>{t('staysHere')}</p>
+    </div>
+  )
+}
+
+function isDiagnosisError(kind: InspectError['kind']): kind is DiagnosisError {
+  return kind === 'unknown' || kind === 'cut' || kind === 'tooLong'
+}

@@ -1,0 +1,76 @@
+import { Plus } from 'lucide-react'
+import type { ReactNode } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import controls from '../../kit/controls.module.css'
+import styles from './InspectPanel.module.css'
+import type { InspectSession } from './inspect-session.ts'
+import { inspectTexts } from './inspect-texts.ts'
+
+/** Header of the Inspect panel: names the open files or text, with controls to switch, close or open more. */
+export function InspectHeader({
+  inspector,
+  note,
+  children,
+}: {
+  readonly inspector: InspectSession
+  /** Privacy note that says where the data stays. */
+  readonly note: string
+  readonly children?: ReactNode
+}) {
+  const t = useT(inspectTexts)
+  const { documents, current } = inspector.state
+  return (
+    <div className={styles.head}>
+      {documents.length === 1 ? (
+        <strong className={styles.names} title={current?.title}>
+          {current?.title}
+        </strong>
+      ) : (
+        <select
+          className={`${controls.select} ${styles.names}`}
+          aria-label={t('openChoice')}
+          value={current?.id}
+          onChange={({ target }) => inspector.show(Number(target.value))}
+        >
+          {documents.map(({ id, title }) => (
+            <option key={id} value={id}>
+              {title}
+            </option>
+          ))}
+        </select>
+      )}
+      <button type="button" className={controls.button} onClick={() => inspector.close()}>
+        {t(current?.content.kind === 'text' ? 'closeText' : 'close')}
+      </button>
+      <button type="button" className={controls.button} onClick={() => inspector.show(null)}>
+        <Plus size={16} aria-hidden /> {t('another')}
+      </button>
+      <p className={styles.note}>{note}</p>
+      {children}
+    </div>
+  )
+}
+
+/** Buttons that lead from the file picker back to the files and texts that are already open. */
+export function OpenDocumentsNav({ inspector }: { readonly inspector: InspectSession }) {
+  const t = useT(inspectTexts)
+  const { documents } = inspector.state
+  if (documents.length === 0) return null
+  return (
+    <nav className={styles.head} aria-label={t('openChoice')}>
+      {t('stillOpen')}
+      {documents.map(({ id, title }) => (
+        <button
+          key={id}
+          type="button"
+          className={`${controls.button} ${styles.names}`}
+          title={title}
+          onClick={() => inspector.show(id)}
+        >
+          {title}
+        </button>
+      ))}
+    </nav>
+  )
+}

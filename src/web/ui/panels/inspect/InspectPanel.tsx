@@ -1,0 +1,178 @@
+import { useEffect, useState, useSyncExternalStore } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import type { OpenedFilesView } from '../../../../model/protocol/view/inspect.ts'
+import controls from '../../kit/controls.module.css'
+import { takePendingInspectText } from '../../kit/inspect-handoff.ts'
+import { MemberComparison } from './MemberComparison.tsx'
+import styles from './InspectPanel.module.css'
+import { InspectHeader, OpenDocumentsNav } from './InspectHeader.tsx'
+import { type InspectSession, getInspectSession, type InspectLocation } from './inspect-session.ts'
+import { KeyHistory } from './KeyHistory.tsx'
+import { InspectEmptyState } from './InspectEmptyState.tsx'
+import { TextDiagnosis } from './TextDiagnosis.tsx'
+import { WalRecordBrowser } from './WalRecordBrowser.tsx'
+import { SpaceUsage } from './SpaceUsage.tsx'
+import { inspectTexts } from './inspect-texts.ts'
+import { BootVerdictPage } from './BootVerdictPage.tsx'
+
+export { openDroppedFiles } from './open-dropped-files.ts'
+
+/**
+ * The "Inspect" panel: reads the files of a real etcd entirely in the browser. Files can be dropped anywhere on the
+ * page.
+ */
+export function InspectPanel() {
+  const t = useT(inspectTexts)
+  const inspector = getInspectSession(useSession())
+  const state = useSyncExternalStore(inspector.subscribe, () => inspector.state)
+  const { current } = state
+  usePaste(inspector)
+  useEffect(() => {
+    const text = takePendingInspectText()
+    if (text === null) return
+    // Put the text in the text box too, so that it remains there if it cannot be parsed.
+    inspector.setDraft(text)
+    inspector.openText(text)
+  }, [inspector])
+  const [over, setOver] = useState(false)
+  return (
+    <section
+      // Keyed by document, so that the next one starts scrolled to the top.
+      key={`${current?.id} ${current?.content.kind}`}
+      className={styles.lens}
+      aria-label={t('inspect')}
+      data-over={over || undefined}
+      onDragOver={() => setOver(true)}
+      onDragLeave={() => setOver(false)}
+      onDrop={() => setOver(false)}
+    >
+      {current === null && (
+        <>
+          <OpenDocumentsNav inspector={inspector} />
+          <InspectEmptyState inspector={inspector} state={state} />
+        </>
+      )}
+      {current?.content.kind === 'reading' && (
+        <div className={styles.reading}>
+          <p role="status">{t('reading', { names: current.title, bytes: current.content.bytes })}</p>
+          <button type="button" className={controls.button} onClick={() => inspector.close()}>
+            {t('stop')}
+          </button>
+          <p className={styles.note}>{t('stays')}</p>
+        </div>
+      )}
+      {current?.content.kind === 'text' && (
+        <TextDiagnosis inspector={inspector} diagnosis={current.content.reading} />
+      )}
+      {current?.content.kind === 'files' && (
+        <OpenedFiles inspector={inspector} place={current.location} opened={current.content.opened} />
+      )}
+    </section>
+  )
+}
+
+/** Sends text to the Inspect panel when it is pasted while no field has focus. */
+function usePaste(inspector: InspectSession): void {
+  useEffect(() => {
+    const handlePaste = (event: ClipboardEvent): void => {
+      const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null
+      const text = event.clipboardData?.getData('text') ?? ''
+      if (isInField || event.defaultPrevented || text.trim() === '') return
+      event.preventDefault()
+      inspector.paste(text)
+    }
+    addEventListener('paste', handlePaste)
+    return () => removeEventListener('paste', handlePaste)
+  }, [inspector])
+}
+
+const PAGES = ['verdict', 'records', 'keys', 'space', 'compare'] as const
+
+function OpenedFiles({
+  inspector,
+  place: { page, memberIndex, key },
+  opened,
+}: {
+  readonly inspector: InspectSession
+  readonly place: InspectLocation
+  readonly opened: OpenedFilesView
+}) {
+  const t = useT(inspectTexts)
+  const member = opened.members[memberIndex]
+  const pages = PAGES.filter((one) => one !== 'compare' || opened.compared !== null)
+  if (member === undefined) return null
+  const label = {
+    verdict: t('verdictPage'),
+    records: t('recordsPage'),
+    keys: t('keysPage'),
+    space: t('spacePage'),
+    compare: t('comparePage'),
+  }
+  return (
+    <>
+      <InspectHeader inspector={inspector} note={t('stays')}>
+        <div className={controls.segments} role="group" aria-label={t('pages')}>
+          {pages.map((one) => (
+            <button
+              key={one}
+              type="button"
+              className={controls.segment}
+              aria-pressed={one === page}
+              onClick={() => inspector.navigate({ page: one })}
+            >
+              {label[one]}
+            </button>
+          ))}
+        </div>
+        {opened.members.length > 1 && page !== 'compare' && (
+          <select
+            className={controls.select}
+            aria-label={t('memberChoice')}
+            value={memberIndex}
+            onChange={(event) => inspector.navigate({ memberIndex: Number(event.target.value) })}
+          >
+            {opened.members.map(({ dir }, i) => (
+              <option key={dir} value={i}>
+                {dir}
+              </option>
+            ))}
+          </select>
+        )}
+      </InspectHeader>
+      <div className={styles.page} data-page={page} tabIndex={page === 'records' ? undefined : 0}>
+        {page === 'verdict' && <BootVerdictPage inspector={inspector} opened={opened} member={member} />}
+        {page === 'records' && (
+          <WalRecordBrowser
+            key={memberIndex}
+            inspector={inspector}
+            memberIndex={memberIndex}
+            member={member}
+          />
+        )}
+        {page === 'keys' && (
+          <KeyHistory
+            key={`${memberIndex} ${key}`}
+            inspector={inspector}
+            memberIndex={memberIndex}
+            member={member}
+            searchedKey={key}
+            onSearch={(one) => inspector.navigate({ key: one })}
+          />
+        )}
+        {page === 'space' && (
+          <SpaceUsage
+            inspector={inspector}
+            memberIndex={memberIndex}
+            member={member}
+            onKey={(one) => inspector.navigate({ key: one, page: 'keys' })}
+          />
+        )}
+        {page === 'compare' && opened.compared !== null && (
+          <MemberComparison members={opened.members} compared={opened.compared} />
+        )}
+      </div>
+    </>
+  )
+}

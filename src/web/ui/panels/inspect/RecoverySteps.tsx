@@ -1,0 +1,65 @@
+import { Play } from 'lucide-react'
+
+import { formatRecoveryCommands, summarizeRecoveryPlan } from '../../../i18n/inspect-report.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { groupStepsByMachine, usesMarkCompacted } from '../../../../model/data-dirs/recovery-plan.ts'
+import controls from '../../kit/controls.module.css'
+import { useWorkerQuery } from '../../kit/use-worker-query.ts'
+import styles from './InspectPanel.module.css'
+import type { InspectSession } from './inspect-session.ts'
+import { inspectTexts } from './inspect-texts.ts'
+import { DryRunStatus } from './DryRunStatus.tsx'
+import { ShellCommands, CopyButton } from './AdviceSection.tsx'
+
+/**
+ * Shows the recovery plan for a cluster that cannot recover on its own: the commands for each machine, tested in the
+ * simulator before they are shown.
+ */
+export function RecoverySteps({ inspector }: { readonly inspector: InspectSession }) {
+  const t = useT(inspectTexts)
+  const response = useWorkerQuery({ about: 'recovery' }, (query) => inspector.query(query)).data
+  if (response === null) return <p role="status">{t('planComes')}</p>
+  if (!response.ok) return <p role="alert">{t('planFails', { problem: response.error })}</p>
+  const { recovery } = response.value
+  if (recovery === null) return null
+  const { plan, trial } = recovery
+  return (
+    <section aria-label={t('planSteps')}>
+      {summarizeRecoveryPlan(recovery, t).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      <p className={styles.labRow}>
+        {!('problem' in trial) && (
+          <button
+            type="button"
+            className={`${controls.button} ${controls.solid}`}
+            onClick={() => void inspector.playDryRun(trial, { to: null, recovers: true })}
+          >
+            <Play size={16} aria-hidden /> {t('planPlay')}
+          </button>
+        )}
+        <CopyButton
+          text={formatRecoveryCommands(plan, t)}
+          className={controls.button ?? ''}
+          label="copyAll"
+        />
+      </p>
+      <DryRunStatus inspector={inspector} hasCommands />
+      <p>{t('ownFlags')}</p>
+      {groupStepsByMachine(plan).map(({ on, steps }, machineIndex) => (
+        <section key={machineIndex}>
+          <h4 className={styles.machine}>{t('onMachine', { name: on })}</h4>
+          <ol className={styles.points}>
+            {steps.map(({ action, member, command }, i) => (
+              <li key={i}>
+                {t(`does-${action}`, { member })}
+                <ShellCommands text={command} quiet />
+              </li>
+            ))}
+          </ol>
+        </section>
+      ))}
+      {usesMarkCompacted(plan) && <p>{t('tellsOfLoss')}</p>}
+    </section>
+  )
+}

@@ -1,0 +1,147 @@
+import { useState } from 'react'
+
+import { encodeUtf8 } from '../../../../base/bytes.ts'
+import { toBinaryString } from '../../../../base/binary-string.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { World } from '../../../../model/protocol/view/world.ts'
+import controls from '../../kit/controls.module.css'
+import { KeyRequestForm } from './KeyRequestForm.tsx'
+import styles from './KeysPanel.module.css'
+import { BoltPagesView } from './BoltPagesView.tsx'
+import { KeyHistoryTab } from './KeyHistoryTab.tsx'
+import { keysTexts } from './keys-texts.ts'
+
+/** The user's prefix filter and read revision in the Keys panel. A `read` of 0 means the latest revision. */
+export interface KeysPanelState {
+  readonly prefix: string
+  readonly read: number
+}
+
+/** The "Keys" panel: one member's key space, as a timeline of revisions or as the pages of its bbolt file. */
+export function KeysPanel() {
+  const t = useT(keysTexts)
+  const world = useApp((state) => state.moment?.world ?? null)
+  const chosen = useApp(({ view }) => (view.selection?.kind === 'member' ? view.selection.member : null))
+  const pages = useApp(({ view }) => view.showsDbPages)
+  const session = useSession()
+  const [view, setView] = useState<KeysPanelState>({ prefix: '', read: 0 })
+  const [lastMember, setLastMember] = useState<string | null>(null)
+  // Keep showing the last selected member when something else is selected.
+  if (chosen !== null && chosen !== lastMember) setLastMember(chosen)
+  const member = world === null ? null : pickMember(world, chosen ?? lastMember)
+  if (member === null) return <p className={styles.empty}>{t(world === null ? 'loading' : 'noMember')}</p>
+  const viewProps = { member, prefix: toBinaryString(encodeUtf8(view.prefix)), read: view.read }
+  return (
+    <section className={styles.panel} aria-label={t('title')}>
+      <div className={styles.bar}>
+        <div className={controls.segments} role="group" aria-label={t('views')}>
+          <button
+            type="button"
+            className={controls.segment}
+            aria-pressed={!pages}
+            onClick={() => session.setView({ showsDbPages: false })}
+          >
+            {t('timeline')}
+          </button>
+          <button
+            type="button"
+            className={controls.segment}
+            aria-pressed={pages}
+            onClick={() => session.setView({ showsDbPages: true })}
+          >
+            {t('pages')}
+          </button>
+        </div>
+        <MemberSelect member={member} onChoose={setLastMember} />
+        <label className={`${styles.field} ${styles.filter}`}>
+          <span>{t('filterShort')}</span>
+          <input
+            aria-label={t('filter')}
+            value={view.prefix}
+            placeholder={t('filterShort')}
+            size={6}
+            autoComplete="off"
+            autoCapitalize="off"
+            spellCheck={false}
+            onChange={(event) => setView({ ...view, prefix: event.currentTarget.value })}
+          />
+        </label>
+        <label className={styles.field}>
+          <span>--rev</span>
+          <input
+            type="number"
+            min={1}
+            aria-label={t('readAt')}
+            value={view.read === 0 ? '' : view.read}
+            placeholder={t('now')}
+            onChange={(event) => setView({ ...view, read: parseRevision(event.currentTarget.value) })}
+          />
+        </label>
+        {view.read > 0 && (
+          <button
+            type="button"
+            className={controls.quiet}
+            aria-label={t('toNow')}
+            title={t('toNow')}
+            onClick={() => setView({ ...view, read: 0 })}
+          >
+            {t('now')}
+          </button>
+        )}
+      </div>
+      {pages ? (
+        <BoltPagesView {...viewProps} onRead={(read) => setView({ ...view, read })} />
+      ) : (
+        <KeyHistoryTab
+          {...viewProps}
+          onRead={(read) => setView({ ...view, read })}
+          onPages={() => session.setView({ showsDbPages: true })}
+        />
+      )}
+      <KeyRequestForm member={member} read={view.read} />
+    </section>
+  )
+}
+
+function MemberSelect({
+  member,
+  onChoose,
+}: {
+  readonly member: string
+  readonly onChoose: (name: string) => void
+}) {
+  const t = useT(keysTexts)
+  const session = useSession()
+  const names = useApp(({ moment }) => moment?.world.members.map(({ name }) => name).join(' ') ?? '')
+  const chosen = useApp(({ view }) => view.selection?.kind === 'member')
+  return (
+    <select
+      className={controls.select}
+      aria-label={t('of', { member })}
+      value={member}
+      onChange={(event) => {
+        const name = event.currentTarget.value
+        if (chosen) session.select({ kind: 'member', member: name })
+        onChoose(name)
+      }}
+    >
+      {names.split(' ').map((name) => (
+        <option key={name}>{name}</option>
+      ))}
+    </select>
+  )
+}
+
+/** Picks the member to display: the chosen one, else the leader, else any running one. */
+function pickMember({ members, cluster }: World, chosen: string | null): string | null {
+  const known = members.find(({ name }) => name === chosen)
+  if (known !== undefined) return known.name
+  return (
+    cluster.leader ?? members.find(({ status }) => status === 'running')?.name ?? members[0]?.name ?? null
+  )
+}
+
+function parseRevision(text: string): number {
+  return /^\d{1,15}$/.test(text) ? Number(text) : 0
+}

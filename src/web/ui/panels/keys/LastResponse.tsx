@@ -1,0 +1,29 @@
+import { formatClientCommand } from '../../../i18n/captions/client.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { selectPlaybackMode } from '../../../session/machines/modes.ts'
+import { useApp, useMode } from '../../../session/session-context.tsx'
+import { USER_CLIENT } from '../../../../model/input/client-name.ts'
+import styles from './KeyRequestForm.module.css'
+import { keysTexts } from './keys-texts.ts'
+
+/** Shows the user's last request as an etcdctl command, with its response or error. */
+export function LastResponse() {
+  const t = useT(keysTexts)
+  const last = useApp(({ moment }) =>
+    moment?.world.clients.find(({ name }) => name === USER_CLIENT)?.requests.findLast(({ byUser }) => byUser),
+  )
+  const isPaused = useMode(selectPlaybackMode) === 'paused'
+  if (last === undefined) return null
+  const { state, to, responseCount: n } = last
+  const pendingText = isPaused
+    ? t('pausedWaits', { to })
+    : n === 0
+      ? t('waiting', { to })
+      : t('listens', { to, n })
+  return (
+    <div className={styles.reply} role="group" aria-label={t('answer')}>
+      <pre>{`$ etcdctl ${formatClientCommand(last.what)}`}</pre>
+      <pre role="status">{state === 'waiting' ? pendingText : last.text}</pre>
+    </div>
+  )
+}

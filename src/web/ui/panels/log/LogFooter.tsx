@@ -1,0 +1,102 @@
+import { asCaptionData, formatEntryLabel } from '../../../i18n/text-part.ts'
+import { entryStatusCaption as entryWords } from '../../../i18n/captions/entry.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp } from '../../../session/session-context.tsx'
+import type { World } from '../../../../model/protocol/view/world.ts'
+import { entryKey } from '../../../session/store/entry-store.ts'
+import type { EntryStatus } from '../../../../model/claims/claim.ts'
+import { tallyEntryHolders } from '../../../../model/explain/voter-tallies.ts'
+import { getEntryStatus } from '../../../../model/explain/entry-status.ts'
+import { RichText } from '../../kit/RichText.tsx'
+import { QuorumBar } from '../../kit/QuorumBar.tsx'
+import { termColorStyle } from '../../kit/term-colors.ts'
+import { useWhyCard } from '../../kit/why-context.tsx'
+import controls from '../../kit/controls.module.css'
+import styles from './LogPanel.module.css'
+import type { EntryLookup } from './log-layout.ts'
+
+/** Footer of the log table: the selected entry's status and the voters that have it, or else the legend. */
+export function LogFooter({ world, entries }: { readonly world: World; readonly entries: EntryLookup }) {
+  const selected = useApp(({ view }) => (view.selection?.kind === 'entry' ? view.selection : null))
+  const state = selected === null ? null : getEntryStatus(world, selected.index, selected.term)
+  return selected === null || state === null ? (
+    <Legend term={world.cluster.term} />
+  ) : (
+    <SelectedEntry member={selected.member} state={state} world={world} entries={entries} />
+  )
+}
+
+function SelectedEntry({
+  member,
+  state,
+  world,
+  entries,
+}: {
+  readonly member: string
+  readonly state: EntryStatus
+  readonly world: World
+  readonly entries: EntryLookup
+}) {
+  const t = useT()
+  const why = useWhyCard()
+  const entry = entries.get(entryKey(state.index, state.term), member)
+  const bars = tallyEntryHolders(state, world)
+  return (
+    <div className={styles.foot}>
+      <div className={styles.footText}>
+        <p className={styles.footHead}>
+          <code style={termColorStyle(state.term)}>
+            {state.index} · <span className={styles.footTerm}>t{state.term}</span>{' '}
+            {entry === undefined ? '' : formatEntryLabel(entry, t.lang)}
+          </code>
+        </p>
+        <p>
+          <RichText parts={entryWords[t.lang](asCaptionData(state))} />{' '}
+          <button
+            type="button"
+            className={controls.link}
+            onClick={() => why.open({ kind: 'entry', index: state.index, term: state.term })}
+          >
+            {t('why.why')}
+          </button>
+        </p>
+      </div>
+      <span className={styles.footBars}>
+        {bars.map(({ pips, quorum }, i) => (
+          <QuorumBar
+            key={i}
+            pips={pips}
+            quorum={quorum}
+            term={state.term}
+            label={t('lens.votersHold', {
+              acked: pips.filter((pip) => pip.state === 'acked').length,
+              stored: pips.filter((pip) => pip.state === 'stored').length,
+              quorum,
+            })}
+          />
+        ))}
+      </span>
+    </div>
+  )
+}
+
+function Legend({ term }: { readonly term: number }) {
+  const t = useT()
+  return (
+    <div className={styles.legend} style={termColorStyle(term)}>
+      {(['buffered', 'durable', 'committed', 'applied'] as const).map((state) => (
+        <span key={state} className={styles.legendItem}>
+          <span className={styles.legendCell} data-state={state}>
+            {state === 'applied' && (
+              <svg viewBox="0 0 10 10" width="9" height="9" aria-hidden="true">
+                <path d="M1 6l2.4 2.6L8.4 2.6" fill="none" stroke="currentColor" strokeWidth="1.8" />
+              </svg>
+            )}
+          </span>
+          {t(`lens.${state}`)}
+        </span>
+      ))}
+      <span className={styles.legendNote}>{t('lens.hueIsTerm')}</span>
+    </div>
+  )
+}

@@ -1,0 +1,153 @@
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
+import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
+import type { World } from '../../../../model/protocol/view/world.ts'
+import { DEFAULT_RELEASE } from '../../../../model/releases/releases.ts'
+import { endOfInstant, type SimMicros } from '../../../../model/position.ts'
+import controls from '../../kit/controls.module.css'
+import { QuorumBar, type VoterMarker } from '../../kit/QuorumBar.tsx'
+import styles from './MembersPanel.module.css'
+import { previewMemberChanges, suggestNewMember, type MemberChangePreview } from './member-change-preview.ts'
+import { focusMemberRow, useMemberRequest, useActionsLocked } from './use-member-request.ts'
+import { voterPips } from './voter-pips.ts'
+import { membersTexts } from './members-texts.ts'
+
+/**
+ * Compares the current quorum with the quorum after adding a member first or removing one first, each with a button to
+ * do it.
+ */
+export function MemberChangePreviews({ world, at }: { readonly world: World; readonly at: number }) {
+  const strict = useApp(({ run }) => run.recording?.config.strictReconfigCheck ?? true)
+  const etcd = { release: useApp(({ run }) => run.recording?.config.release ?? DEFAULT_RELEASE) }
+  const running = (name: string): boolean =>
+    world.members.some((member) => member.name === name && member.status === 'running')
+  const counted = largestConnectedGroup(clusterVoterSets(world)[0].names, world)
+  const next = suggestNewMember(world.cluster)
+  return (
+    <ul className={styles.plans}>
+      {previewMemberChanges(world.cluster, running, counted, at, strict, etcd).map((preview) => (
+        <PreviewCard key={preview.kind} preview={preview} world={world} next={next} />
+      ))}
+    </ul>
+  )
+}
+
+interface PreviewProps {
+  readonly preview: MemberChangePreview
+  readonly world: World
+  readonly next: ReturnType<typeof suggestNewMember>
+}
+
+function PreviewCard({ preview, world, next }: PreviewProps) {
+  const m = useT(membersTexts)
+  const { kind, up, needed, voters, disconnected, recentlyConnected } = preview
+  const label = m('quorum', { voters, quorum: needed })
+  return (
+    <li className={styles.plan} data-refused={preview.rejected || undefined}>
+      <strong>{heading()}</strong>
+      {!preview.stuck && (
+        <>
+          <QuorumBar pips={previewPips()} quorum={needed} term={world.cluster.term} label={label} />
+          <code>
+            {up} {up >= needed ? '≥' : '<'} {needed}
+          </code>
+        </>
+      )}
+      <span>{explanation()}</span>
+      <PreviewButtons preview={preview} world={world} next={next} />
+    </li>
+  )
+
+  function heading(): string {
+    const member = preview.member ?? next.name
+    if (kind === 'now') return m('now')
+    if (kind === 'remove') {
+      if (preview.stuck) return m('removeStuck', { member })
+      return m(preview.rejected ? 'removeRefused' : 'removeAllowed', { member })
+    }
+    if (preview.rejected && preview.countsFrom !== null)
+      return m('addNotYet', { member, at: formatSeconds(preview.countsFrom) })
+    if (preview.rejected) return m('addRefused', { member })
+    if (preview.stuck) return m('addStuck', { member })
+    return m(up < needed ? 'addLoses' : 'addAllowed', { member })
+  }
+
+  function explanation(): string {
+    const [{ names, quorum }] = clusterVoterSets(world)
+    const asked = world.cluster.contactMember ?? ''
+    if (preview.stuck)
+      return m('stuck', {
+        up: largestConnectedGroup(names, world).length,
+        voters: names.length,
+        needed: quorum,
+      })
+    if (disconnected.length > 0) return m('away', { asked, away: disconnected, young: recentlyConnected })
+    if (recentlyConnected.length > 0) return m('tooYoung', { asked, names: recentlyConnected })
+    if (kind === 'add' && up < needed) return m('loses', { up, voters, needed, name: next.name })
+    return m('runs', { up, voters, needed })
+  }
+
+  function previewPips(): readonly VoterMarker[] {
+    const pips = voterPips(world)
+    if (kind === 'add') return [...pips, { name: next.name, state: 'missing' }]
+    return pips.filter(({ name }) => name !== preview.member)
+  }
+}
+
+function PreviewButtons({ preview, world, next }: PreviewProps) {
+  const m = useT(membersTexts)
+  const session = useSession()
+  const sendRequest = useMemberRequest()
+  const locked = useActionsLocked()
+  const leaving = world.members.find(({ name }) => name === preview.member)
+  if (locked || preview.kind === 'now') return null
+  if (preview.kind === 'remove') {
+    return leaving === undefined ? null : (
+      <p className={styles.buttons}>
+        <button
+          type="button"
+          className={controls.button}
+          onClick={() => {
+            sendRequest({ verb: 'member-remove', id: leaving.id })
+            focusMemberRow(leaving.name)
+          }}
+        >
+          {m('remove', { name: leaving.name })}
+        </button>
+      </p>
+    )
+  }
+  const { name, peerURL } = next
+  const { countsFrom } = preview
+  const add = (learner: boolean): void =>
+    sendRequest({ verb: 'member-add', name, peerURLs: [peerURL], learner })
+  return (
+    <p className={styles.buttons}>
+      {countsFrom !== null && (
+        <button
+          type="button"
+          className={controls.button}
+          onClick={() => void session.seek(endOfInstant(countsFrom))}
+        >
+          {m('goOnUntil', { at: formatSeconds(countsFrom) })}
+        </button>
+      )}
+      <button type="button" className={controls.button} onClick={() => add(false)}>
+        {m('addVoter', { name })}
+      </button>
+      <button
+        type="button"
+        className={controls.button}
+        aria-label={m('addLearner', { name })}
+        onClick={() => add(true)}
+      >
+        {m('asLearner')}
+      </button>
+    </p>
+  )
+}
+
+function formatSeconds(at: SimMicros): string {
+  return (at / 1_000_000).toFixed(1)
+}

@@ -1,0 +1,161 @@
+import { useState, useEffect, useRef, type RefObject, type UIEvent } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
+import { failureTolerance, largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
+import type { World } from '../../../../model/protocol/view/world.ts'
+import controls from '../../kit/controls.module.css'
+import { QuorumBar } from '../../kit/QuorumBar.tsx'
+import { JointConsensusForm } from './JointConsensusForm.tsx'
+import { LastMemberChange } from './LastMemberChange.tsx'
+import { MembersTable } from './MembersTable.tsx'
+import styles from './MembersPanel.module.css'
+import { MemberChangePreviews } from './MemberChangePreviews.tsx'
+import { serverLogUpTo } from './server-lines.ts'
+import { ServerLogFilter, ServerLog } from './ServerLog.tsx'
+import { RollingUpgradeSteps } from './RollingUpgradeSteps.tsx'
+import { useActionsLocked } from './use-member-request.ts'
+import { voterPips } from './voter-pips.ts'
+import { membersTexts } from './members-texts.ts'
+
+/**
+ * The "Members" panel: lists the cluster's members, previews how each membership change affects the quorum, and applies
+ * changes.
+ */
+export function MembersPanel() {
+  const t = useT()
+  const moment = useApp((state) => state.moment)
+  const log = useApp(({ view }) => view.serverLog)
+  const eventLog = useApp(({ run }) => run.eventLog)
+  const [names, setNames] = useState(false)
+  const members = moment?.world.members ?? []
+  const lines = log === null || moment === null ? [] : serverLogUpTo(eventLog, moment.pos, log.member)
+  const { panelRef, onScroll } = useStickToBottom(
+    log === null ? null : `${log.member ?? ''} ${lines.at(-1)?.id ?? 0}`,
+  )
+  return (
+    <section className={styles.panel} aria-label={t('lens.members')} ref={panelRef} onScroll={onScroll}>
+      <div className={styles.head} data-log={log !== null || undefined}>
+        <PageSwitch log={log !== null} />
+        {log !== null && (
+          <ServerLogFilter members={members} member={log.member} names={names} onNames={setNames} />
+        )}
+      </div>
+      {moment === null ? (
+        <p>{t('lens.loading')}</p>
+      ) : log !== null ? (
+        <ServerLog members={members} lines={lines} member={log.member} names={names} />
+      ) : (
+        <>
+          <MembersTable world={moment.world} at={moment.pos.at} />
+          <QuorumSummary world={moment.world} />
+          {moment.world.cluster.joint === null && (
+            <MemberChangePreviews world={moment.world} at={moment.pos.at} />
+          )}
+          <JointConsensusForm world={moment.world} />
+          <RollingUpgradeSteps world={moment.world} />
+          <LastMemberChange pos={moment.pos} />
+        </>
+      )}
+    </section>
+  )
+}
+
+/** Switches between the panel's two pages: the member list and the server logs. */
+function PageSwitch({ log }: { readonly log: boolean }) {
+  const t = useT()
+  const m = useT(membersTexts)
+  const session = useSession()
+  return (
+    <div className={controls.segments} role="group" aria-label={m('pages')}>
+      <button
+        type="button"
+        className={controls.segment}
+        aria-pressed={!log}
+        onClick={() => session.setView({ serverLog: null })}
+      >
+        {t('lens.members')}
+      </button>
+      <button
+        type="button"
+        className={controls.segment}
+        aria-pressed={log}
+        onClick={() => session.setView({ serverLog: { member: null } })}
+      >
+        {m('serverLogs')}
+      </button>
+    </div>
+  )
+}
+
+/** Shows the quorum bar, how many more failures the cluster tolerates, and the strict reconfiguration check switch. */
+function QuorumSummary({ world }: { readonly world: World }) {
+  const m = useT(membersTexts)
+  const { cluster } = world
+  const { voters, quorum } = cluster
+  if (cluster.joint !== null) return null
+  const spare = failureTolerance(world)
+  const up = largestConnectedGroup(clusterVoterSets(world)[0].names, world).length
+  return (
+    <div className={styles.summary}>
+      <QuorumBar
+        pips={voterPips(world)}
+        quorum={quorum}
+        term={cluster.term}
+        label={m('quorum', { voters, quorum })}
+      />
+      <span className={spare < 0 ? styles.lost : ''}>
+        {m('quorum', { voters, quorum })} ·{' '}
+        {spare < 0 ? m('noQuorum', { up, quorum }) : m('canLose', { n: spare })}
+      </span>
+      <StrictSwitch />
+    </div>
+  )
+}
+
+/**
+ * Keeps a container scrolled to the bottom whenever `newest` changes, unless the user has scrolled up. Null disables
+ * it.
+ */
+function useStickToBottom(newest: string | null): {
+  readonly panelRef: RefObject<HTMLElement | null>
+  readonly onScroll: (event: UIEvent<HTMLElement>) => void
+} {
+  const panelRef = useRef<HTMLElement>(null)
+  const follows = useRef(true)
+  useEffect(() => {
+    const box = panelRef.current
+    if (newest === null) follows.current = true
+    else if (box !== null && follows.current) box.scrollTop = box.scrollHeight
+  }, [newest])
+  return {
+    panelRef,
+    onScroll: ({ currentTarget: box }) => {
+      if (newest !== null) follows.current = box.scrollHeight - box.scrollTop - box.clientHeight < 24
+    },
+  }
+}
+
+/**
+ * Toggles etcd's --strict-reconfig-check. The flag applies to the whole run, so the run is replayed up to the playhead
+ * with the same seed and actions.
+ */
+function StrictSwitch() {
+  const m = useT(membersTexts)
+  const session = useSession()
+  const strict = useApp(({ run }) => run.recording?.config.strictReconfigCheck ?? true)
+  const pos = useApp(({ moment }) => moment?.pos ?? null)
+  const locked = useActionsLocked()
+  const change = (): void => {
+    const recording = session.recording()
+    const config = { ...recording.config, strictReconfigCheck: !strict }
+    void session.load({ ...recording, config }, pos)
+  }
+  return (
+    <label className={styles.strict} title={m('strictHint')} data-off={!strict || undefined}>
+      <input type="checkbox" checked={strict} disabled={locked} onChange={change} />
+      {m(strict ? 'strict' : 'strictOff')}
+    </label>
+  )
+}

@@ -1,0 +1,156 @@
+import type { Lang } from '../../../../base/lang.ts'
+import { formatEntryLabel } from '../../../i18n/text-part.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import type { EntryView, MemberView } from '../../../../model/protocol/view/world.ts'
+import { isEntryHighlighted } from '../../../scene/highlights.ts'
+import { useApp, useStory } from '../../../session/session-context.tsx'
+import { entryKey } from '../../../session/store/entry-store.ts'
+import { termAt } from '../../../../model/explain/term-at.ts'
+import controls from '../../kit/controls.module.css'
+import { termColorStyle } from '../../kit/term-colors.ts'
+import { useHighlights } from '../../kit/use-highlights.ts'
+import { previousCaptionTime, findTruncatedEntries } from '../../kit/truncated-entries.ts'
+import { isVoterOrLearner, FigureHeading, type FigureProps } from './figure-parts.tsx'
+import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from './story-figure-texts.ts'
+
+const MAX_ROWS = 6
+
+/** Shows the end of each member's log side by side, including the entries truncated since the previous caption. */
+export function LogsFigure({ world }: FigureProps) {
+  const t = useT(storyFigureTexts)
+  const [entries, events = []] = useApp(({ run, moment }) => [run.entries, moment?.events])
+  const since = useStory(({ context }) => previousCaptionTime(context))
+  const highlights = useHighlights()
+  const members = world.members.filter(isVoterOrLearner)
+  const lastIndex = Math.max(0, ...members.map(({ last }) => last.index))
+  // Scan past the end of the longest log, because truncated entries may have been there.
+  const rows = Array.from({ length: 4 * MAX_ROWS }, (_, i) => lastIndex - 3 * MAX_ROWS + 1 + i).map(
+    (index) => ({
+      index,
+      held: [
+        ...members.flatMap((one) =>
+          index > one.last.index ? [] : (entries.get(entryKey(index, termAt(one, index)), one.name) ?? []),
+        ),
+        ...findTruncatedEntries(events, since, index).values(),
+      ],
+    }),
+  )
+  // Skip bootstrap entries and the members' attribute and version entries, which no story mentions.
+  const first = rows.findIndex(({ held }) => held.some(({ asked }) => asked !== undefined))
+  const newest = rows
+    .slice(Math.max(0, first))
+    .filter(({ held }) =>
+      held.some(({ kind, term }) => term > 1 && kind !== 'attributes' && kind !== 'version'),
+    )
+    .map(({ index }) => index)
+    .slice(-MAX_ROWS)
+  // Add a row for the last entry of each member that is far behind.
+  const behind = members
+    .map(({ last }) => last.index)
+    .filter((index) => index > 0 && index <= lastIndex - MAX_ROWS && index < (newest[0] ?? 0))
+  // Show nothing if the only entry is the first leader's no-op.
+  const recentIndexes =
+    first < 0 && newest.length === 1 ? [] : newest.slice(behind.length > 0 ? 2 - MAX_ROWS : 0)
+  const indexes = [...new Set(behind)].sort((a, b) => a - b).concat(recentIndexes)
+  // Keep the key for a numeric value, which would look like a term or an index. In narrow columns, a full value says
+  // more than half a key.
+  const keyLeftOut = ({ key, value }: EntryView): string | null =>
+    /^\d+$/.test(value) ? null : members.length > 3 ? key : entries.onlyKey
+  const chip = (entry: EntryView | undefined, term: number, state: string, isHighlighted = false) => (
+    <code
+      className={styles.chip}
+      style={termColorStyle(term)}
+      data-state={state}
+      data-lit={isHighlighted || undefined}
+    >
+      <small>{term}</small>
+      {entry === undefined ? (
+        '…'
+      ) : entry.kind === 'no-op' ? (
+        <i>{t('empty')}</i>
+      ) : (
+        shortEntryLabel(entry, keyLeftOut(entry), t.lang)
+      )}
+    </code>
+  )
+  const cell = (member: MemberView, index: number) => {
+    if (index < member.firstIndex) return <small className={controls.snapshot}>{t('snapshot')}</small>
+    if (index > member.last.index) return null
+    const term = termAt(member, index)
+    const state = index <= member.commit ? 'committed' : index <= member.durable ? 'durable' : 'buffered'
+    const entry = entries.get(entryKey(index, term), member.name)
+    return chip(entry, term, state, isEntryHighlighted(highlights, member, { index, term }))
+  }
+  return (
+    <>
+      <FigureHeading>{t('logs')}</FigureHeading>
+      <table className={styles.logs}>
+        <thead>
+          <tr>
+            <td />
+            {members.map(({ name, status }) => (
+              <th key={name} scope="col">
+                {name} {status === 'down' && <i>{t('down')}</i>}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {indexes.map((index) => (
+            <tr key={index}>
+              <th scope="row">{index}</th>
+              {members.map((member) => {
+                const truncated = findTruncatedEntries(events, since, index).get(member.name)
+                return (
+                  <td key={member.name}>
+                    {cell(member, index)}
+                    {truncated !== undefined && <del>{chip(truncated, truncated.term, 'struck')}</del>}
+                  </td>
+                )
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className={styles.note}>{t(indexes.length === 0 ? 'noWrites' : 'logsKey')}</p>
+    </>
+  )
+}
+
+/** Returns a short label for a log entry: only the value if the entry is a put of `onlyKey`. */
+export function shortEntryLabel(entry: EntryView, onlyKey: string | null, lang: Lang): string {
+  return entry.kind === 'put' && entry.key === onlyKey ? entry.value : formatEntryLabel(entry, lang)
+}
+
+/** Shows where the named members' logs end, next to the leader's match index for each. */
+export function LogEndsFigure({ world, args }: FigureProps) {
+  const t = useT(storyFigureTexts)
+  const named = world.members.filter(({ name }) => args.includes(name))
+  const ends = named.flatMap(({ name, last }) => [
+    ...named.flatMap((leader) =>
+      (leader.progress ?? [])
+        .filter(({ peer }) => peer === name)
+        .map(({ match }) => ({ name, label: t('believed', { leader: leader.name, name }), index: match })),
+    ),
+    { name, label: t('endOf', { name }), index: last.index },
+  ])
+  const maxIndex = Math.max(1, ...ends.map(({ index }) => index))
+  return (
+    <>
+      <FigureHeading aside={t('entry')}>{t('logEnds')}</FigureHeading>
+      <dl className={styles.bars}>
+        {ends.map(({ name, label, index }) => (
+          <div key={label}>
+            <dt>{name}</dt>
+            <dd>
+              <span>{label}</span>
+              <b>{index}</b>
+              <u style={{ width: `${(100 * index) / maxIndex}%` }} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  )
+}

@@ -1,0 +1,129 @@
+import { ChevronDown, ChevronUp } from 'lucide-react'
+import { useState, type ComponentType, type ReactNode } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import { selectHiddenByQuiz } from '../../../session/machines/story-machine.ts'
+import { getCaptionAt } from '../../../session/machines/story-state.ts'
+import { useApp, useWorldWithoutTimers, useStory } from '../../../session/session-context.tsx'
+import type { PanelId } from '../../../session/store/panels.ts'
+import { sideViewToViewState } from '../../../session/store/side-view-state.ts'
+import type { SideView } from '../../../../model/story/side-view.ts'
+import { ClientsFigure, RecentResponses } from './ClientsFigure.tsx'
+import { DurabilityFigure, WalFilesFigure } from './DiskFigures.tsx'
+import { KeysFigure, LeasesFigure, KeyHistoryFigure } from './KeyFigures.tsx'
+import { LogEndsFigure, LogsFigure } from './LogFigures.tsx'
+import { ClusterSummaryRow } from './ClusterSummaryRow.tsx'
+import { MembershipFigure, ReleasesFigure } from './MemberFigures.tsx'
+import { HighlightedMessages } from './HighlightedMessages.tsx'
+import { DbPagesFigure } from './DbPagesFigure.tsx'
+import type { FigureProps } from './figure-parts.tsx'
+import { TreeIndexFigure, EntryNumbersFigure, RevisionRowsFigure } from './RevisionFigures.tsx'
+import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from './story-figure-texts.ts'
+import { TerminalFigure } from './TerminalFigure.tsx'
+import { BTreeFigure } from './BTreeFigure.tsx'
+
+interface FigureSpec {
+  readonly Component: ComponentType<FigureProps>
+  /** Whether the figure shows one member's internals, in which case the user can pick another member. */
+  readonly isPerMember?: true
+  /** Whether the figure already shows client responses, so that they need not be listed under it. */
+  readonly showsResponses?: true
+}
+
+/** The story figures, keyed by the argument of a story's `show` line. Other arguments display a panel instead. */
+export const STORY_FIGURES: Readonly<Record<string, FigureSpec>> = {
+  log: { Component: LogsFigure },
+  ends: { Component: LogEndsFigure },
+  keys: { Component: KeysFigure },
+  rows: { Component: RevisionRowsFigure, isPerMember: true },
+  index: { Component: TreeIndexFigure, isPerMember: true },
+  numbers: { Component: EntryNumbersFigure, isPerMember: true },
+  life: { Component: KeyHistoryFigure, isPerMember: true },
+  pages: { Component: DbPagesFigure, isPerMember: true },
+  tree: { Component: BTreeFigure, isPerMember: true },
+  leases: { Component: LeasesFigure },
+  disk: { Component: WalFilesFigure, isPerMember: true },
+  disks: { Component: DurabilityFigure },
+  members: { Component: MembershipFigure },
+  releases: { Component: ReleasesFigure },
+  clients: { Component: ClientsFigure, showsResponses: true },
+  'only clients': { Component: ClientsFigure, showsResponses: true },
+  console: { Component: TerminalFigure, showsResponses: true },
+}
+
+export interface StoryFigureProps {
+  readonly shown: SideView
+  readonly panels: Readonly<Record<PanelId, ComponentType>>
+  /**
+   * The stage, when there is no room for both. A button in the member row then switches between the figure and the
+   * stage.
+   */
+  readonly children?: ReactNode
+}
+
+/** The read-only illustration of a story step: one figure, with the latest client responses under it. */
+export function StoryFigure({ shown, panels, children }: StoryFigureProps) {
+  const t = useT(storyFigureTexts)
+  const world = useWorldWithoutTimers()
+  const caption = useStory(({ context }) => getCaptionAt(context.story, context))
+  const isReady = useStory(({ context }) => context.captionAt !== null)
+  const isCovered = useStory(selectHiddenByQuiz) === 'picture'
+  const [isSessionReady, isPresenting] = useApp(({ status, view }) => [status.kind === 'ready', view.present])
+  // The user's choices apply only until the next caption.
+  const [override, setOverride] = useState<{ at: typeof caption; member?: string; showsStage?: boolean }>({
+    at: null,
+  })
+  const chosen = override.at === caption ? override : { at: caption }
+  if (world === null || !isReady || (children !== undefined && (isCovered || !isSessionReady)))
+    return children
+  const { members } = world
+  const member =
+    members.find(({ name }) => name === (chosen.member ?? shown.args[0])) ??
+    members.find(({ status }) => status !== 'down') ??
+    members[0]
+  const figure = STORY_FIGURES[shown.view]
+  const Panel = panels[sideViewToViewState(shown).panel]
+  // A side-by-side comparison of two runs is drawn on the stage, so show the stage by default.
+  const isStageShown = children !== undefined && (chosen.showsStage ?? caption?.beside != null)
+  const isPerMember = figure?.isPerMember === true && !isStageShown && !isPresenting
+  const Chevron = isStageShown ? ChevronUp : ChevronDown
+  return (
+    <div className={styles.storyFigure} data-subject={shown.view}>
+      {(children !== undefined || isPerMember) && (
+        <ClusterSummaryRow
+          world={world}
+          inspected={isPerMember ? (member?.name ?? null) : null}
+          onInspect={(name) => setOverride({ ...chosen, member: name })}
+        >
+          {children !== undefined && (
+            <button
+              type="button"
+              className={styles.fold}
+              aria-expanded={isStageShown}
+              aria-label={t(isStageShown ? 'hidePicture' : 'showPicture')}
+              onClick={() => setOverride({ ...chosen, showsStage: !isStageShown })}
+            >
+              {members.length < 6 && t('picture')} <Chevron size={18} aria-hidden />
+            </button>
+          )}
+        </ClusterSummaryRow>
+      )}
+      {isStageShown ? (
+        children
+      ) : figure === undefined ? (
+        <div className={styles.panel}>
+          <Panel />
+        </div>
+      ) : (
+        <div className={styles.figure} tabIndex={0} role="group" aria-label={t('figure')}>
+          {member !== undefined && <figure.Component world={world} member={member} args={shown.args} />}
+          {children !== undefined && <HighlightedMessages />}
+          {figure.showsResponses !== true &&
+            (children !== undefined || shown.view !== 'log') &&
+            !isPresenting && <RecentResponses world={world} />}
+        </div>
+      )}
+    </div>
+  )
+}

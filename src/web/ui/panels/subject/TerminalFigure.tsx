@@ -1,0 +1,51 @@
+import { useT } from '../../../i18n/use-t.ts'
+import { comparePos, START_POS, type Pos } from '../../../../model/position.ts'
+import { getCaptionAt, getStoryMoment } from '../../../session/machines/story-state.ts'
+import { useApp, useStory } from '../../../session/session-context.tsx'
+import type { PlayedLine } from '../../../../model/story/story.ts'
+import { FigureHeading } from './figure-parts.tsx'
+import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from './story-figure-texts.ts'
+
+const MAX_COMMANDS = 3
+
+/**
+ * Returns the etcd commands that a story has run before source line `before` and by position `now`. Unfinished commands
+ * have no output.
+ */
+export function storyCommandsUpTo(
+  lines: readonly PlayedLine[],
+  before: number,
+  now: Pos,
+): readonly PlayedLine[] {
+  return lines
+    .filter(({ text }) => /^(as \S+ )?etcd(ctl|utl)? /.test(text))
+    .filter(({ line, from }) => line < before && comparePos(from, now) <= 0)
+    .map((line) => (comparePos(line.to, now) <= 0 ? line : { ...line, printed: '' }))
+}
+
+/** Shows the commands that the story has run. The Console panel shows only those typed by the user. */
+export function TerminalFigure() {
+  const t = useT(storyFigureTexts)
+  const lines = useStory(({ context }) => (context.story === null ? null : getStoryMoment(context).run.lines))
+  const caption = useStory(({ context }) => getCaptionAt(context.story, context))
+  const isAtStep = useStory((state) => state.matches('here'))
+  const shown = useApp(({ moment }) => moment?.pos ?? START_POS)
+  // Use the step's position, because the displayed moment is that of the last change, which may be earlier.
+  const now = isAtStep && caption !== null ? caption.pos : shown
+  const typed = storyCommandsUpTo(lines ?? [], caption?.line ?? 0, now).slice(-MAX_COMMANDS)
+  return (
+    <>
+      <FigureHeading>{t('terminal')}</FigureHeading>
+      {typed.length === 0 && <p className={styles.note}>{t('noRequests')}</p>}
+      <dl className={styles.requests}>
+        {typed.map(({ line, text, printed }) => (
+          <div key={line}>
+            <dt>$ {text}</dt>
+            <dd>{printed.trimEnd()}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  )
+}

@@ -1,4 +1,0 @@
-import { subject as en } from './en.ts'
-import { subject as zh } from './zh.ts'
-
-export const subjectTexts = { en, zh }

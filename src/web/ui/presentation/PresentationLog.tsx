@@ -1,0 +1,119 @@
+import type { Lang } from '../../../base/lang.ts'
+import { formatEntryLabel } from '../../i18n/text-part.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useWorldWithoutTimers, useStory } from '../../session/session-context.tsx'
+import { selectHiddenByQuiz } from '../../session/machines/story-machine.ts'
+import type { EntrySummary } from '../../../model/events/trace.ts'
+import { isEntryHighlighted, isMemberDimmed } from '../../scene/highlights.ts'
+import { entryKey } from '../../session/store/entry-store.ts'
+import { termAt } from '../../../model/explain/term-at.ts'
+import controls from '../kit/controls.module.css'
+import { termColorStyle } from '../kit/term-colors.ts'
+import { useHighlights } from '../kit/use-highlights.ts'
+import { logCellState, type LogCellState } from '../panels/log/log-layout.ts'
+import { previousCaptionTime } from '../kit/truncated-entries.ts'
+import { buildPresentationLogRows } from './log-rows.ts'
+import { PRESENTATION_TEXTS } from './presentation-texts.ts'
+import styles from './PresentationLog.module.css'
+
+/** Number of log rows shown beside the stage. */
+const MAX_ROWS = 6
+
+/**
+ * Large-print table of the end of every log, with a column per member and a row per index, including recently truncated
+ * entries.
+ */
+export function PresentationLog() {
+  const t = useT(PRESENTATION_TEXTS)
+  const world = useWorldWithoutTimers()
+  const [entries, events] = useApp(({ run, moment }) => [run.entries, moment?.events])
+  const since = useStory(({ context }) => previousCaptionTime(context))
+  const covered = useStory(selectHiddenByQuiz) !== null
+  const highlights = useHighlights()
+  if (world === null) return null
+  const { members } = world
+  const rows = covered ? [] : buildPresentationLogRows(world, entries, events ?? [], since, MAX_ROWS)
+  return (
+    <table className={styles.log} data-many={members.length > 3 || undefined} aria-label={t('log')}>
+      <thead>
+        <tr>
+          <td />
+          {members.map(({ name }) => (
+            <th key={name} scope="col" data-pale={isMemberDimmed(highlights, name) || undefined}>
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ index, truncated }) => (
+          <tr key={index}>
+            <th scope="row">{index}</th>
+            {members.map((member) => {
+              const truncatedEntry = truncated.get(member.name)
+              const term = termAt(member, index)
+              return (
+                <td key={member.name}>
+                  {truncatedEntry !== undefined && (
+                    <del>
+                      <Entry
+                        entry={truncatedEntry}
+                        term={truncatedEntry.term}
+                        onlyKey={entries.onlyKey}
+                        state="durable"
+                      />
+                    </del>
+                  )}
+                  {term === 0 && index < member.firstIndex && (
+                    <span className={controls.snapshot}>{t('snapshot')}</span>
+                  )}
+                  {term > 0 && (
+                    <Entry
+                      entry={entries.get(entryKey(index, term), member.name)}
+                      term={term}
+                      onlyKey={entries.onlyKey}
+                      state={logCellState(member, index)}
+                      isHighlighted={isEntryHighlighted(highlights, member, { index, term })}
+                    />
+                  )}
+                </td>
+              )
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Entry({
+  entry,
+  term,
+  onlyKey,
+  state,
+  isHighlighted = false,
+}: {
+  readonly entry: EntrySummary | undefined
+  readonly term: number
+  readonly onlyKey: string | null
+  readonly state: LogCellState
+  readonly isHighlighted?: boolean
+}) {
+  const { lang } = useT(PRESENTATION_TEXTS)
+  return (
+    <span
+      className={styles.entry}
+      style={termColorStyle(term)}
+      data-state={state}
+      data-lit={isHighlighted || undefined}
+    >
+      <b>{term}</b>
+      <span>{entry === undefined ? '…' : shortEntryLabel(entry, onlyKey, lang)}</span>
+    </span>
+  )
+}
+
+/** Labels an entry with just its value if all writes are to the same key. */
+function shortEntryLabel(entry: EntrySummary, onlyKey: string | null, lang: Lang): string {
+  return entry.kind === 'put' && entry.key === onlyKey ? entry.value : formatEntryLabel(entry, lang)
+}

@@ -1,0 +1,70 @@
+import { useMemo } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import type { StoryState } from '../../session/machines/story-machine.ts'
+import type { SideView } from '../../../model/story/side-view.ts'
+import { LazyStoryFigure } from '../panels/LazyStoryFigure.tsx'
+import { sceneTexts } from '../stage/scene-texts.ts'
+import { CaptionFigure } from '../story/CaptionFigure.tsx'
+import { canShowFigure } from '../story/can-show-figure.ts'
+import type { SidebarPlan } from './sidebar-plan.ts'
+import styles from './PresentationSidebar.module.css'
+import { PresentationLog } from './PresentationLog.tsx'
+
+/**
+ * Widths in presentation pixels: a figure, the log table without members, and a member's column in a small and a large
+ * cluster.
+ */
+const WIDTH = { figure: 568, table: 65, few: 134, many: 109 }
+
+/**
+ * Sidebar in presentation mode: the logs with a quorum tally, or the story's figure, followed by the latest client
+ * requests.
+ */
+export function PresentationSidebar({
+  now,
+  plan,
+  sideView,
+}: {
+  readonly now: StoryState
+  readonly plan: SidebarPlan
+  readonly sideView: SideView
+}) {
+  const members = useWorldWithoutTimers()?.members.length ?? 0
+  const logs = WIDTH.table + members * (members > 3 ? WIDTH.many : WIDTH.few)
+  const width = Math.max(plan.all.includes('figure') ? WIDTH.figure : 0, plan.all.includes('log') ? logs : 0)
+  return (
+    <aside className={styles.board} style={{ width }}>
+      {plan.current === 'log' && <PresentationLog />}
+      {plan.current === 'log' && canShowFigure(now) && <CaptionFigure context={now.context} />}
+      {plan.current === 'figure' && (
+        <div className={styles.figure}>
+          <LazyStoryFigure shown={sideView} />
+        </div>
+      )}
+      {/* The other figures need the full height and already show the effect of a write. */}
+      {(plan.current !== 'figure' || sideView.view === 'members') && <RecentRequests />}
+    </aside>
+  )
+}
+
+/** Lists the last two client requests with their status. */
+function RecentRequests() {
+  const t = useT()
+  const session = useSession()
+  const texts = useMemo(() => sceneTexts(t), [t])
+  const requests = useWorldWithoutTimers()?.clients.flatMap((client) => client.requests) ?? []
+  const last = requests.toSorted((a, b) => a.request - b.request).slice(-2)
+  if (last.length === 0) return null
+  return (
+    <dl className={styles.requests}>
+      {last.map((request) => (
+        <div key={request.request}>
+          <dt>{texts.request(request)}</dt>
+          <dd>{texts.state(request, session.playhead())}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

@@ -1,0 +1,33 @@
+import { useMemo } from 'react'
+
+import { clientDisplayName } from '../../i18n/text-part.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import styles from './ClientsOnlyStage.module.css'
+import { sceneTexts } from './scene-texts.ts'
+
+/**
+ * Replaces the stage while it would give away the answer to a question, and shows only the clients' requests and
+ * responses.
+ */
+export function ClientsOnlyStage() {
+  const t = useT()
+  const texts = useMemo(() => sceneTexts(t), [t])
+  const session = useSession()
+  const activeClients = useWorldWithoutTimers()?.clients.filter(({ requests }) => requests.length > 0) ?? []
+  return (
+    <section className={styles.only}>
+      <h2>{t('stage.allThatIsKnown')}</h2>
+      {activeClients.map(({ name, requests }) => (
+        <dl key={name} aria-label={clientDisplayName(name, t.lang)}>
+          {requests.slice(-3).map((request) => (
+            <div key={request.request}>
+              <dt>{texts.request(request)}</dt>
+              <dd>{texts.state(request, session.playhead())}</dd>
+            </div>
+          ))}
+        </dl>
+      ))}
+    </section>
+  )
+}

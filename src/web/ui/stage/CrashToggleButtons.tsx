@@ -1,0 +1,60 @@
+import { useT } from '../../i18n/use-t.ts'
+import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+import { boxAround, clampBoxToStage } from '../../scene/geometry.ts'
+import type { StageLayout } from '../../scene/layout.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import styles from './Stage.module.css'
+
+/** Makes each member on the simplified stage a button: one click crashes it, and the next restarts it. */
+export function CrashToggleButtons({
+  world,
+  layout,
+}: {
+  readonly world: World
+  readonly layout: StageLayout
+}) {
+  const t = useT()
+  return (
+    <div role="group" aria-label={t('stage.servers')}>
+      {world.members.map((member) => (
+        <CrashToggleButton key={member.name} member={member} layout={layout} />
+      ))}
+    </div>
+  )
+}
+
+function CrashToggleButton({
+  member,
+  layout,
+}: {
+  readonly member: MemberView
+  readonly layout: StageLayout
+}) {
+  const t = useT()
+  const session = useSession()
+  const isReducedMotion = useApp(({ view }) => view.motion === 'reduced')
+  const { name, status, list } = member
+  const spot = layout.positions.get(name)
+  if (spot === undefined) return null
+  const wide = Math.max(44, 148 * layout.k)
+  const { x, y, width, height } = clampBoxToStage(boxAround(spot, wide, wide), layout.size)
+  const words = list.items.map(({ key }) => key)
+  const down = status === 'down'
+  return (
+    <button
+      type="button"
+      className={`${styles.target} ${styles.round}`}
+      style={{ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }}
+      aria-label={t(down ? 'stage.startServer' : 'stage.crashServer', { name, words })}
+      data-member={name}
+      onClick={() => {
+        if (!isReducedMotion) session.play()
+        void session.act({ kind: down ? 'restart' : 'crash', member: name })
+      }}
+      onPointerEnter={() => session.hover({ kind: 'member', member: name })}
+      onPointerLeave={() => session.hover(null)}
+      onFocus={() => session.hover({ kind: 'member', member: name })}
+      onBlur={() => session.hover(null)}
+    />
+  )
+}

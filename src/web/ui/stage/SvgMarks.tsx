@@ -1,0 +1,57 @@
+import { memo } from 'react'
+
+import { isSameMark, type Mark, type ColorToken } from '../../scene/mark.ts'
+
+const MONO = { fontFamily: 'var(--mono)' }
+const HALO = { paintOrder: 'stroke' } as const
+
+/** Renders scene marks as SVG elements. Re-renders only when the array's identity changes. */
+export const SvgMarks = memo(function SvgMarks({ marks }: { readonly marks: readonly Mark[] }) {
+  return marks.map((mark) => <MarkShape key={mark.id} mark={mark} />)
+})
+
+const MarkShape = memo(
+  function MarkShape({ mark }: { readonly mark: Mark }) {
+    const transform = `translate(${mark.x} ${mark.y})${mark.rotate === 0 ? '' : ` rotate(${mark.rotate})`}${mark.scale === 1 ? '' : ` scale(${mark.scale})`}`
+    const opacity = mark.opacity === 1 ? undefined : mark.opacity
+    if (mark.kind === 'shape') {
+      return (
+        <path
+          data-mark={mark.id}
+          d={mark.d}
+          transform={transform}
+          opacity={opacity}
+          fill={cssColor(mark.fill)}
+          stroke={cssColor(mark.stroke)}
+          strokeWidth={mark.stroke === null ? undefined : mark.width}
+          strokeDasharray={mark.dash.length === 0 ? undefined : mark.dash.join(' ')}
+          strokeLinecap={mark.round ? 'round' : undefined}
+        />
+      )
+    }
+    const halo =
+      mark.halo === null
+        ? {}
+        : { stroke: cssColor(mark.halo), strokeWidth: 5, strokeLinejoin: 'round' as const }
+    return (
+      <text
+        data-mark={mark.id}
+        transform={transform}
+        opacity={opacity}
+        textAnchor={mark.anchor}
+        fontSize={mark.size}
+        fontWeight={mark.weight}
+        fill={cssColor(mark.fill)}
+        {...halo}
+        style={{ ...(mark.mono ? MONO : {}), ...(mark.halo === null ? {} : HALO) }}
+      >
+        {mark.text}
+      </text>
+    )
+  },
+  (before, now) => isSameMark(before.mark, now.mark),
+)
+
+function cssColor(token: ColorToken | null): string {
+  return token === null ? 'none' : `var(--${token})`
+}

@@ -1,0 +1,40 @@
+import type { Flight } from '../../../model/protocol/view/world.ts'
+import { isFlightSelectable, type FlightDrawInput } from '../../scene/flights.ts'
+import { flightPosition } from '../../scene/tracks.ts'
+import { distanceToLine, type Point } from '../../scene/geometry.ts'
+import type { StageTarget } from '../../scene/selection.ts'
+import type { StagePlan } from '../../scene/stage-scene.ts'
+
+const MESSAGE_PX = 22
+const LINK_PX = 9
+const PARTITION_PX = 12
+
+/**
+ * Finds the stage target under a point that no button covers: a message in flight, the partition line or a link.
+ * Returns null for the background.
+ */
+export function hitTestStage(
+  point: Point,
+  plan: StagePlan,
+  flights: readonly Flight[],
+  flying: FlightDrawInput,
+): StageTarget | null {
+  let nearest: StageTarget | null = null
+  let minDistance = MESSAGE_PX
+  for (const flight of flights) {
+    if (!isFlightSelectable(flight, flying)) continue
+    const at = flightPosition(flight, flying)
+    const d = at === null ? Infinity : Math.hypot(at.x - point.x, at.y - point.y)
+    if (d < minDistance) [minDistance, nearest] = [d, { kind: 'message', id: flight.id }]
+  }
+  if (nearest !== null) return nearest
+  if (plan.layout.partitionLines.some((wall) => distanceToLine(point, wall) < PARTITION_PX))
+    return { kind: 'wall' }
+  let link: StageTarget | null = null
+  let closest = LINK_PX
+  for (const { a, b, line } of plan.links) {
+    const d = distanceToLine(point, line)
+    if (d < closest) [closest, link] = [d, { kind: 'link', a, b }]
+  }
+  return link
+}

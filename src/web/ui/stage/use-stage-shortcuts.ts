@@ -1,0 +1,138 @@
+import { useEffect, useEffectEvent, useRef } from 'react'
+
+import type { ArmedTool } from '../../session/machines/mode-events.ts'
+import { useSession } from '../../session/session-context.tsx'
+import type { World } from '../../../model/protocol/view/world.ts'
+import type { Name } from '../../../model/input/input.ts'
+import type { AppSelection } from '../../session/store/app-state.ts'
+import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
+
+/**
+ * Binds the stage's keyboard shortcuts everywhere except in form fields and dialogs. Digits select and focus a member,
+ * `k` crashes the current member, and `p` starts a partition. Enter confirms it or moves to the member's actions, and
+ * Escape cancels.
+ */
+export function useStageShortcuts(
+  world: World,
+  armed: ArmedTool | null,
+  selection: AppSelection | null,
+  locked: boolean,
+  /** Whether members are drawn in full detail. Otherwise they cannot be selected. */
+  hasFullDetail: boolean,
+): void {
+  const session = useSession()
+  /** The element that still has focus after Escape. It no longer counts as the current member. */
+  const dismissed = useRef<Element | null>(null)
+  const handleKeyDown = useEffectEvent((event: KeyboardEvent): void => {
+    if (
+      !hasFullDetail ||
+      event.defaultPrevented ||
+      event.ctrlKey ||
+      event.metaKey ||
+      event.altKey ||
+      isInFormField(event.target)
+    )
+      return
+    if (event.key === 'Enter' && keepsEnter(event.target)) return
+    // A member's actions are many tab stops away, so Enter jumps to them.
+    if (event.key === 'Enter' && armed === null && !locked && focusedMember(event.target) !== null)
+      focusActions(event.target)
+    if (handleKey(event.key, event.target)) event.preventDefault()
+  })
+
+  const handleKey = (key: string, target: EventTarget | null): boolean => {
+    if (key === 'Escape') return cancel()
+    if (/^[1-9]$/.test(key)) {
+      const member = world.members[Number(key) - 1]
+      if (member === undefined) return false
+      handleMemberClick(session, world, armed, member.name)
+      focusMember(member.name)
+      return true
+    }
+    if (locked) return false
+    if (key === 'k') return crash(target)
+    if (key === 'p') {
+      session.armTool(armed?.kind === 'partition' ? null : { kind: 'partition', side: [] })
+      return true
+    }
+    return key === 'Enter' && applyPickedPartition(session, world, armed)
+  }
+
+  const cancel = (): boolean => {
+    if (armed !== null) session.armTool(null)
+    else if (selection !== null) session.select(null)
+    dismissed.current = document.activeElement
+    return armed !== null || selection !== null
+  }
+
+  const crash = (target: EventTarget | null): boolean => {
+    const name =
+      (target === dismissed.current ? null : focusedMember(target)) ??
+      (selection?.kind === 'member' ? selection.member : null)
+    const member = world.members.find((one) => one.name === name)
+    if (member === undefined) return toggleCrash()
+    session.select({ kind: 'member', member: member.name })
+    void session.act({ kind: member.status === 'down' ? 'restart' : 'crash', member: member.name })
+    return true
+  }
+
+  const toggleCrash = (): boolean => {
+    session.armTool(armed?.kind === 'crash' ? null : { kind: 'crash' })
+    return true
+  }
+
+  useEffect(() => {
+    const listen = (event: KeyboardEvent): void => handleKeyDown(event)
+    const moved = (): void => {
+      dismissed.current = null
+    }
+    addEventListener('keydown', listen)
+    addEventListener('focusin', moved)
+    return () => {
+      removeEventListener('keydown', listen)
+      removeEventListener('focusin', moved)
+    }
+  }, [])
+}
+
+/**
+ * Focuses the first action of the selection toolbar. The toolbar loads lazily, so this polls for as long as the
+ * selected member keeps the focus.
+ */
+function focusActions(member: EventTarget | null): void {
+  setTimeout(() => {
+    const { activeElement } = document
+    if (activeElement !== member || activeElement?.ariaPressed !== 'true') return
+    const first = document.querySelector<HTMLElement>('[data-actions] button')
+    if (first === null) focusActions(member)
+    else first.focus()
+  }, 50)
+}
+
+/** Focuses a member's button, so that the focus and the selection agree. */
+function focusMember(name: Name): void {
+  for (const button of document.querySelectorAll<HTMLElement>('button[data-member]')) {
+    if (button.dataset.member === name) button.focus()
+  }
+}
+
+/** Returns the member whose button has visible keyboard focus, or null. Focus from a click does not count. */
+function focusedMember(target: EventTarget | null): Name | null {
+  return target instanceof HTMLElement && target.matches('button[data-member]:focus-visible')
+    ? (target.dataset.member ?? null)
+    : null
+}
+
+function isInFormField(target: EventTarget | null): boolean {
+  return (
+    target instanceof Element &&
+    target.closest(
+      'input:not([type=range], [type=checkbox]), textarea, select, [contenteditable], dialog',
+    ) !== null
+  )
+}
+
+/** Returns whether an element handles Enter itself, even while a partition is being picked. */
+function keepsEnter(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest('[data-keeps-enter]') !== null
+}

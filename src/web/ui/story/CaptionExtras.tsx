@@ -1,0 +1,81 @@
+import { RotateCcw } from 'lucide-react'
+
+import { getStoryTitle } from '../../i18n/story-texts.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import { isAwaitingQuizAnswer, type StoryState } from '../../session/machines/story-machine.ts'
+import {
+  getRandomQuestionId,
+  computeNextPosition,
+  getStoryMoment,
+} from '../../session/machines/story-state.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import type { Guide } from '../../../model/story/guide.ts'
+import { VERIFIED_RELEASES_BY_STORY } from '../../../model/story/verified-releases.ts'
+import { sourceToPageName, pageNameToSource } from '../../../model/story/source.ts'
+import controls from '../kit/controls.module.css'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { CaptionFigure } from './CaptionFigure.tsx'
+import { askRandomQuestion } from './story-navigation.ts'
+import { FollowUpsButton } from './FollowUpsButton.tsx'
+import styles from './StoryStrip.module.css'
+
+/** Content next to a story caption: its figure and the step's extra actions, such as replay and follow-up questions. */
+export function CaptionExtras({ now, guide }: { readonly now: StoryState; readonly guide: Guide | null }) {
+  const t = useT(GUIDE_TEXTS)
+  const session = useSession()
+  const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  // The figure uses colors and terms that the simplified lessons have not introduced.
+  const hasFigure = useApp(({ view }) => isFullDetail(view.detail))
+  const { context } = now
+  const { source, story, answer, replied, randomQuestion } = context
+  if (source === null || story === null || !now.matches('here')) return null
+  const isEnd = randomQuestion === null && computeNextPosition(context) === null
+  const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[sourceToPageName(source)] : undefined
+  const exercise = isEnd
+    ? story.next.map(pageNameToSource).find(({ kind }) => kind === 'exercise')
+    : undefined
+  const wasPlayed = (answer !== null || replied !== null) && getStoryMoment(context).from !== null
+  return (
+    <div className={styles.extras}>
+      {exercise === undefined && hasFigure && <CaptionFigure context={context} />}
+      {!isEmbedded && versions !== undefined && (
+        <small className={styles.real}>{t('playedForReal', { versions })}</small>
+      )}
+      {!isEmbedded && !isAwaitingQuizAnswer(now) && (
+        <div className={styles.more}>
+          {wasPlayed && !isMotionReduced && !isEnd && (
+            <button
+              type="button"
+              className={controls.button}
+              onClick={() => session.story.send({ type: 'REPLAY' })}
+            >
+              <RotateCcw size={15} aria-hidden="true" /> {t('replay')}
+            </button>
+          )}
+          <FollowUpsButton context={context} />
+          {isEnd && getRandomQuestionId(context) !== null && (
+            <button
+              type="button"
+              className={controls.button}
+              onClick={() => askRandomQuestion(session.story)}
+            >
+              {t('another')}
+            </button>
+          )}
+          {exercise !== undefined && (
+            <button
+              type="button"
+              className={controls.button}
+              title={getStoryTitle(exercise, guide)}
+              onClick={() => session.openStory(exercise)}
+            >
+              {t('exercise')}
+            </button>
+          )}
+        </div>
+      )}
+    </div>
+  )
+}

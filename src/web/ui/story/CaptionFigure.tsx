@@ -1,0 +1,113 @@
+import type { LogPoint } from '../../../model/pb/raft-state.ts'
+import { formatEntryLabel } from '../../i18n/text-part.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import type { StoryContext } from '../../session/machines/story-state.ts'
+import { entryKey } from '../../session/store/entry-store.ts'
+import type { VoterTally } from '../../../model/claims/claim.ts'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { getCurrentCaption } from '../kit/current-caption.ts'
+import { termColorStyle } from '../kit/term-colors.ts'
+import { buildStoryFigure, type MemberLogEnd, type CaptionContent } from './story-figure.ts'
+import styles from './CaptionFigure.module.css'
+
+/** Shows the figure for the current story caption, if it has one. */
+export function CaptionFigure({ context }: { readonly context: StoryContext }) {
+  const now = getCurrentCaption(context)
+  if (now === null) return null
+  const placeholders = now.source.say.flatMap(({ kind, text }) => (kind === 'place' ? [text] : []))
+  // Next to the keys, members or leases views, count a write's copies only if the caption names it.
+  const isLogView = ['log', 'disks', 'nothing'].includes(now.source.sideView.view)
+  const highlighted = now.source.highlights.filter(({ kind }) => isLogView || kind !== 'entry')
+  return <Figure content={{ text: now.text, placeholders, highlighted }} />
+}
+
+/** Draws the quorum tally that a caption refers to, or the two log ends that it compares. */
+function Figure({ content }: { readonly content: CaptionContent }) {
+  const world = useWorldWithoutTimers()
+  const { lang } = useT()
+  const entries = useApp(({ run }) => run.entries)
+  const nameOf = ({ index, term }: LogPoint): string | null => {
+    const entry = entries.get(entryKey(index, term))
+    return entry === undefined ? null : formatEntryLabel(entry, lang)
+  }
+  const figure = world === null ? null : buildStoryFigure(content, world, nameOf)
+  // Copies are counted by index and term, which is wrong if different entries share them.
+  const hasConflicts = useApp(({ run }) =>
+    [...content.text, ...content.highlighted].some(
+      (one) => 'index' in one && 'term' in one && run.entries.hasConflicts(entryKey(one.index, one.term)),
+    ),
+  )
+  if (figure === null || hasConflicts) return null
+  if (figure.kind === 'ends') return <LogEndComparison ends={figure.ends} />
+  return (
+    <div className={styles.counts} data-several={figure.counts.length > 1 || undefined}>
+      {figure.counts.map((count, i) => (
+        <TallyFigure key={i} count={count} write={figure.write} />
+      ))}
+    </div>
+  )
+}
+
+const ORDER = ['acked', 'stored', 'missing', 'down'] as const
+
+function TallyFigure({ count, write }: { readonly count: VoterTally; readonly write: string | null }) {
+  const t = useT(GUIDE_TEXTS)
+  const { pips, quorum, term, of, by } = count
+  const sorted = ORDER.flatMap((state) => pips.filter((pip) => pip.state === state))
+  const have = sorted.filter(({ state }) => state === 'acked' || (of === 'disks' && state === 'stored'))
+  const what =
+    of === 'votes'
+      ? t('countVotes', { name: by ?? '' })
+      : of === 'disks'
+        ? t('countDisks', { write, n: have.length })
+        : t('countRunning')
+  const names = have.map(({ name }) => name).join(t.lang === 'zh' ? '、' : ', ')
+  return (
+    <figure className={styles.figure} style={termColorStyle(term)}>
+      <div role="img" aria-label={t('counted', { what, names, n: have.length, of: pips.length, quorum })}>
+        {sorted.map(({ name, state }, i) => (
+          <span key={name} className={styles.slot}>
+            <span className={styles.pip} data-state={state} data-of={of}>
+              {name}
+            </span>
+            {i + 1 === quorum && (
+              <span className={styles.notch}>
+                <span>{t('quorumOf', { n: quorum })}</span>
+              </span>
+            )}
+          </span>
+        ))}
+      </div>
+      <figcaption>
+        {what}
+        {of === 'disks' && by !== null && have.length > 0 && t('countKnown', { name: by })}
+      </figcaption>
+    </figure>
+  )
+}
+
+/** Compares the last entries of logs, first by term and then by index. */
+function LogEndComparison({ ends }: { readonly ends: readonly MemberLogEnd[] }) {
+  const t = useT(GUIDE_TEXTS)
+  return (
+    <figure className={styles.figure}>
+      <div className={styles.ends}>
+        {ends.map(({ name, at }, i) => {
+          const after = ends[i + 1]?.at
+          const is = after === undefined ? 0 : at.term - after.term || at.index - after.index
+          return (
+            <span key={name} className={styles.end} style={termColorStyle(at.term)}>
+              <span>{name}</span>
+              <code>
+                {at.term}·{at.index}
+              </code>
+              {after !== undefined && <b>{is === 0 ? '=' : is > 0 ? '>' : '<'}</b>}
+            </span>
+          )
+        })}
+      </div>
+      <figcaption>{t('countEnds')}</figcaption>
+    </figure>
+  )
+}

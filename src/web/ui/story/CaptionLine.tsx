@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react'
+
+import styles from './StoryStrip.module.css'
+
+/** Renders a caption with an optional smaller note below it. */
+export function CaptionLine({
+  children,
+  note = null,
+  plainText,
+  short = false,
+  isDimmed = false,
+}: {
+  readonly children: ReactNode
+  readonly note?: ReactNode
+  /** Plain text of the caption, used to choose its font size and to announce changes. */
+  readonly plainText?: string
+  /** Whether there is less room because quiz answers follow. */
+  readonly short?: boolean
+  /** Whether the caption describes an earlier moment and is dimmed. */
+  readonly isDimmed?: boolean
+}) {
+  return (
+    <>
+      <p
+        className={styles.caption}
+        data-said=""
+        data-pale={isDimmed || undefined}
+        data-long={overflowScope(lengthOf(plainText ?? ''), short ? MAX_CHARS_WITH_QUIZ : MAX_CHARS)}
+        aria-live="polite"
+        key={plainText}
+      >
+        {children}
+      </p>
+      {note !== null && <p className={styles.note}>{note}</p>}
+    </>
+  )
+}
+
+/** Number of characters above which a caption exceeds two lines at the largest font size. */
+const MAX_CHARS = 104
+const MAX_CHARS_WITH_QUIZ = 82
+
+/** Additional characters that fit in two lines in presentation mode, where a line has the full width. */
+const EXTRA_PRESENTATION_CHARS = 24
+
+function overflowScope(length: number, limit: number): 'here' | 'everywhere' | undefined {
+  return length > limit + EXTRA_PRESENTATION_CHARS ? 'everywhere' : length > limit ? 'here' : undefined
+}
+
+/** Returns the display length of text, counting each CJK character as two. */
+function lengthOf(text: string): number {
+  return Array.from(text).reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0)
+}

@@ -1,0 +1,108 @@
+import { useState } from 'react'
+
+import type { TextPart } from '../../i18n/text-part.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { getCurrentStep, type StoryContext } from '../../session/machines/story-state.ts'
+import { useSession } from '../../session/session-context.tsx'
+import { linkedPageName, pageNameToSource } from '../../../model/story/source.ts'
+import controls from '../kit/controls.module.css'
+import { Dialog } from '../kit/Dialog.tsx'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { RichText } from '../kit/RichText.tsx'
+import { getCurrentCaption } from '../kit/current-caption.ts'
+import styles from './FollowUpsButton.module.css'
+
+/**
+ * Button that opens a caption's longer explanation and its follow-up questions, each of which plays from the current
+ * step.
+ */
+export function FollowUpsButton({ context }: { readonly context: StoryContext }) {
+  const t = useT(GUIDE_TEXTS)
+  const session = useSession()
+  const [isOpen, open] = useState(false)
+  const now = getCurrentCaption(context)
+  const stop = getCurrentStep(context)
+  if (now === null || stop === null) return null
+  const asides = context.answer === null ? stop.asides : []
+  const { more } = now.source
+  if (asides.length + more.length === 0) return null
+  const label = t(asides.length === 0 ? 'reasoning' : more.length === 0 ? 'whatIf' : 'readOn')
+  const ask = (index: number): void => {
+    open(false)
+    session.story.send({ type: 'ANSWER', answer: stop.answers.length + index })
+  }
+  return (
+    <>
+      <button type="button" className={controls.button} aria-haspopup="dialog" onClick={() => open(true)}>
+        {label}
+      </button>
+      {isOpen && (
+        <Dialog label={label} className={styles.more} onClose={() => open(false)}>
+          {more.map((prose, i) => (
+            <p key={i}>
+              <LinkedText parts={now.format(prose)} onLeave={() => open(false)} />
+            </p>
+          ))}
+          {asides.length > 0 && (
+            <div role="group" aria-label={t('asides')}>
+              <h2>{t('asides')}</h2>
+              {asides.map(({ line, prose }, index) => (
+                <button key={line} type="button" className={styles.aside} onClick={() => ask(index)}>
+                  <RichText parts={now.format(prose)} />
+                </button>
+              ))}
+            </div>
+          )}
+          <footer>
+            <button
+              type="button"
+              className={`${controls.button} ${controls.solid}`}
+              onClick={() => open(false)}
+            >
+              {t('close')}
+            </button>
+          </footer>
+        </Dialog>
+      )}
+    </>
+  )
+}
+
+/**
+ * Renders text parts with their links. Only built-in pages have links; those in user-written stories were turned into
+ * text.
+ */
+function LinkedText({
+  parts,
+  onLeave,
+}: {
+  readonly parts: readonly TextPart[]
+  readonly onLeave: () => void
+}) {
+  const session = useSession()
+  return parts.map((part, i) => {
+    const content = <RichText key={i} parts={[part]} />
+    if (part.href === undefined) return content
+    const name = linkedPageName(part.href)
+    if (name === null)
+      return (
+        <a key={i} href={part.href} target="_blank" rel="noreferrer">
+          {content}
+        </a>
+      )
+    const source = pageNameToSource(name)
+    return (
+      <a
+        key={i}
+        href={`#${source.kind}=${source.id}`}
+        onClick={(event) => {
+          event.preventDefault()
+          onLeave()
+          session.openStory(source)
+        }}
+      >
+        {content}
+      </a>
+    )
+  })
+}

@@ -1,0 +1,103 @@
+import { ArrowLeft, ArrowRight } from 'lucide-react'
+import { useEffect, useRef, type ReactNode } from 'react'
+
+import { getStoryTitle } from '../../i18n/story-texts.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import { isAwaitingQuizAnswer, type StoryState } from '../../session/machines/story-machine.ts'
+import { computeNextPosition } from '../../session/machines/story-state.ts'
+import type { Guide } from '../../../model/story/guide.ts'
+import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
+import { isBugCatalog, type StorySource } from '../../../model/story/source.ts'
+import controls from '../kit/controls.module.css'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { findNextStory, goToPreviousStep, goToNextStep, findPreviousStory } from './story-navigation.ts'
+import styles from './StoryStrip.module.css'
+
+/** Back and Next buttons of a story. Next keeps its position through all steps and into the following story. */
+export function StepNav({
+  now,
+  source,
+  guide,
+  children,
+}: {
+  readonly now: StoryState
+  readonly source: StorySource
+  /** The guide, or null if this story cannot lead to another. */
+  readonly guide: Guide | null
+  /** Content shown below the buttons instead of the default hint. */
+  readonly children: ReactNode
+}) {
+  const t = useT(GUIDE_TEXTS)
+  const session = useSession()
+  const next = useRef<HTMLButtonElement>(null)
+  const { story, step, answer, streak, randomQuestion } = now.context
+  const isRandomQuestion = randomQuestion !== null
+  const ready = now.context.captionAt !== null || now.matches('failed')
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const after = isRandomQuestion ? null : findNextStory(source, guide)
+  const before = findPreviousStory(now.context, guide)
+  const isLast =
+    story !== null &&
+    story.beforeTask !== true &&
+    computeNextPosition(now.context) === null &&
+    !now.matches('away')
+  // Focus Next from the first step on, for keyboard users.
+  useEffect(() => {
+    if (!isEmbedded && ready) next.current?.focus({ preventScroll: true })
+  }, [source, isEmbedded, ready])
+  const label =
+    now.matches('failed') || (isEmbedded && isLast)
+      ? t('again')
+      : now.matches('coming')
+        ? t('showEnd')
+        : now.matches('away')
+          ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
+          : !isLast
+            ? t('next')
+            : isRandomQuestion
+              ? t(streak < REQUIRED_STREAK ? 'another' : 'returnLesson')
+              : t(nextLabelKey(after))
+  return (
+    <div className={styles.stepNav}>
+      <button
+        type="button"
+        className={`${controls.button} ${styles.back}`}
+        aria-label={t('back')}
+        title={t('back')}
+        aria-keyshortcuts="ArrowLeft"
+        disabled={story === null || (step === 0 && answer === null && !isRandomQuestion && before === null)}
+        onClick={() => goToPreviousStep(session, now, guide)}
+      >
+        <ArrowLeft size={24} aria-hidden="true" />
+      </button>
+      <button
+        ref={next}
+        type="button"
+        className={`${controls.button} ${ready ? controls.solid : ''} ${styles.next}`}
+        aria-keyshortcuts="ArrowRight"
+        disabled={!ready}
+        onClick={() =>
+          isEmbedded && isLast
+            ? session.story.send({ type: 'GO', step: 0 })
+            : goToNextStep(session, now, guide)
+        }
+      >
+        {label}
+        {label === t('next') && <ArrowRight size={22} strokeWidth={2.2} aria-hidden="true" />}
+      </button>
+      {!isEmbedded && (isAwaitingQuizAnswer(now) || (isLast && after !== null)) && (
+        <small className={styles.under}>
+          {isAwaitingQuizAnswer(now)
+            ? children || t('showsIt')
+            : after !== null && getStoryTitle(after, guide)}
+        </small>
+      )}
+    </div>
+  )
+}
+
+function nextLabelKey(after: StorySource | null): 'toGuide' | 'toShelf' | 'nextLesson' | 'nextScene' {
+  if (after === null) return 'toGuide'
+  return isBugCatalog(after) ? 'toShelf' : after.kind === 'lesson' ? 'nextLesson' : 'nextScene'
+}

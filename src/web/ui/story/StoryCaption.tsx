@@ -1,0 +1,95 @@
+import { partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { isAwaitingQuizAnswer, type StoryState } from '../../session/machines/story-machine.ts'
+import { getCurrentStep, type StoryContext } from '../../session/machines/story-state.ts'
+import { useSession } from '../../session/session-context.tsx'
+import type { StoryBranch } from '../../../model/story/story.ts'
+import { GlossaryText } from '../kit/GlossaryText.tsx'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { RichText } from '../kit/RichText.tsx'
+import { getCurrentCaption } from '../kit/current-caption.ts'
+import { TransitionCaption } from './TransitionCaption.tsx'
+import { CaptionLine } from './CaptionLine.tsx'
+import styles from './StoryStrip.module.css'
+
+/** Shows the current story step: a caption, or a quiz question with its answers. */
+export function StoryCaption({ now }: { readonly now: StoryState }) {
+  const t = useT(GUIDE_TEXTS)
+  const { context } = now
+  if (now.matches('failed')) return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
+  const caption = getCurrentCaption(context)
+  if (caption === null) return <CaptionLine>{t('staging')}</CaptionLine>
+  if (now.matches('coming')) return <TransitionCaption context={context} last={caption} />
+  const { text, note, format } = caption
+  return (
+    <>
+      {now.matches('here') && <ChosenAnswer context={context} />}
+      <CaptionLine
+        note={note === null ? null : <GlossaryText parts={note} />}
+        plainText={partsToPlainText(text)}
+        short={isAwaitingQuizAnswer(now)}
+      >
+        <GlossaryText parts={text} />
+      </CaptionLine>
+      {isAwaitingQuizAnswer(now) && (
+        <QuizAnswers choices={getCurrentStep(context)?.answers.map(({ prose }) => format(prose)) ?? []} />
+      )}
+    </>
+  )
+}
+
+/** Shows the chosen quiz answer with its verdict and the correct answer, or the chosen follow-up question. */
+function ChosenAnswer({
+  context: { story, step, answer, replied, chosen },
+}: {
+  readonly context: StoryContext
+}) {
+  const t = useT(GUIDE_TEXTS)
+  const stop = getCurrentStep({ story, step: replied?.step ?? step })
+  const branch = [...(stop?.answers ?? []), ...(stop?.asides ?? [])][replied?.answer ?? answer ?? -1]
+  if (story === null || stop === null || branch === undefined) return null
+  const renderBranch = ({ prose }: StoryBranch) => (
+    <RichText parts={proseToTextParts(prose, stop.values, story.lang)} />
+  )
+  if (branch.right === null) return <p className={styles.chosenAnswer}>{renderBranch(branch)}</p>
+  const right = stop.answers.find((one) => one.right === true)
+  const gap = t.lang === 'zh' ? '' : ' '
+  return (
+    <p className={styles.chosenAnswer}>
+      <b>{t(!chosen ? 'answerIs' : branch.right ? 'isRight' : 'isWrong')}</b>
+      {gap}
+      {renderBranch(branch)}
+      {!branch.right && right !== undefined && (
+        <span className={styles.right}>
+          <b>{t('answerIs')}</b>
+          {gap}
+          {renderBranch(right)}
+        </span>
+      )}
+    </p>
+  )
+}
+
+function QuizAnswers({ choices }: { readonly choices: readonly (readonly TextPart[])[] }) {
+  const t = useT(GUIDE_TEXTS)
+  const session = useSession()
+  return (
+    <div className={styles.choices} role="group" aria-label={t('answers')}>
+      {choices.map((parts, answer) => (
+        <button
+          key={answer}
+          type="button"
+          className={styles.choice}
+          aria-keyshortcuts={String(answer + 1)}
+          onClick={() => session.story.send({ type: 'ANSWER', answer })}
+        >
+          <kbd>{answer + 1}</kbd>
+          <span>
+            <RichText parts={parts} />
+          </span>
+        </button>
+      ))}
+    </div>
+  )
+}

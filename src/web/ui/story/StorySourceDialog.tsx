@@ -1,0 +1,40 @@
+import { useState } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { copyText } from '../kit/copy-text.ts'
+import controls from '../kit/controls.module.css'
+import { Dialog } from '../kit/Dialog.tsx'
+import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import styles from './StoryStrip.module.css'
+
+/** Dialog that shows a story's Markdown source, with a copy button. */
+export function StorySourceDialog({
+  text,
+  onClose,
+}: {
+  readonly text: string
+  readonly onClose: () => void
+}) {
+  const t = useT(GUIDE_TEXTS)
+  const [copied, setCopied] = useState(false)
+  return (
+    <Dialog label={t('script')} className={styles.dialog} onClose={onClose}>
+      <h2>{t('script')}</h2>
+      <p>{t('scriptHint')}</p>
+      <pre tabIndex={0}>{text}</pre>
+      <div className={styles.actions}>
+        <span role="status">{copied ? t('copied') : ''}</span>
+        <button
+          type="button"
+          className={controls.button}
+          onClick={() => void copyText(text).then((done) => setCopied(done))}
+        >
+          {t('copy')}
+        </button>
+        <button type="button" className={`${controls.button} ${controls.solid}`} onClick={onClose}>
+          {t('close')}
+        </button>
+      </div>
+    </Dialog>
+  )
+}

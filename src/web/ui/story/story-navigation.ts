@@ -1,0 +1,104 @@
+import type { StoryActor, StoryState } from '../../session/machines/story-machine.ts'
+import {
+  getRandomQuestionId,
+  computeNextPosition,
+  type StoryContext,
+} from '../../session/machines/story-state.ts'
+import { getPlaylistLinks, findGuideListing, type Guide } from '../../../model/story/guide.ts'
+import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
+import {
+  sourceToPageName,
+  BUG_CATALOG_PAGE,
+  pageNameToSource,
+  type StorySource,
+} from '../../../model/story/source.ts'
+import { PLAYGROUND, storyRoute } from '../../session/route.ts'
+import type { Session } from '../../session/session.ts'
+
+/**
+ * Handles Next: advances to the next caption, returns to the story, or opens the following story. `guide` is null if
+ * there is no other story.
+ */
+export function goToNextStep(session: Session, now: StoryState, guide: Guide | null): void {
+  const { story } = session
+  const { source, story: loaded, randomQuestion, streak } = now.context
+  if (source === null) return
+  if (now.matches('failed')) return session.openStory(source)
+  if (loaded === null) return
+  if (!isAtStoryEnd(now)) return story.send({ type: 'NEXT' })
+  // Keep asking random questions until enough are answered correctly in a row.
+  if (randomQuestion !== null)
+    return streak >= REQUIRED_STREAK ? story.send({ type: 'LESSON' }) : askRandomQuestion(story)
+  if (loaded.beforeTask === true) return session.openStory(source, Infinity)
+  const after = findNextStory(source, guide)
+  session.navigate(after === null ? PLAYGROUND : storyRoute(after))
+}
+
+/** Handles Back: goes to the previous caption, which may be the last one of the previous story. */
+export function goToPreviousStep(session: Session, now: StoryState, guide: Guide | null): void {
+  const before = findPreviousStory(now.context, guide)
+  if (before === null) session.story.send({ type: 'BACK' })
+  else session.openStory(before, Infinity)
+}
+
+/** Returns the previous story in the sequence if the user is at the first caption of this one, or else null. */
+export function findPreviousStory(
+  { source, story, step, answer, randomQuestion }: StoryContext,
+  guide: Guide | null,
+): StorySource | null {
+  const isFirst = step === 0 && answer === null && story !== null && randomQuestion === null
+  return isFirst && source !== null && guide !== null ? neighborInSequence(source, guide, -1) : null
+}
+
+/** Returns whether the story's last caption has been shown long enough to be seen. */
+function isAtStoryEnd(now: StoryState): boolean {
+  return now.matches('here') && !now.context.fresh && computeNextPosition(now.context) === null
+}
+
+/** Returns whether the user is at the end of a story and no other story follows. */
+export function isAtEndOfSequence(now: StoryState, guide: Guide | null): boolean {
+  const { source, randomQuestion, story } = now.context
+  return (
+    source !== null &&
+    story?.beforeTask !== true &&
+    randomQuestion === null &&
+    isAtStoryEnd(now) &&
+    findNextStory(source, guide) === null
+  )
+}
+
+/** Opens another random quiz question with a fresh seed, if one is on offer. */
+export function askRandomQuestion(story: StoryActor): void {
+  if (getRandomQuestionId(story.getSnapshot().context) === null) return
+  story.send({ type: 'ANOTHER', seed: Math.floor(performance.timeOrigin + performance.now()) % 1_000_000 })
+}
+
+/**
+ * Returns the story that follows: the next in a playlist or a list of lessons or exercises, the bug catalog after a
+ * bug's story, or else the first one that the page recommends.
+ */
+export function findNextStory(source: StorySource, guide: Guide | null): StorySource | null {
+  if (guide === null) return null
+  if (source.list !== undefined || source.kind !== 'scene') return neighborInSequence(source, guide, 1)
+  if (getPlaylistLinks(guide, BUG_CATALOG_PAGE).some(({ name }) => name === source.id))
+    return pageNameToSource(BUG_CATALOG_PAGE)
+  const next = guide.cards
+    .get(sourceToPageName(source))
+    ?.next.find((name) => guide.cards.get(name)?.links === null)
+  return next === undefined ? null : pageNameToSource(next)
+}
+
+/** Returns the story at an offset in the same playlist or guide section, or null. */
+function neighborInSequence(source: StorySource, guide: Guide, offset: number): StorySource | null {
+  const { list, kind } = source
+  const name = sourceToPageName(source)
+  const sequence =
+    list !== undefined
+      ? getPlaylistLinks(guide, list)
+      : kind === 'scene'
+        ? []
+        : (findGuideListing(guide, name)?.group.links ?? [])
+  const here = sequence.findIndex((link) => link.name === name)
+  const other = here < 0 ? undefined : sequence[here + offset]
+  return other === undefined ? null : { ...pageNameToSource(other.name), ...(list !== undefined && { list }) }
+}

@@ -1,0 +1,21 @@
+import { useGuide } from '../../i18n/story-texts.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useStory } from '../../session/session-context.tsx'
+import type { Guide } from '../../../model/story/guide.ts'
+
+/**
+ * Returns the guide if the open story can lead to other stories. Null in embeds, for user-written stories and while
+ * loading.
+ */
+export function useGuideForNavigation(): Guide | null {
+  const { lang } = useT()
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const isBuiltIn = useStory(({ context: { source } }) => source !== null && source.kind !== 'story')
+  // A single scene links onward only at its end, so do not load the guide for its first step.
+  const needsGuide = useStory(
+    ({ context: { source, story, step } }) =>
+      source?.kind !== 'scene' || source.list !== undefined || step > 0 || story?.steps.length === 1,
+  )
+  const guide = useGuide(isBuiltIn && !isEmbedded && needsGuide ? lang : null)
+  return isBuiltIn ? guide : null
+}

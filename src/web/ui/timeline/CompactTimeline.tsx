@@ -1,0 +1,135 @@
+import { ChevronDown, ChevronUp, TriangleAlert } from 'lucide-react'
+import { useRef, useState } from 'react'
+
+import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
+import { useApp, useSession, useStory } from '../../session/session-context.tsx'
+import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
+import { overviewLengthMs } from '../../scene/timeline/axis.ts'
+import { buildLaneSpans } from '../../scene/timeline/lanes.ts'
+import controls from '../kit/controls.module.css'
+import { termLineCss } from '../kit/term-colors.ts'
+import { useElementSize } from '../kit/use-size.ts'
+import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
+import { SimClock, PaceIndicator } from './PlaybackControls.tsx'
+import styles from './CompactTimeline.module.css'
+import { JumpMenu } from './JumpMenu.tsx'
+import { TimeSlider } from './TimeSlider.tsx'
+import { setTimelineOpen } from './timeline-preference.ts'
+import { TransportButtons } from './TransportButtons.tsx'
+import { furthestPlayedTime, useFollowPlayhead } from './use-follow-playhead.ts'
+import { useScrub } from './use-scrub.ts'
+
+/**
+ * The collapsed, single-line timeline: leader terms, the user's actions and the playhead. It expands into the full
+ * timeline.
+ */
+export function CompactTimeline() {
+  const { ref, size } = useElementSize<HTMLDivElement>()
+  return (
+    <div className={styles.time}>
+      <TransportButtons />
+      <JumpMenu small />
+      <SimClock />
+      <DisabledRulesWarning />
+      <div className={styles.line} ref={ref}>
+        {size.width > 0 && <Track width={size.width} />}
+      </div>
+      <PaceIndicator />
+      <TimelineToggle />
+    </div>
+  )
+}
+
+/** Warns that a safety rule is disabled, which the full timeline shows as a mark. */
+function DisabledRulesWarning() {
+  const t = useT()
+  const config = useApp(({ run }) => run.recording?.config ?? null)
+  const [names, short] = formatDisabledRules(config === null ? [] : getDisabledRules(config), t)
+  if (names === undefined) return null
+  return (
+    <span className={styles.off} title={names}>
+      <TriangleAlert size={14} aria-hidden /> {short}
+    </span>
+  )
+}
+
+/** A button that expands the timeline or collapses it to one line. */
+export function TimelineToggle({ open = false }: { readonly open?: boolean }) {
+  const t = useT()
+  const session = useSession()
+  return (
+    <button
+      type="button"
+      className={`${controls.quiet} ${styles.switch}`}
+      aria-expanded={open}
+      aria-keyshortcuts="t"
+      title={`${t(open ? 'tape.foldTape' : 'tape.unfoldTape')} ( T )`}
+      onClick={() => setTimelineOpen(session, !open)}
+    >
+      {t('tape.short')} {open ? <ChevronDown size={14} /> : <ChevronUp size={14} />}
+    </button>
+  )
+}
+
+/** Width in pixels reserved after the playhead for the "hidden" label during a story question. */
+const HIDDEN_LABEL_WIDTH = 210
+
+/** Vertical center of the track, in pixels. */
+const MIDDLE = 14
+
+function Track({ width }: { readonly width: number }) {
+  const t = useT()
+  const isHidden = useStory(isAwaitingQuizAnswer)
+  const session = useSession()
+  const [total, setTotal] = useState(() =>
+    overviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),
+  )
+  const slider = useRef<HTMLDivElement>(null)
+  const head = useRef<HTMLDivElement>(null)
+  const cover = useRef<HTMLDivElement>(null)
+  const marks = useThrottledSelector(({ run }) => run.marks, 200)
+  const knownTo = useThrottledSelector(({ run }) => Math.max(run.simulatedTo, run.seenTo), 1000)
+  // During a story question, the rest of the run is hidden and a label after the playhead says so.
+  const trackWidth = isHidden ? Math.max(width / 2, width - HIDDEN_LABEL_WIDTH) : width
+  const x = (at: number): number => (session.viewMs(at) / total) * trackWidth
+  const { onKeyDown, ...scrub } = useScrub(slider, (px) => Math.max(0, (px / trackWidth) * total))
+  useFollowPlayhead(
+    (at) => [
+      { element: head.current, x: x(at) },
+      { element: cover.current, x: x(furthestPlayedTime(session, at)) },
+    ],
+    (at) => {
+      const wanted = overviewLengthMs(session.viewMs(furthestPlayedTime(session, at)))
+      if (wanted !== total) setTotal(wanted)
+    },
+  )
+  const leaders = buildLaneSpans(marks, Math.min(knownTo, session.atViewMs(total))).filter(
+    ({ role }) => role === 'leader',
+  )
+  const acts = marks.filter((mark) => mark.kind === 'action')
+  return (
+    <div className={styles.scrubArea} {...scrub}>
+      <svg width={width} height={2 * MIDDLE} aria-hidden="true">
+        <path className={styles.noLeader} d={`M0 ${MIDDLE}H${width}`} />
+        {leaders.map(({ from, to, term, member }) => (
+          <path
+            key={`${member} ${from}`}
+            d={`M${x(from).toFixed(1)} ${MIDDLE}H${x(to).toFixed(1)}`}
+            stroke={termLineCss(term)}
+            strokeWidth="4"
+          />
+        ))}
+        {acts.map(({ at }, i) => (
+          <path key={i} className={styles.act} d={`M${x(at).toFixed(1)} ${MIDDLE - 6}v12`} />
+        ))}
+      </svg>
+      <div ref={cover} className={styles.cover} data-hidden={isHidden || undefined} style={{ width }}>
+        {isHidden && t('tape.hidden')}
+      </div>
+      <div ref={head} className={styles.head} />
+      <TimeSlider slider={slider} className={styles.slider} onKeyDown={onKeyDown} />
+    </div>
+  )
+}

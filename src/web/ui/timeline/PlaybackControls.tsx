@@ -1,0 +1,246 @@
+import { useId, useRef, useState } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useMode, useSession } from '../../session/session-context.tsx'
+import { MAX_RUN_MICROS } from '../../../model/position.ts'
+import { STEP_UNITS, type StepUnit } from '../../../model/events/event-display.ts'
+import type { PaceReason, PlaybackSpeed } from '../../session/store/app-state.ts'
+import controls from '../kit/controls.module.css'
+import { usePlayhead } from '../kit/use-playhead.ts'
+import { formatClock, formatSpeed } from './clock-text.ts'
+import styles from './PlaybackControls.module.css'
+import { JumpMenu } from './JumpMenu.tsx'
+import { TransportButtons } from './TransportButtons.tsx'
+
+/**
+ * The clock, transport buttons and speed controls. Fills its container, and uses a single row if that is wide and
+ * short.
+ */
+export function PlaybackControls() {
+  const t = useT()
+  const control = useApp(({ view }) => (view.embed === null ? 'full' : view.embed.controls))
+  const [unit, setUnit] = useState<StepUnit>('sentence')
+  const [tempo, setTempo] = useState(2)
+  if (control === 'none') return null
+  return (
+    <div className={styles.playbackControls} role="group" aria-label={t('tape.deck')} data-control={control}>
+      <div className={styles.inner}>
+        <SimClock />
+        <TransportButtons unit={unit} hasSkipButtons={control === 'full'} />
+        <PaceIndicator />
+        {control === 'full' && (
+          <div className={styles.choices}>
+            <SpeedRow tempo={tempo} choose={setTempo} />
+            <div className={styles.stepRow}>
+              <StepUnitSelect unit={unit} choose={setUnit} />
+              <JumpMenu>
+                <SpeedRow tempo={tempo} choose={setTempo} />
+                <div className={styles.speed}>
+                  <span aria-hidden="true">{t('tape.stepTo')}</span>
+                  <StepUnitSelect unit={unit} choose={setUnit} />
+                </div>
+              </JumpMenu>
+            </div>
+          </div>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Selects how far the step buttons move the playhead. */
+function StepUnitSelect({
+  unit,
+  choose,
+}: {
+  readonly unit: StepUnit
+  readonly choose: (unit: StepUnit) => void
+}) {
+  const t = useT()
+  return (
+    <select
+      className={`${controls.select} ${styles.stepBy}`}
+      aria-label={t('tape.stepTo')}
+      title={t('tape.stepTo')}
+      value={unit}
+      onChange={(event) => choose(STEP_UNITS.find((one) => one === event.target.value) ?? 'sentence')}
+    >
+      {STEP_UNITS.map((one) => (
+        <option key={one} value={one}>
+          {t(`tape.step ${one}`)}
+        </option>
+      ))}
+    </select>
+  )
+}
+
+/**
+ * Displays the simulated time, updating the DOM directly instead of through React state. The digits overlay a hidden
+ * copy that reserves their space, so an update causes no other layout.
+ */
+export function SimClock() {
+  const t = useT()
+  const digits = useRef<HTMLSpanElement>(null)
+  const sizer = useRef<HTMLSpanElement>(null)
+  usePlayhead((at) => {
+    const text = formatClock(at)
+    setText(digits.current, text)
+    if (sizer.current?.textContent.length !== text.length) setText(sizer.current, text)
+  })
+  return (
+    <div className={styles.clock} role="timer" aria-label={t('tape.virtual')} aria-live="off">
+      <span className={styles.digits}>
+        <span className={styles.sizer} ref={sizer} aria-hidden="true">
+          {formatClock(0)}
+        </span>
+        <span className={styles.shown} ref={digits} data-clock="">
+          {formatClock(0)}
+        </span>
+      </span>
+      <span className={styles.caption}>{t('tape.virtual')}</span>
+    </div>
+  )
+}
+
+function setText(element: HTMLElement | null, text: string): void {
+  if (element?.firstChild instanceof Text) element.firstChild.data = text
+}
+
+/** Shows the playback speed and the reason for it: *0.01× slow: election*. */
+export function PaceIndicator() {
+  const t = useT()
+  const { speed, reason } = useApp(({ playback }) => playback.pace)
+  const mode = useMode((now) => now.value.playback)
+  const ended = useApp(({ moment }) => moment !== null && moment.pos.at >= MAX_RUN_MICROS - 100_000)
+  const why =
+    mode === 'halted'
+      ? 'tape.halted'
+      : mode === 'idle'
+        ? 'tape.idle'
+        : ended && mode === 'paused'
+          ? 'tape.ended'
+          : REASON_KEYS[reason]
+  return (
+    <div className={styles.pace}>
+      {mode !== 'halted' && <span className={styles.paceSpeed}>{formatSpeed(speed)}</span>}
+      {(speed < 1 || !SLOWDOWN_REASONS.has(reason)) && <span className={styles.paceWhy}>{t(why)}</span>}
+    </div>
+  )
+}
+
+/**
+ * Pace reasons that describe a slowdown. They are hidden at 1× or faster, as when a story fast-forwards to its next
+ * step.
+ */
+const SLOWDOWN_REASONS: ReadonlySet<PaceReason> = new Set([
+  'election',
+  'refusal',
+  'write',
+  'truncation',
+  'step-down',
+  'handover',
+  'snapshot',
+  'fault',
+  'replay',
+])
+
+const REASON_KEYS = {
+  election: 'tape.reasonElection',
+  refusal: 'tape.reasonRefusal',
+  write: 'tape.reasonWrite',
+  truncation: 'tape.reasonTruncation',
+  'step-down': 'tape.reasonStepDown',
+  handover: 'tape.reasonHandover',
+  snapshot: 'tape.reasonSnapshot',
+  fault: 'tape.reasonFault',
+  replay: 'tape.reasonReplay',
+  calm: 'tape.reasonCalm',
+  leaderless: 'tape.reasonLeaderless',
+  'after-action': 'tape.reasonAfterAction',
+  held: 'tape.reasonHeld',
+  fixed: 'tape.reasonFixed',
+  paused: 'tape.reasonPaused',
+} as const
+
+/** Fixed playback speeds, in simulated seconds per real second, with their labels. */
+const SPEEDS: readonly { readonly speed: number; readonly label: string }[] = [
+  { speed: 0.001, label: '1/1000×' },
+  { speed: 0.01, label: '1/100×' },
+  { speed: 0.05, label: '1/20×' },
+  { speed: 0.1, label: '1/10×' },
+  { speed: 0.5, label: '1/2×' },
+  { speed: 1, label: '1×' },
+  { speed: 10, label: '10×' },
+  { speed: 100, label: '100×' },
+]
+const TEMPOS: readonly { readonly factor: number; readonly label: string }[] = [
+  { factor: 0.25, label: '¼' },
+  { factor: 0.5, label: '½' },
+  { factor: 1, label: '1' },
+  { factor: 2, label: '2' },
+  { factor: 4, label: '4' },
+]
+
+function SpeedRow({ tempo, choose }: { readonly tempo: number; readonly choose: (tempo: number) => void }) {
+  const t = useT()
+  const id = useId()
+  const session = useSession()
+  const choice = useApp(({ playback }) => playback.speed)
+  const odd = choice !== 'director' && !SPEEDS.some(({ speed }) => speed === choice)
+  return (
+    <div className={styles.speed}>
+      <select
+        id={id}
+        className={controls.select}
+        aria-label={t('tape.speed')}
+        value={String(choice)}
+        onChange={(event) => session.setSpeed(parseSpeed(event.target.value))}
+      >
+        <option value="director">{t('tape.director')}</option>
+        {odd && <option value={String(choice)}>{formatSpeed(choice)}</option>}
+        {SPEEDS.map(({ speed, label }) => (
+          <option key={speed} value={String(speed)}>
+            {label}
+          </option>
+        ))}
+      </select>
+      {choice === 'director' && (
+        <span className={styles.tempo}>
+          <button
+            type="button"
+            className={styles.small}
+            aria-label={t('tape.slower')}
+            disabled={tempo === 0}
+            onClick={() => change(tempo - 1)}
+          >
+            −
+          </button>
+          <span className={styles.tempoValue} title={t('tape.tempo', { factor: labelOf(tempo) })}>
+            ×{labelOf(tempo)}
+          </span>
+          <button
+            type="button"
+            className={styles.small}
+            aria-label={t('tape.faster')}
+            disabled={tempo === TEMPOS.length - 1}
+            onClick={() => change(tempo + 1)}
+          >
+            +
+          </button>
+        </span>
+      )}
+    </div>
+  )
+
+  function change(to: number): void {
+    choose(to)
+    session.setTempo(TEMPOS[to]?.factor ?? 1)
+  }
+  function labelOf(i: number): string {
+    return TEMPOS[i]?.label ?? '1'
+  }
+}
+
+function parseSpeed(value: string): PlaybackSpeed {
+  return value === 'director' ? 'director' : Number(value)
+}

@@ -1,0 +1,102 @@
+import { Pause, Play, SkipBack, SkipForward, StepBack, StepForward } from 'lucide-react'
+import type { ReactNode } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { selectPlaybackMode } from '../../session/machines/modes.ts'
+import { useApp, useMode, useSession, useStory } from '../../session/session-context.tsx'
+import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
+import { START_POS, endOfInstant } from '../../../model/position.ts'
+import type { StepUnit } from '../../../model/events/event-display.ts'
+import styles from './PlaybackControls.module.css'
+
+export const TRANSPORT_ICON_PROPS = { size: 16, fill: 'currentColor', 'aria-hidden': true } as const
+
+/**
+ * The step back, play/pause and step buttons. `hasSkipButtons` adds jumps to the start and to the end of the played
+ * part.
+ */
+export function TransportButtons({
+  unit = 'sentence',
+  hasSkipButtons = false,
+}: {
+  readonly unit?: StepUnit
+  readonly hasSkipButtons?: boolean
+}) {
+  const t = useT()
+  const session = useSession()
+  const isPlaying = useMode(selectPlaybackMode) === 'playing'
+  // Disabled while a story asks a question, because moving the playhead would reveal the answer.
+  const isQuestionOpen = useStory(isAwaitingQuizAnswer)
+  const locked =
+    useApp(({ view }) => view.embed?.lock === 'seek' || view.embed?.lock === 'all') || isQuestionOpen
+  const toEnd = (): void => {
+    void session.seek(endOfInstant(Math.max(session.playhead(), session.store.getState().run.seenTo)))
+  }
+  return (
+    <div className={styles.transport}>
+      {hasSkipButtons && (
+        <TransportButton
+          edge
+          name={t('tape.toStart')}
+          disabled={locked}
+          onClick={() => void session.seek(START_POS)}
+        >
+          <SkipBack {...TRANSPORT_ICON_PROPS} />
+        </TransportButton>
+      )}
+      <TransportButton
+        name={t('tape.stepBack')}
+        disabled={locked}
+        onClick={() => void session.step(-1, unit)}
+      >
+        <StepBack {...TRANSPORT_ICON_PROPS} />
+      </TransportButton>
+      <TransportButton
+        name={t(isPlaying ? 'tape.pause' : 'tape.play')}
+        solid
+        disabled={isQuestionOpen}
+        onClick={() => session.toggle()}
+      >
+        {isPlaying ? <Pause {...TRANSPORT_ICON_PROPS} /> : <Play {...TRANSPORT_ICON_PROPS} />}
+      </TransportButton>
+      <TransportButton name={t('tape.step')} disabled={locked} onClick={() => void session.step(1, unit)}>
+        <StepForward {...TRANSPORT_ICON_PROPS} />
+      </TransportButton>
+      {hasSkipButtons && (
+        <TransportButton edge name={t('tape.toEnd')} disabled={locked} onClick={toEnd}>
+          <SkipForward {...TRANSPORT_ICON_PROPS} />
+        </TransportButton>
+      )}
+    </div>
+  )
+}
+
+function TransportButton({
+  name,
+  solid = false,
+  disabled = false,
+  edge = false,
+  onClick,
+  children,
+}: {
+  readonly name: string
+  readonly edge?: boolean
+  readonly solid?: boolean
+  readonly disabled?: boolean
+  readonly onClick: () => void
+  readonly children: ReactNode
+}) {
+  return (
+    <button
+      type="button"
+      className={[styles.key, solid ? styles.solid : '', edge ? styles.edge : ''].join(' ')}
+      aria-label={name}
+      title={name}
+      data-plays={solid || undefined}
+      disabled={disabled}
+      onClick={onClick}
+    >
+      {children}
+    </button>
+  )
+}

@@ -1,0 +1,141 @@
+import { GitBranch } from 'lucide-react'
+import { useId, useRef, type PointerEvent } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import type { OverviewScale } from '../../../scene/timeline/axis.ts'
+import { buildLaneSpans } from '../../../scene/timeline/lanes.ts'
+import type { TimelineLayout } from '../../../scene/timeline/timeline-layout.ts'
+import { positionPopover } from '../../kit/position-popover.ts'
+import { termLineCss } from '../../kit/term-colors.ts'
+import { BranchRows } from './BranchRows.tsx'
+import styles from './Branches.module.css'
+import { useBranchSummaries, type BranchSummary } from './use-branches.ts'
+
+interface LanesProps {
+  readonly layout: TimelineLayout
+  readonly x: OverviewScale
+}
+
+/**
+ * Draws each abandoned branch as a thin line from its fork to where it was left, colored by leader term. A click
+ * restores the branch at that time. The button on the left opens an accessible list of them.
+ */
+export function BranchLanes({ layout, x: scale }: LanesProps) {
+  const session = useSession()
+  const branches = useBranchSummaries()
+  const band = layout.branches
+  if (band === null) return null
+  const [x0 = 0, end = 0] = scale.range()
+  const x = (at: number): number => Math.min(end, scale(session.viewMs(at)))
+  const lanesTop = layout.lanes.top
+  return (
+    <>
+      <svg className={styles.lanes} width={end} height={band.top + band.height} aria-hidden="true">
+        {branches.map((summary, i) => {
+          const from = Math.min(x(summary.from), end - MIN_WIDTH)
+          const to = Math.max(x(summary.branch.seenTo), from + MIN_WIDTH)
+          const y = band.top + (i + 0.5) * band.pitch
+          return (
+            <g
+              key={i}
+              className={styles.lane}
+              onPointerUp={(event) => void session.restoreBranch(summary.branch, momentAt(event, summary))}
+            >
+              <title>{summary.name}</title>
+              <path className={styles.fork} d={`M${px(from)} ${lanesTop}V${px(y)}H${px(to)}`} />
+              {leaders(summary).map((span, j) => (
+                <rect
+                  key={j}
+                  x={Math.max(from, x(span.from))}
+                  y={y - barThickness(band.pitch) / 2}
+                  width={Math.max(0, Math.min(to, x(span.to)) - Math.max(from, x(span.from)))}
+                  height={barThickness(band.pitch)}
+                  fill={termLineCss(span.term)}
+                />
+              ))}
+              <rect
+                className={styles.hit}
+                x={from}
+                y={y - band.pitch / 2}
+                width={to - from}
+                height={band.pitch}
+              />
+            </g>
+          )
+        })}
+      </svg>
+      {layout.left >= 40 && <BranchListButton n={branches.length} top={band.top - 2} width={x0 - 16} />}
+    </>
+  )
+
+  function momentAt(event: PointerEvent<SVGGElement>, { from, branch }: BranchSummary): number {
+    const { left, width } = (event.currentTarget.ownerSVGElement as SVGSVGElement).getBoundingClientRect()
+    // Normalize by the element's size, because presentation mode scales the timeline.
+    const here = ((event.clientX - left) / width) * end
+    const at = session.atViewMs(scale.invert(here))
+    return Math.round(Math.min(branch.seenTo, Math.max(from, at)))
+  }
+}
+
+/** Passes the button's position as a CSS variable, so that CSS can keep it inside a short timeline. */
+function asTop(top: number): Record<string, string> {
+  return { '--top': `${top}px` }
+}
+
+/** Minimum width of a branch in pixels, so that one that was abandoned immediately is still visible. */
+const MIN_WIDTH = 24
+
+function BranchListButton({
+  n,
+  top,
+  width,
+}: {
+  readonly n: number
+  readonly top: number
+  readonly width: number
+}) {
+  const t = useT()
+  const session = useSession()
+  const id = useId()
+  const list = useRef<HTMLDivElement>(null)
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.open}
+        style={{ ...asTop(top), width }}
+        popoverTarget={id}
+        aria-label={t('branches.open', { n })}
+        title={t('branches.hint')}
+        onClick={(event) => positionPopover(list.current, event.currentTarget, 'bottom', 'left')}
+      >
+        <GitBranch size={14} aria-hidden />
+        {n}
+      </button>
+      <div
+        id={id}
+        ref={list}
+        popover="auto"
+        className={styles.list}
+        onToggle={({ newState }) => session.setBranchListOpen(newState === 'open')}
+      >
+        <BranchRows />
+      </div>
+    </>
+  )
+}
+
+function leaders({ from, branch }: BranchSummary) {
+  return buildLaneSpans(branch.marks, branch.seenTo).filter(
+    ({ role, status, to }) => role === 'leader' && status !== 'down' && to > from,
+  )
+}
+
+function barThickness(pitch: number): number {
+  return Math.max(1.6, Math.min(4, pitch * 0.6))
+}
+
+function px(n: number): string {
+  return n.toFixed(1)
+}

@@ -1,0 +1,38 @@
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import { PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { endTour } from './tour-mode.ts'
+
+/** Buttons that leave the tour for the first lesson or, except on phones, the assignment editor. */
+export function TourExitLinks({ className }: { readonly className: string | undefined }) {
+  const phone = useMediaQuery(PHONE_QUERY)
+  const t = useT()
+  const session = useSession()
+  const ready = useApp(({ moment }) => moment !== null)
+  const learn = (): void => {
+    endTour(session)
+    session.openStory({ kind: 'lesson', id: 'why-a-majority' })
+  }
+  const teach = (): void => {
+    endTour(session)
+    session.navigate({ page: 'editor', editor: 'assignment' })
+  }
+  return (
+    <>
+      <button type="button" className={className} disabled={!ready} onClick={learn}>
+        {t('shell.lessons')}
+      </button>
+      {!phone && (
+        <button
+          type="button"
+          className={className}
+          title={t('shell.createHint')}
+          disabled={!ready}
+          onClick={teach}
+        >
+          {t('shell.make-assignment')}
+        </button>
+      )}
+    </>
+  )
+}

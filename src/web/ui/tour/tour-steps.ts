@@ -1,0 +1,360 @@
+import { quorumSize } from '../../../base/quorum.ts'
+import {
+  codeValue,
+  countValue,
+  memberValue,
+  termValue,
+  type CaptionValues,
+} from '../../../model/story/caption-value.ts'
+import type { Layer } from '../../../model/protocol/view/layers.ts'
+import type { Flight, MemberView, RequestView, World } from '../../../model/protocol/view/world.ts'
+import { USER_CLIENT } from '../../../model/input/client-name.ts'
+import type { Input, Name } from '../../../model/input/input.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { EntryLookup } from '../../scene/entry-lookup.ts'
+import { findWritesInLog } from '../../scene/write-ring.ts'
+import type { TourCaptionKey } from './tour-texts.ts'
+
+/** State from which the tour picks its step: the run at one moment, without the user's history. */
+export interface TourContext {
+  readonly world: World
+  readonly flights: Iterable<Flight>
+  readonly at: SimMicros
+  /** Simulated time from the last crash to the election that followed it, or null until both have happened. */
+  readonly failoverMicros: SimMicros | null
+  readonly entryAt: EntryLookup
+}
+
+/** Action performed by a tour step's button. */
+export type TourStepAction =
+  | { readonly kind: 'write'; readonly to: Name }
+  | { readonly kind: 'act'; readonly input: Input }
+  /** Advances to the next step. */
+  | { readonly kind: 'go-on' }
+
+export interface TourStep {
+  /** Topic of the step. Each topic is shown once, as long as there is another to show. */
+  readonly id: TourStepId
+  readonly captionKey: TourCaptionKey
+  readonly facts: CaptionValues
+  /** Layers that the step introduces, newest first. */
+  readonly introduces: readonly Layer[]
+  /** Time in seconds needed to read the caption and look at the stage. */
+  readonly seconds: number
+  /** Maximum playback speed during the step, so that messages in flight can be seen. */
+  readonly speed: number
+  /** Whether the step only leads up to an imminent event. Such steps are skipped with reduced motion. */
+  readonly isPrelude: boolean
+  readonly action: TourStepAction
+}
+
+export type TourStepId =
+  | 'silent'
+  | 'sent'
+  | 'back'
+  | 'write'
+  | 'stored'
+  | 'one'
+  | 'down'
+  | 'waits'
+  | 'votes'
+  | 'leads'
+  | 'several'
+  | 'wrote'
+  | 'beats'
+  | 'log'
+  | 'term'
+  | 'whole'
+
+/** A write pending for longer than this is blocked, not just in flight. */
+const IN_FLIGHT_MICROS: SimMicros = 500_000
+/** A write that took longer than this was waiting for a quorum. */
+const STALLED_MICROS: SimMicros = 900_000
+
+/** Returns the first applicable step not yet shown, or else the most recently shown one. */
+export function pickTourStep(context: TourContext, seenSteps: readonly TourStepId[]): TourStep {
+  const all = applicableSteps(deriveFacts(context))
+  const again = seenSteps.findLast((id) => all.some((one) => one.id === id))
+  const fresh = all.find(({ id }) => id === 'silent' || id === 'sent' || !seenSteps.includes(id))
+  return fresh ?? all.find(({ id }) => id === again) ?? FINAL_STEP
+}
+
+/** Playback speed while only timers are running, in simulated seconds per real second. */
+export const TOUR_IDLE_SPEED = 0.1
+
+const GO_ON = { kind: 'go-on' } as const
+
+const FINAL_STEP: TourStep = {
+  id: 'whole',
+  captionKey: 'whole',
+  facts: {},
+  introduces: ['instrument'],
+  seconds: 0,
+  speed: TOUR_IDLE_SPEED,
+  isPrelude: false,
+  action: GO_ON,
+}
+
+/** Derives the facts about the run that the step rules use. */
+function deriveFacts({ world, flights, at, failoverMicros, entryAt }: TourContext) {
+  const { members, cluster } = world
+  const up = members.filter(({ status }) => status === 'running')
+  const down = members.filter(({ status }) => status === 'down')
+  const leader = up.find(({ name, role }) => name === cluster.leader && role === 'leader')
+  const mine = (world.clients.find(({ name }) => name === USER_CLIENT)?.requests ?? []).filter(isPut)
+  const answered = mine.findLast(({ state }) => state === 'ok')
+  const word = answered?.what.key ?? mostUpToDate(members)?.list.items.at(-1)?.key ?? ''
+  const flying = [...flights].filter(
+    ({ sent, arrivesAt, dropped }) => sent.at <= at && at < Math.min(arrivesAt, dropped?.at ?? Infinity),
+  )
+  const terms = cluster.committed.runs.filter((run) => run.leader !== null)
+  return {
+    at,
+    members,
+    up,
+    down,
+    leader,
+    quorum: quorumSize(members.length),
+    last: mine.at(-1),
+    answered,
+    word,
+    flying,
+    entryAt,
+    /** Whether a new leader has been elected since the start. */
+    elected: leader !== undefined && leader.term > (terms[0]?.term ?? leader.term),
+    ledIn: (term: number): Name | null => terms.find((run) => run.term === term)?.leader ?? null,
+    /** Seconds without a leader after the last crash, or null. */
+    gap: failoverMicros === null ? null : Math.max(1, Math.round(failoverMicros / 1_000_000)),
+  }
+}
+
+type RunFacts = ReturnType<typeof deriveFacts>
+type Put = RequestView & { readonly what: { readonly verb: 'put' } }
+
+function isPut(request: RequestView): request is Put {
+  return request.what.verb === 'put'
+}
+
+function mostUpToDate(members: readonly MemberView[]): MemberView | undefined {
+  return [...members].sort((a, b) => b.revision - a.revision)[0]
+}
+
+/** Returns whether a key is confirmed in a member's key list. */
+export function hasConfirmedKey({ list }: MemberView, word: string): boolean {
+  return list.items.some(({ key, unconfirmed }) => key === word && !unconfirmed)
+}
+
+/** Returns all steps that apply to the run, most important first. */
+function applicableSteps(f: RunFacts): readonly TourStep[] {
+  if (f.up.length < f.quorum) return [noQuorumStep(f)]
+  if (f.leader === undefined) return leaderlessSteps(f)
+  const isTargetUp = f.up.some(({ name }) => name === f.last?.to)
+  if (f.last?.state === 'waiting' && isTargetUp && f.at - f.last.sentAt < IN_FLIGHT_MICROS)
+    return [
+      createStep(
+        'sent',
+        'sent',
+        { word: codeValue(f.last.what.key) },
+        { introduces: ['client'], seconds: 2.3, speed: 0.02, isPrelude: true },
+      ),
+    ]
+  return [
+    ...recoveredWriteSteps(f),
+    ...(f.elected
+      ? newLeaderSteps(f, f.leader)
+      : [...maxFailuresSteps(f, f.leader), ...firstLeaderSteps(f, f.leader)]),
+  ]
+}
+
+function createStep(
+  id: TourStepId,
+  captionKey: TourCaptionKey,
+  facts: CaptionValues,
+  rest: Partial<Pick<TourStep, 'introduces' | 'seconds' | 'speed' | 'isPrelude' | 'action'>> = {},
+): TourStep {
+  return {
+    id,
+    captionKey,
+    facts,
+    introduces: [],
+    seconds: 5,
+    speed: TOUR_IDLE_SPEED,
+    isPrelude: false,
+    action: GO_ON,
+    ...rest,
+  }
+}
+
+function noQuorumStep({ quorum, members, down }: RunFacts): TourStep {
+  const first = down[0]
+  const facts = { quorum: countValue(quorum), voters: countValue(members.length) }
+  const action: TourStepAction =
+    first === undefined ? GO_ON : { kind: 'act', input: { kind: 'restart', member: first.name } }
+  return createStep('silent', 'silent', facts, { introduces: ['client'], speed: 0.3, action })
+}
+
+/** Returns the step for a write that succeeded after waiting for a quorum. */
+function recoveredWriteSteps({ answered, quorum }: RunFacts): readonly TourStep[] {
+  if (answered === undefined || (answered.doneAt ?? 0) - answered.sentAt < STALLED_MICROS) return []
+  return [createStep('back', 'back', { quorum: countValue(quorum), word: codeValue(answered.what.key) })]
+}
+
+/** Returns the steps for while the first leader is still in office. */
+function firstLeaderSteps(
+  { members, up, down, answered, word }: RunFacts,
+  leader: MemberView,
+): readonly TourStep[] {
+  const crash: TourStepAction = { kind: 'act', input: { kind: 'crash', member: leader.name } }
+  if (down.length > 1) return []
+  if (down.length === 1) {
+    const everywhere = up.every((one) => hasConfirmedKey(one, word))
+    return [createStep('one', everywhere ? 'one' : 'oneSoon', { word: codeValue(word) }, { action: crash })]
+  }
+  if (answered === undefined) {
+    const action: TourStepAction = { kind: 'write', to: leader.name }
+    return [createStep('write', 'write', { voters: countValue(members.length) }, { seconds: 6, action })]
+  }
+  const soon = members.some((one) => !hasConfirmedKey(one, word))
+  const facts = { word: codeValue(word), voters: countValue(members.length) }
+  const [sentence, seconds] = soon ? (['storedSoon', 3] as const) : (['stored', 2.2] as const)
+  return [createStep('stored', sentence, facts, { introduces: ['client'], seconds, action: crash })]
+}
+
+/** Returns the steps for when as many members are down as the quorum allows. */
+function maxFailuresSteps(
+  { up, down, quorum, answered, word }: RunFacts,
+  leader: MemberView,
+): readonly TourStep[] {
+  if (down.length < 2 || up.length > quorum) return []
+  const facts = { down: countValue(down.length), word: codeValue(word) }
+  const isNew =
+    answered !== undefined &&
+    down.every((one) => !hasConfirmedKey(one, word)) &&
+    hasConfirmedKey(leader, word)
+  return isNew
+    ? [
+        createStep('wrote', 'wrote', facts, {
+          introduces: ['client'],
+          action: { kind: 'act', input: { kind: 'crash', member: leader.name } },
+        }),
+      ]
+    : [createStep('several', 'several', facts, { action: { kind: 'write', to: leader.name } })]
+}
+
+/** Returns the steps for when there is no leader but enough members to elect one. */
+function leaderlessSteps(f: RunFacts): readonly TourStep[] {
+  const { up, down, word, answered, members, quorum, flying } = f
+  const old = down.find(({ name }) => up.some(({ lead }) => lead === name))
+  const facts: CaptionValues = {
+    old: memberValue(old?.name),
+    up: countValue(up.length),
+    word: codeValue(word),
+    quorum: countValue(quorum),
+    voters: countValue(members.length),
+  }
+  const everywhere = up.every((one) => hasConfirmedKey(one, word))
+  const isMine = answered !== undefined && answered.to === old?.name
+  const downs =
+    old === undefined
+      ? []
+      : [
+          createStep(
+            'down',
+            everywhere ? (isMine ? 'downMine' : 'down') : isMine ? 'downMineSoon' : 'downSoon',
+            facts,
+            {
+              introduces: ['name'],
+              seconds: 4,
+            },
+          ),
+        ]
+  const candidate = up.find(({ role, ballots }) => role === 'candidate' && ballots !== null)
+  if (candidate === undefined) {
+    const waits = createStep('waits', old === undefined ? 'waitsAll' : 'waits', facts, {
+      introduces: ['timer', 'name'],
+      seconds: 5,
+    })
+    return [...downs, waits]
+  }
+  const granted = (candidate.ballots?.votes ?? []).filter((vote) => vote.granted)
+  const coming = flying.filter(
+    ({ type, to, reject, term }) =>
+      type === 'MsgVoteResp' && !reject && to === candidate.name && term === candidate.term,
+  )
+  const others = granted.filter(({ voter }) => voter !== candidate.name).length + coming.length
+  const more = {
+    ...facts,
+    candidate: memberValue(candidate.name),
+    yes: countValue(others),
+    votes: countValue(others + 1),
+  }
+  const voteOptions = { introduces: ['votes', 'timer', 'name'], speed: 0.012 } as const
+  return [
+    others < 2
+      ? createStep('votes', others === 0 ? 'votesAsked' : 'votesOne', more, {
+          ...voteOptions,
+          seconds: others === 0 ? 2 : 1,
+          isPrelude: true,
+        })
+      : createStep('votes', 'votes', more, { ...voteOptions, seconds: 4 }),
+  ]
+}
+
+/** Returns the steps after an election: the new leader, its heartbeats, the log and terms. */
+function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
+  const { members, word, quorum, gap, flying, entryAt } = f
+  const everywhere = members.every((one) => hasConfirmedKey(one, word))
+  const facts: CaptionValues = {
+    leader: memberValue(leader.name),
+    word: codeValue(word),
+    quorum: countValue(quorum),
+    voters: countValue(members.length),
+    seconds: countValue(gap ?? undefined),
+  }
+  const known = ['crown', 'votes', 'timer', 'name'] as const
+  const beats = flying.some(({ type, from }) => type === 'MsgHeartbeat' && from === leader.name)
+  const writes = findWritesInLog(leader, entryAt)
+  const young = writes.findLast(({ term, index }) => term === leader.term && index <= leader.applied)
+  const older = writes.findLast(({ term }) => term < leader.term)
+  const oldLeader = older === undefined ? null : f.ledIn(older.term)
+  return [
+    createStep(
+      'leads',
+      !everywhere || gap === null ? 'leadsSoon' : gap === 1 ? 'leads' : 'leadsLate',
+      facts,
+      {
+        introduces: known,
+        seconds: 4,
+      },
+    ),
+    ...maxFailuresSteps(f, leader),
+    createStep('beats', 'beats', facts, {
+      introduces: ['heartbeat', ...known],
+      seconds: beats ? 5 : 0.6,
+      speed: beats ? 0.004 : TOUR_IDLE_SPEED,
+      isPrelude: !beats,
+    }),
+    createStep('log', everywhere ? 'log' : 'logSoon', facts, {
+      introduces: ['log', 'heartbeat', ...known],
+      seconds: 5,
+      action: { kind: 'write', to: leader.name },
+    }),
+    ...(young === undefined || older === undefined || oldLeader === null
+      ? []
+      : [
+          createStep(
+            'term',
+            'term',
+            {
+              ...facts,
+              word: codeValue(older.key),
+              term: termValue(leader.term),
+              before: termValue(older.term),
+              old: memberValue(oldLeader),
+            },
+            { introduces: ['term', 'log', 'heartbeat', ...known] },
+          ),
+          { ...FINAL_STEP, facts: { word: codeValue(older.key) } },
+        ]),
+  ]
+}

@@ -1,0 +1,214 @@
+import { assert } from '../../base/assert.ts'
+import { MAX_WAIT_MICROS } from '../../sim/script/lab-line-executor.ts'
+import type { TerminalLine } from '../../sim/script/terminal.ts'
+import { USER_CLIENT } from '../../model/input/client-name.ts'
+import type { Input } from '../../model/input/input.ts'
+import { comparePos, endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { RecordedInput, Recording, TypedLine } from '../../model/recording/recording.ts'
+import { CTRL_C } from '../../model/input/terminal-keys.ts'
+import type { SeekableRun } from '../seekable-run.ts'
+import { ConsoleRun } from './console-run.ts'
+import { deepEqual } from '../../base/deep-equal.ts'
+
+/** How far ahead of the displayed position new commands are simulated. */
+const MAX_LOOKAHEAD: SimMicros = 120_000_000
+
+export interface ContinueOptions {
+  readonly act?: Input
+  readonly texts?: readonly string[]
+  readonly apart?: boolean
+  readonly toEnd?: boolean
+}
+
+export interface ContinueResult {
+  readonly recording: Recording
+  /** Position after all lines were typed and, if requested, the last one finished. */
+  readonly pos: Pos
+  /** The last line. If it was awaited, its state at that point; otherwise including its simulated future. */
+  readonly line: TerminalLine | null
+  /** True if the awaited line did not finish in time. */
+  readonly timedOut?: boolean
+}
+
+/** A period of the run during which the terminal was active. */
+interface ActivePeriod {
+  readonly run: ConsoleRun
+  /** Number of the period's first line. */
+  readonly first: number
+  /** Range of the period's entries in the recording's typed lines. */
+  readonly typedFrom: number
+  typedTo: number
+  /** Position up to which the period has been simulated. If `isAtEndOfSequence`, it ends there. */
+  reached: Pos
+  isOver: boolean
+  lines: readonly TerminalLine[]
+}
+
+/**
+ * The contents of the user's terminal over one run, computed lazily from the recording. Only periods with running
+ * commands are re-simulated; the rest of the run is skipped.
+ */
+export class ConsoleTimeline {
+  private recording: Recording
+  private periods: ActivePeriod[] = []
+
+  private constructor(private readonly run: SeekableRun) {
+    this.recording = run.recording
+  }
+
+  static of(run: SeekableRun): ConsoleTimeline {
+    let timeline = TIMELINES.get(run)
+    if (timeline === undefined) TIMELINES.set(run, (timeline = new ConsoleTimeline(run)))
+    return timeline
+  }
+
+  /** Returns the lines typed up to `at`. Some may include output from later in the run. */
+  linesUpTo(at: Pos): readonly TerminalLine[] {
+    this.adopt(this.run.recording)
+    this.runTo(at)
+    return this.periods.flatMap(({ lines }) => lines)
+  }
+
+  /**
+   * Continues the run from `at`, where the recording is `prefix`, with a new action or typed lines. Returns the new
+   * recording, including the inputs of lines still running. With `toEnd`, waits for the last line and interrupts it if
+   * it does not finish.
+   */
+  continueFrom(prefix: Recording, at: Pos, options: ContinueOptions): ContinueResult {
+    this.adopt(prefix)
+    this.periods = this.periods.filter(({ reached }) => comparePos(reached, at) <= 0)
+    this.runTo(at)
+    const { act, texts = [], apart = false, toEnd = false } = options
+    const period = this.open() ?? (texts.length > 0 ? this.begin(at, (prefix.typed ?? []).length) : null)
+    if (period === null) {
+      return {
+        recording: withInputs(prefix, act === undefined ? [] : [{ pos: at, input: act }]),
+        pos: at,
+        line: null,
+      }
+    }
+    const { run } = period
+    run.goLive()
+    run.runTo({ at: at.at, seq: 0 })
+    const made = run.newInputs.length
+    if (act !== undefined) run.act(act)
+    const typed: TypedLine[] = [...(prefix.typed ?? [])]
+    const type = (text: string): void => {
+      const line = { pos: run.pos, text, ...(apart ? { apart } : { client: USER_CLIENT }) }
+      typed.push(line)
+      run.type(line)
+    }
+    for (const text of texts) type(text)
+    const index = run.lines.length - 1
+    const isAwaited = (): boolean => {
+      const line = run.lines[index]
+      return toEnd && line?.endedAt === null && !line.ampersand
+    }
+    run.runTo(endOfInstant(at.at + MAX_WAIT_MICROS), isAwaited)
+    const { pos } = run
+    const timedOut = isAwaited()
+    if (timedOut) type(`${CTRL_C}${period.first + index}`)
+    const awaited = run.lines[index] ?? null
+    run.runTo(endOfInstant(at.at + MAX_LOOKAHEAD), () => run.isBusy())
+    const line = toEnd ? awaited : (run.lines[index] ?? null)
+    period.typedTo = typed.length
+    this.syncPeriod(period)
+    this.recording = { ...withInputs(prefix, run.newInputs.slice(made)), ...(typed.length > 0 && { typed }) }
+    return { recording: this.recording, pos, line, timedOut }
+  }
+
+  private get count(): number {
+    const last = this.periods.at(-1)
+    return last === undefined ? 0 : last.first + last.lines.length
+  }
+
+  private open(): ActivePeriod | null {
+    const last = this.periods.at(-1)
+    return last === undefined || last.isOver ? null : last
+  }
+
+  /** Switches to another recording and discards the periods in which it differs. */
+  private adopt(recording: Recording): void {
+    const before = this.recording
+    if (before === recording) return
+    this.recording = recording
+    const [typedBefore, typed] = [before.typed ?? [], recording.typed ?? []]
+    const forks = [divergencePos(before.inputs, recording.inputs), divergencePos(typedBefore, typed)]
+    const shared = commonPrefixLength(typedBefore, typed)
+    this.periods = this.periods.filter(
+      ({ typedTo, reached }) =>
+        typedTo <= shared && forks.every((fork) => fork === null || comparePos(reached, fork) <= 0),
+    )
+  }
+
+  private runTo(at: Pos): void {
+    const typed = this.recording.typed ?? []
+    for (;;) {
+      const period = this.open()
+      const index = this.periods.at(-1)?.typedTo ?? 0
+      const next = typed[index]
+      const isDue = next !== undefined && comparePos(next.pos, at) <= 0
+      if (period === null) {
+        if (!isDue) return
+        this.typeIn(this.begin(next.pos, index), next)
+        continue
+      }
+      // A period ends when its last line finishes.
+      const { run } = period
+      run.runTo(isDue ? next.pos : at, () => !run.isIdle())
+      if (isDue && !run.isIdle()) this.typeIn(period, next)
+      else this.syncPeriod(period)
+      if (!isDue) return
+    }
+  }
+
+  private begin(at: Pos, index: number): ActivePeriod {
+    const player = this.run.player.fork(this.recording, at)
+    assert(comparePos(player.sim.pos, at) <= 0, 'a period begins at a typed line')
+    const first = this.count
+    const run = new ConsoleRun(player, first, index)
+    const period = {
+      run,
+      first,
+      typedFrom: index,
+      typedTo: index,
+      reached: run.pos,
+      isOver: false,
+      lines: [],
+    }
+    this.periods.push(period)
+    return period
+  }
+
+  private typeIn(period: ActivePeriod, typed: TypedLine): void {
+    period.run.type(typed)
+    period.typedTo++
+    this.syncPeriod(period)
+  }
+
+  private syncPeriod(period: ActivePeriod): void {
+    period.lines = period.run.lines
+    period.reached = period.run.pos
+    period.isOver = period.run.isIdle()
+  }
+}
+
+function withInputs(recording: Recording, more: readonly RecordedInput[]): Recording {
+  return { ...recording, inputs: [...recording.inputs, ...more] }
+}
+
+const TIMELINES = new WeakMap<SeekableRun, ConsoleTimeline>()
+
+/** Returns the length of two lists' common prefix. */
+function commonPrefixLength<T>(one: readonly T[], other: readonly T[]): number {
+  const differs = one.findIndex((item, i) => item !== other[i] && !deepEqual(item, other[i]))
+  return differs < 0 ? Math.min(one.length, other.length) : differs
+}
+
+/** Returns the first position at which two lists differ, or null if they are equal. */
+function divergencePos<T extends { readonly pos: Pos }>(one: readonly T[], other: readonly T[]): Pos | null {
+  const shared = commonPrefixLength(one, other)
+  const [a, b] = [one[shared]?.pos, other[shared]?.pos]
+  if (a === undefined || b === undefined) return a ?? b ?? null
+  return comparePos(a, b) < 0 ? a : b
+}

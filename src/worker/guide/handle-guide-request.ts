@@ -1,0 +1,86 @@
+import { ok, err, type Result } from '../../base/result.ts'
+import { RunComparison } from '../../sim/compare/compare-runs.ts'
+import { WorkBudget } from '../../sim/story/budget.ts'
+import { GoalTracker } from '../../sim/story/goal-tracker.ts'
+import { gradeRun } from '../../sim/story/grade-run.ts'
+import { withinBudget } from '../../sim/story/make-assignment.ts'
+import { measureOutages } from '../../sim/story/outages.ts'
+import { parseStory, playStory } from '../../sim/story/play-story.ts'
+import type {
+  CompareRunsQuery,
+  GoalQuery,
+  GuideQuery,
+  GuideView,
+  StoryQuery,
+} from '../../model/protocol/view/guide.ts'
+import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
+import { GoalProgress } from '../../model/story/goals.ts'
+import { formatStoryError } from '../../model/story/page.ts'
+import { handleAssignmentRequest } from './handle-assignment-request.ts'
+import { buildStills } from './stills.ts'
+
+/**
+ * Handles a guide request, such as playing a story or grading a run. Independent of the current run. Errors are in
+ * English.
+ */
+export function handleGuideRequest(request: GuideQuery): Result<GuideView> {
+  switch (request.about) {
+    case 'story':
+      return playRequestedStory(request)
+    case 'goal':
+      return withinBudget(() => checkGoal(request))
+    case 'grade': {
+      const grade = gradeRun(request.text, request.recording, request.until)
+      return grade.ok ? ok({ about: 'grade', grade: grade.value }) : grade
+    }
+    case 'two-runs':
+      return ok({ about: 'two-runs', runs: compareRuns(request) })
+    case 'outages':
+      return ok({ about: 'outages', outages: measureOutages(request.settings, request) })
+    case 'stills':
+      return ok({ about: 'stills', stills: buildStills(request.story) })
+    default:
+      return ok(handleAssignmentRequest(request))
+  }
+}
+
+function playRequestedStory(request: StoryQuery): Result<GuideView> {
+  const played = playStory(request.text, request)
+  if (!played.ok) return err(formatStoryError(played.error))
+  return played.value.steps.length === 0
+    ? err('line 1: nothing is said: write a paragraph behind a block that begins with ```lab')
+    : ok({ about: 'story', story: played.value })
+}
+
+/** The last requested comparison, cached so that the next request can continue it. */
+let comparison: RunComparison | null = null
+
+function compareRuns({ a, b, until }: CompareRunsQuery): RunComparisonResult {
+  if (comparison?.matches(a, b) !== true) comparison = new RunComparison(a, b)
+  return comparison.upTo(until)
+}
+
+/** The last requested exercise, cached so that the next request can continue it. */
+let trackedGoal: { readonly text: string; readonly watch: GoalTracker } | null = null
+
+function checkGoal({ text, recording, begins, until }: GoalQuery): Result<GuideView> {
+  if (trackedGoal?.text !== text || !trackedGoal.watch.switchRecording(recording)) {
+    const opened = parseStory(text)
+    if (!opened.ok) return err(formatStoryError(opened.error))
+    const { outline } = opened.value
+    // Use the larger budget, because a user may take a long time.
+    const budget = WorkBudget.forVerification(new WorkBudget())
+    trackedGoal = {
+      text,
+      watch: new GoalTracker(recording, begins, new GoalProgress(outline), outline, budget),
+    }
+  }
+  const { watch } = trackedGoal
+  return ok({
+    about: 'goal',
+    solved: watch.solvedAt(until),
+    goalsReached: watch.parts,
+    captionValues: watch.facts,
+    due: watch.missing,
+  })
+}

@@ -1,0 +1,106 @@
+import { ok, err, type Result } from '../../base/result.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { PanelQuery, PanelResponse } from '../../model/protocol/view/panel.ts'
+import type { Name } from '../../model/input/input.ts'
+import type { UserError } from '../../model/recording/user-error.ts'
+import type { Pos } from '../../model/position.ts'
+import type { RevisionOrigin } from '../views/history.ts'
+import { buildCompletionView } from './completion.ts'
+import { buildConsoleView } from './console.ts'
+import { buildDataDirDownload } from './data-dir.ts'
+import { buildDiskView } from './disk.ts'
+import { buildDrillView } from './drill.ts'
+import { buildKeysView } from './keys.ts'
+import { buildRequestLifecycle } from './request-lifecycle.ts'
+import type { RunAtMoment } from './run-at-moment.ts'
+import { buildMembersView } from './members.ts'
+import { buildMetricsView, renderScrapeText } from './metrics.ts'
+import { buildDbPagesView } from './pages.ts'
+import { buildPowerLossView } from './power.ts'
+import { buildWalReplayView } from './replay.ts'
+import { buildWhyView } from './why.ts'
+import { RevisionOrigins } from './revision-origins.ts'
+
+/**
+ * Handles a panel's query against the current simulation state, without modifying it. `past` returns the simulation at
+ * an earlier position, valid until its next call. `origins` lists the entry that created each revision of the run.
+ */
+export function handlePanelQuery(
+  sim: Simulation,
+  query: PanelQuery,
+  past: (pos: Pos) => Simulation,
+  origins: readonly RevisionOrigin[] = [],
+  run: RunAtMoment | null = null,
+): Result<PanelResponse, UserError> {
+  switch (query.about) {
+    case 'disk':
+      return withMember(sim, query.member, (member) => ({
+        about: 'disk',
+        disk: buildDiskView(sim, member, query),
+      }))
+    case 'power':
+      return withMember(sim, query.member, (member) => ({
+        about: 'power',
+        power: buildPowerLossView(sim, member),
+      }))
+    case 'replay':
+      return withMember(sim, query.member, (member) => ({
+        about: 'replay',
+        replay: buildWalReplayView(sim, member, query, past),
+      }))
+    case 'keys':
+      return withMember(sim, query.member, (member) => ({
+        about: 'keys',
+        keys: buildKeysView(sim, member, query, new RevisionOrigins(origins)),
+      }))
+    case 'pages':
+      return withMember(sim, query.member, (member) => ({
+        about: 'pages',
+        pages: buildDbPagesView(member, query, new RevisionOrigins(origins)),
+      }))
+    case 'completion':
+      return ok({ about: 'completion', completion: buildCompletionView(sim, query.text, query.caret) })
+    case 'console':
+      return run === null
+        ? err({ why: 'no-run' })
+        : ok({ about: 'console', console: buildConsoleView(run, sim) })
+    case 'life':
+      return run === null
+        ? err({ why: 'no-run' })
+        : ok({ about: 'life', steps: buildRequestLifecycle(run, query.line, query.until) })
+    case 'members':
+      return ok({ about: 'members', members: buildMembersView(sim) })
+    case 'metrics':
+      return run === null
+        ? err({ why: 'no-run' })
+        : ok({ about: 'metrics', metrics: buildMetricsView(run, query.until) })
+    case 'scrape':
+      return run === null
+        ? err({ why: 'no-run' })
+        : withMember(sim, query.member, ({ name }) => ({
+            about: 'scrape',
+            text: renderScrapeText(run, sim, name),
+          }))
+    case 'drill':
+      return ok({ about: 'drill', drill: buildDrillView(sim) })
+    case 'why':
+      return run === null ? err({ why: 'no-run' }) : ok({ about: 'why', ...buildWhyView(run, sim, query) })
+    case 'data-dir':
+      if (query.member === null)
+        return ok({ about: 'data-dir', dataDir: buildDataDirDownload(sim, sim.members) })
+      return withMember(sim, query.member, (member) => ({
+        about: 'data-dir',
+        dataDir: buildDataDirDownload(sim, [member]),
+      }))
+  }
+}
+
+function withMember(
+  sim: Simulation,
+  name: Name,
+  build: (member: SimMember) => PanelResponse,
+): Result<PanelResponse, UserError> {
+  const member = sim.members.find((one) => one.name === name)
+  return member === undefined ? err({ why: 'no-member', member: name }) : ok(build(member))
+}

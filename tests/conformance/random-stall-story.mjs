@@ -1,0 +1,60 @@
+import { clientPortOf } from './real-cluster.mjs'
+import { Rng } from '../../src/base/rng.ts'
+
+/**
+ * Generates a random lab script in which a member, usually the leader n1, stalls for longer than the election timeout
+ * because of a slow disk, a paused process or high inbound latency. Meanwhile clients keep sending requests and query
+ * its status.
+ */
+export function randomStallStory(seed) {
+  const rng = Rng.fromSeed(seed).fork('stuck')
+  const members = rng.pick([3, 3, 3, 5])
+  const stuck = rng.pick(['n1', 'n1', 'n1', 'n2'])
+  const others = Array.from({ length: members }, (_, i) => `n${i + 1}`).filter((name) => name !== stuck)
+  const at = (...names) => `--endpoints=${names.map((name) => `127.0.0.1:${clientPortOf(name)}`).join()}`
+  const randomEndpoint = () => at(rng.pick([stuck, ...others.slice(0, 2)]))
+  const late = (millis) => others.map((name) => `latency ${name} -> ${stuck} ${millis}ms`)
+  const faults = {
+    // A slow disk has an effect only if there is a write.
+    disk: [
+      [`slow-disk ${stuck} 12s`, `as c5 etcdctl put x 1 --command-timeout=3s ${at(stuck)} &`],
+      [`slow-disk ${stuck} 4ms`, 'wait 10s'],
+    ],
+    pause: [[`pause ${stuck}`], [`resume ${stuck}`]],
+    late: [late(rng.pick([1500, 2500, 4000])), late(1)],
+  }
+  const fault = rng.pick(['disk', 'disk', 'pause', 'late'])
+  const [begins, ends] = faults[fault]
+  // Run commands in the background with fixed waits, so that the real and simulated clusters stay on the same schedule.
+  const request = (what, where) => [`as c1 etcdctl ${what} --command-timeout=2s ${where} &`, 'wait 1200ms']
+  const statusQuery = [
+    `as c6 etcdctl endpoint status --command-timeout=2s ${at(stuck, 'n3')} &`,
+    'wait 500ms',
+  ]
+  const requests = Array.from({ length: rng.between(2, 3) }, (_, i) =>
+    request(rng.pick([`put color new${i}`, 'get color', 'get color --consistency=s']), randomEndpoint()),
+  )
+  const script = [
+    'wait until leader',
+    'wait 1s',
+    'transfer n1',
+    'wait 1s',
+    'etcdctl put color old',
+    `etcdctl lease grant ${rng.pick([8, 60])}`,
+    'etcdctl put mine yes --lease=$lease',
+    ...(rng.chance(3, 4) ? [`as c2 etcdctl lease keep-alive $lease ${at(rng.pick(others))} &`] : []),
+    'wait 1s',
+    ...begins,
+    'wait 6s',
+    ...statusQuery,
+    `as c7 etcdctl lease timetolive $lease ${at('n3')} &`,
+    ...requests.flat(),
+    'wait 1s',
+    ...ends,
+    'wait 8s',
+    `etcdctl endpoint health ${at(stuck)}`,
+    `etcdctl lease timetolive $lease ${at('n3')}`,
+    ...['get color', 'get mine', 'put end 1'].map((what) => `etcdctl ${what} ${at('n3')}`),
+  ]
+  return { name: `stuck story ${seed} (${fault} of ${stuck})`, members, script: `${script.join('\n')}\n` }
+}

@@ -1,0 +1,155 @@
+import { expect, test } from 'vitest'
+
+import { verifyExplanations } from './support/why-fuzz/verify-explanations.ts'
+import { LabRunner } from '../src/sim/script/lab-runner.ts'
+import { Simulation } from '../src/sim/cluster/simulation.ts'
+import { partsToPlainText } from '../src/web/i18n/text-part.ts'
+import { formatIdleCaption } from '../src/web/i18n/captions/idle.ts'
+import { formatEventCaption } from '../src/web/i18n/captions/event-caption.ts'
+import { formatWhyCard } from '../src/web/i18n/explain/format-why-card.ts'
+import type { World } from '../src/model/protocol/view/world.ts'
+import type { WhyCardData } from '../src/model/claims/why-card.ts'
+import type { EntryStatus } from '../src/model/claims/claim.ts'
+import { defaultConfig } from '../src/model/recording/config.ts'
+import { parseLabScript } from '../src/model/script/lab-script.ts'
+import { endOfInstant } from '../src/model/position.ts'
+import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
+import type { TraceKind, TraceEventOf } from '../src/model/events/trace.ts'
+import { getEntryStatus } from '../src/model/explain/entry-status.ts'
+import { SeekableRun } from '../src/worker/seekable-run.ts'
+import { buildWhyView } from '../src/worker/panels/why.ts'
+import { projectWorld } from '../src/worker/views/world.ts'
+import { playBuiltInStory } from './play-story.ts'
+
+/** Regression tests for captions and why-cards that once contradicted the run they described. */
+
+const FIVE = { ...defaultConfig(5, '3.4'), fsyncMs: 1 }
+
+/** Runs a lab script after electing n1, and returns the run positioned at its end. */
+function runScript(script: string, config = FIVE): SeekableRun {
+  const lines = parseLabScript(`wait 50ms\ncampaign n1\nwait 300ms\n${script}`)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabRunner(Simulation.create(1, config))
+  runner.runScript(lines.value)
+  const seekable = new SeekableRun(
+    { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
+    [],
+    false,
+  )
+  seekable.moveTo(endOfInstant(runner.pos.at))
+  return seekable
+}
+
+function lastEvent<K extends TraceKind>({ sim }: SeekableRun, kind: K): TraceEventOf<K> {
+  const event = sim.trace.since(0).findLast((one) => one.kind === kind)
+  if (event === undefined) throw new Error(`no ${kind}`)
+  return event as TraceEventOf<K>
+}
+
+function whyCardFor(run: SeekableRun, event: TraceEventOf<TraceKind>): WhyCardData {
+  const { card } = buildWhyView({ run, at: run.sim.pos }, run.simAt(event), {
+    about: 'why',
+    event: event.id,
+  })
+  if (card === null) throw new Error('nothing to explain')
+  return card
+}
+
+const worldOf = (seekable: SeekableRun): World =>
+  projectWorld(seekable.sim, seekable.analysisAt(seekable.sim.pos))
+const textOf = (card: WhyCardData): string => partsToPlainText(formatWhyCard(card, 'en').text)
+
+const CUT_OFF = `partition n1 n2 | n3 n4 n5
+as c1 etcdctl --endpoints=http://127.0.0.1:2379 --command-timeout=300ms put a x &
+wait 400ms
+`
+
+test('the why-card of a timed-out write names the logs that had it, even long after the partition healed', () => {
+  const then = runScript(CUT_OFF)
+  const later = runScript(`${CUT_OFF}wait 2s\nheal\nwait 1s`)
+  const card = whyCardFor(later, lastEvent(later, 'client-done'))
+  expect(card.relatedFacts).toContainEqual(
+    expect.objectContaining({ kind: 'write', status: 'uncommitted', members: ['n1', 'n2'] }),
+  )
+  expect(textOf(card)).toContain('struck out by n4’s term 4')
+  // The outcome is after the playhead here, but the card simulates ahead to find it.
+  const { relatedFacts } = whyCardFor(then, lastEvent(then, 'client-done'))
+  expect(relatedFacts.find(({ kind }) => kind === 'write')).toEqual(
+    card.relatedFacts.find(({ kind }) => kind === 'write'),
+  )
+})
+
+test('an entry left uncommitted by a deposed leader may still commit, and its why-card says so', () => {
+  const others = (what: string): string => ['n3', 'n4', 'n5'].map((name) => `${what} ${name}\n`).join('')
+  const put = 'as c1 etcdctl --endpoints=http://127.0.0.1:2379 --command-timeout=300ms put a x &\n'
+  const seekable = runScript(`${others('crash')}${put}wait 2s\n${others('restart')}campaign n1\nwait 1s`)
+  const card = whyCardFor(seekable, lastEvent(seekable, 'quorum-lost'))
+  expect(textOf(card)).toContain('whoever leads next decides')
+  expect(textOf(whyCardFor(seekable, lastEvent(seekable, 'client-done')))).toContain(
+    'committed after all, revision 2',
+  )
+})
+
+test('an entry stored on a majority is not committed until the leader knows that', () => {
+  const slow = ['n2', 'n3', 'n4', 'n5'].map((name) => `latency ${name} -> n1 400ms`).join('\n')
+  const seekable = runScript(`${slow}\nas c1 etcdctl --endpoints=http://127.0.0.1:2379 put a x`)
+  seekable.moveTo({ at: 450_000, seq: 0 })
+  const { index } = lastEvent(seekable, 'proposed')
+  const term = 2
+  expect(getEntryStatus(worldOf(seekable), index, term)).toMatchObject({
+    fate: 'unheard',
+    holders: ['n1', 'n2', 'n3', 'n4', 'n5'],
+    counted: ['n1'],
+  })
+  const { card } = buildWhyView({ run: seekable, at: seekable.sim.pos }, seekable.sim, {
+    about: 'why',
+    index,
+    term,
+  })
+  expect(textOf(card!)).toBe('5 of 5 disks have it. Stored is not enough: n1 must know.')
+})
+
+test("a candidate's own vote is not counted until it is on disk", () => {
+  const seekable = runScript('slow-disk n2 50ms\ncrash n1\ncampaign n2\nwait 10ms')
+  expect(worldOf(seekable).members[1]?.ballots?.votes).toEqual([])
+  expect(partsToPlainText(formatEventCaption(lastEvent(seekable, 'campaign'), 'en')!)).toBe(
+    'n2 stands for leader in term 3: it needs 3 of 5 votes.',
+  )
+})
+
+test('while two members campaign, the caption does not say that anyone is waiting for a timeout', () => {
+  const seekable = runScript('crash n1\ncampaign n2\ncampaign n3\nwait 5ms')
+  expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
+    'Nobody leads: n2 and n3 ask for votes, and no majority has answered yet.',
+  )
+})
+
+test('the idle caption says that a leader in a minority partition is still leader of its term', () => {
+  const seekable = runScript('partition n1 n2 | n3 | n4 | n5\nwait 3s', { ...FIVE, checkQuorum: false })
+  expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
+    'n1 leads term 2 without a majority: with itself it has 2 of 5 voters, and 3 are needed.',
+  )
+})
+
+test('in Figure 8, an entry stored on three of five members is truncated, and every statement about it is true', () => {
+  const statuses: EntryStatus[] = []
+  for (const { recording, lines } of playBuiltInStory('figure-8').runs) {
+    const outcome = verifyExplanations(recording, (lines.at(-1)?.to.at ?? 0) + 200_000, [], (statement) => {
+      if ('kind' in statement && statement.kind === 'entry') statuses.push(statement)
+    })
+    expect(outcome.false).toEqual([])
+  }
+  const truncated = statuses
+    .filter(({ fate }) => fate === 'struck')
+    .map(({ index, term }) => `${index} ${term}`)
+  expect(
+    statuses.some((one) => one.holders.length >= 3 && truncated.includes(`${one.index} ${one.term}`)),
+  ).toBe(true)
+})
+
+test('with the majority rule disabled, no caption claims that a majority confirmed a read', () => {
+  const seekable = runScript('etcdctl get a', { ...FIVE, rulesOff: ['majority-quorum'] })
+  const confirmed = lastEvent(seekable, 'read-index')
+  expect(partsToPlainText(formatEventCaption(confirmed, 'en')!)).toContain('needs no majority')
+  expect(textOf(whyCardFor(seekable, confirmed))).toContain('another leader may have committed more')
+})

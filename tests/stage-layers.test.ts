@@ -1,0 +1,244 @@
+import { expect, test } from 'vitest'
+
+import { loadTranslations, getTranslator } from '../src/web/i18n/translator.ts'
+import type { StillFrame } from '../src/model/protocol/view/guide.ts'
+import { FULL_DETAIL, LAYERS, type Layer } from '../src/model/protocol/view/layers.ts'
+import { inflateBox, overlapArea } from '../src/web/scene/geometry.ts'
+import type { Mark } from '../src/web/scene/mark.ts'
+import { findVisibleGlyphDetails } from '../src/web/scene/annotations.ts'
+import { isLeaderCutOff } from '../src/web/scene/stage-scene.ts'
+import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
+import { estimateTextWidth } from '../src/web/scene/text-width.ts'
+import { entryKey, EntryStore } from '../src/web/session/store/entry-store.ts'
+import { parseSideView, SIDE_VIEW_EXAMPLES } from '../src/model/story/side-view.ts'
+import type { PlayedStory } from '../src/model/story/story.ts'
+import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
+import { getLessonDetail, chooseCallout, LESSON_LAYERS } from '../src/web/ui/kit/lesson-layers.ts'
+import { STORY_FIGURES } from '../src/web/ui/panels/subject/StoryFigure.tsx'
+import { sceneTexts } from '../src/web/ui/stage/scene-texts.ts'
+import { buildStills } from '../src/worker/guide/stills.ts'
+import { playBuiltInStory } from './play-story.ts'
+
+const STAGES = [
+  { width: 1366, height: 531 },
+  { width: 390, height: 399 },
+]
+
+/** Stage sizes on the smallest phone, with a short caption, a long caption and a question. */
+const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
+
+/** IDs of the marks that label a layer, for layers that do not use the shared `meaning:word`. */
+const LABELS: Partial<Record<Layer, RegExp>> = {
+  brace: /^brace:0:does$/,
+  ballot: /^message:\d+:word$/,
+  heartbeat: /^message:\d+:named$/,
+}
+
+const PLAYED = new Map<string, { story: PlayedStory; stills: readonly StillFrame[] }>()
+
+function storyWithStills(page: string) {
+  const story = PLAYED.get(page)?.story ?? playBuiltInStory(page)
+  const known = PLAYED.get(page) ?? { story, stills: buildStills(story) }
+  PLAYED.set(page, known)
+  return known
+}
+
+test('a step that introduces a layer labels it, on a desktop and on a phone', async () => {
+  await loadTranslations('zh')
+  for (const [page, all] of Object.entries(LESSON_LAYERS)) {
+    // The timeline is a control below the stage, so the scene has no mark for it.
+    const rows = all.filter(({ introduces }) => introduces !== undefined && introduces !== 'time')
+    if (rows.length === 0) continue
+    const stills = storyWithStills(page).stills
+    for (const { fromStep, introduces } of rows) {
+      const [still, shown] = [stills[fromStep - 1]!, getLessonDetail(page, fromStep - 1)!]
+      for (const size of STAGES)
+        for (const lang of ['en', 'zh'] as const) {
+          const marks = buildStillFrameScene(
+            still,
+            null,
+            size,
+            sceneTexts(getTranslator(lang), [], shown),
+            shown,
+          )
+          const id = LABELS[introduces!] ?? /^meaning:word$/
+          const label = marks.find((mark) => id.test(mark.id))
+          expect(
+            label?.kind === 'text' ? label.text : '',
+            `${page} ${fromStep}, ${size.width}, ${lang}`,
+          ).toMatch(/\p{L}/u)
+        }
+    }
+  }
+})
+
+test('in a reduced-detail story, no labels overlap and every highlight has a label', async () => {
+  await loadTranslations('zh')
+  const problems = Object.keys(LESSON_LAYERS)
+    .filter((page) => !page.startsWith('exercise-'))
+    .flatMap((page) => {
+      const { story, stills } = storyWithStills(page)
+      return stills.flatMap((still, step) => {
+        const [shown, highlights] = [
+          getLessonDetail(page, step)!,
+          buildHighlights(story.steps[step]!.highlights, []),
+        ]
+        return [...STAGES, ...TINY].flatMap((size) =>
+          (['en', 'zh'] as const).flatMap((lang) => {
+            const marks = buildStillFrameScene(
+              still,
+              highlights,
+              size,
+              sceneTexts(getTranslator(lang), [], shown),
+              shown,
+            )
+            const found = [...findOverlappingLabels(marks), ...findUnlabeledMarks(marks)]
+            return found.map(
+              (problem) => `${page} ${step + 1}, ${size.width}x${size.height}, ${lang}: ${problem}`,
+            )
+          }),
+        )
+      })
+    })
+  expect(problems).toEqual([])
+})
+
+function findOverlappingLabels(marks: readonly Mark[]): readonly string[] {
+  const labels = marks.flatMap((mark) => {
+    if (mark.kind !== 'text' || mark.rotate !== 0 || mark.text === '') return []
+    const size = mark.size * mark.scale
+    const width = estimateTextWidth(mark.text, size, mark.weight, mark.mono)
+    const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor]
+    const box = { x, y: mark.y - 0.7 * size, width, height: 0.7 * size }
+    // A message's label has an opaque tag around it, which hides what is underneath.
+    return [{ text: mark.text, box: /^message:\d+:word$/.test(mark.id) ? inflateBox(box, 0.3 * size) : box }]
+  })
+  return labels.flatMap((one, i) =>
+    labels
+      .slice(i + 1)
+      .flatMap(({ text, box }) => (overlapArea(one.box, box) > 0 ? `${one.text} on ${text}` : [])),
+  )
+}
+
+/**
+ * Returns the IDs of marks that lack a label: highlight corners never have one, and a down member's cross or a shaded
+ * background needs one.
+ */
+function findUnlabeledMarks(marks: readonly Mark[]): readonly string[] {
+  const ids = marks.map(({ id }) => id)
+  return ids.filter(
+    (id) =>
+      /^(lit|violation):/.test(id) ||
+      (id.endsWith(':cross') && !ids.includes(id.replace(/cross$/, 'down'))) ||
+      (id.startsWith('ground:') && !ids.includes('brace:0:does')),
+  )
+}
+
+test('lessons draw no layer before introducing it', () => {
+  // These layers are text, and need no introduction.
+  const known = new Set<Layer>(['name', 'value', 'client'])
+  for (const { layers, introduces } of Object.values(LESSON_LAYERS).flat()) {
+    if (introduces !== undefined) known.add(introduces)
+    expect(layers.filter((sign) => !known.has(sign))).toEqual([])
+  }
+})
+
+/** The visual conventions that a new user has to learn, each with a test for the marks that use it. */
+const CONVENTIONS: Readonly<Record<string, (mark: Mark) => boolean>> = {
+  list: ({ id }) => id.includes(':list'),
+  crown: ({ id }) => id.endsWith(':crown'),
+  brace: ({ id }) => id.startsWith('brace:'),
+  log: ({ id }) => id.endsWith(':slots'),
+  hatched: ({ id }) => id.endsWith(':hatch'),
+  outlined: (mark) =>
+    /:write:\d+$/.test(mark.id) && mark.kind !== 'text' && mark.width > 1 && mark.stroke !== null,
+  filled: ({ id, fill }) => /:write:\d+$/.test(id) && fill !== 'bg1',
+  'flying word': ({ id, fill }) => /^message:\d+$/.test(id) && fill === 'i1',
+  'flying question or answer': (mark) =>
+    /^message:\d+:word$/.test(mark.id) && mark.kind === 'text' && mark.text === 'vote?',
+  timer: ({ id }) => id.endsWith(':timer'),
+  votes: ({ id }) => id.includes(':ballot:'),
+  colour: ({ fill }) => /^[tf]\d$/.test(fill ?? ''),
+}
+
+test('no step of the first lessons shows two new visual conventions at once', () => {
+  const seen = new Set<string>()
+  const crowded = Object.keys(LESSON_LAYERS)
+    .filter((page) => page.startsWith('lesson-'))
+    .flatMap((page) =>
+      storyWithStills(page).stills.flatMap((still, step) => {
+        const shown = getLessonDetail(page, step)!
+        const marks = buildStillFrameScene(
+          still,
+          null,
+          STAGES[0]!,
+          sceneTexts(getTranslator('en'), [], shown),
+          shown,
+        )
+        const fresh = Object.keys(CONVENTIONS).filter(
+          (convention) => !seen.has(convention) && marks.some(CONVENTIONS[convention]!),
+        )
+        for (const convention of fresh) seen.add(convention)
+        return fresh.length > 1 ? `${page} ${step + 1}: ${fresh.join(', ')}` : []
+      }),
+    )
+  expect(crowded).toEqual([])
+  expect([...seen].sort()).toEqual(Object.keys(CONVENTIONS).sort())
+})
+
+/** Returns the callouts shown over the steps of a story to a user who has already seen those in `met`. */
+function calloutsShown(page: string, met: readonly string[]): readonly string[] {
+  const { story, stills } = storyWithStills(page)
+  const callouts: string[] = []
+  for (const [step, { world, at, flights }] of stills.entries()) {
+    const explains = chooseCallout(story.steps[step]!, findVisibleGlyphDetails(world, at, flights), [
+      ...met,
+      ...callouts,
+    ])
+    if (explains === undefined) continue
+    const shown = { ...FULL_DETAIL, explains }
+    const marks = buildStillFrameScene(
+      stills[step]!,
+      null,
+      { width: 872, height: 480 },
+      sceneTexts(getTranslator('en')),
+      shown,
+    )
+    if (marks.some(({ id }) => id === 'meaning:word')) callouts.push(explains)
+  }
+  return callouts
+}
+
+test('a later story explains each layer once, and not at all to a user who has seen it', () => {
+  const signs = calloutsShown('lesson-the-life-of-a-write', [])
+  expect(signs).toEqual(['log', 'founding', 'disk', 'commit'])
+  expect(calloutsShown('lesson-the-life-of-a-write', signs)).toEqual([])
+})
+
+test('the CheckQuorum arc and the snapshot band get callouts, and an arriving snapshot always does', () => {
+  expect(calloutsShown('later-term', LAYERS)).toEqual(['check'])
+  expect(calloutsShown('away-too-long', [...LAYERS, 'founding'])).toEqual(['snapshot', 'snapshot'])
+})
+
+test('every `show` argument has a figure, apart from three special cases', () => {
+  const without = SIDE_VIEW_EXAMPLES.filter(
+    (labels) => !(parseSideView(labels.split(' '))!.view in STORY_FIGURES),
+  )
+  expect(without).toEqual(['runs', 'logs n1', 'nothing'])
+})
+
+test('a leader with a majority in its own configuration is not labeled as cut off', () => {
+  const { world } = buildStills(playBuiltInStory('two-majorities-at-once'))[1]!
+  const leaders = world.members.filter(({ role }) => role === 'leader')
+  expect(leaders.map((one) => isLeaderCutOff(one, world))).toEqual([false, false])
+})
+
+test('two different entries with the same index and term are distinguished by member', () => {
+  const put = (member: string, value: string) =>
+    ({ index: 9, term: 2, kind: 'put', key: 'color', value, subject: '', bytes: 9, member }) as const
+  const known = EntryStore.EMPTY.with([put('n1', 'blue')])
+    .with([put('n4', 'red'), put('n2', 'blue')])
+    .with([put('n3', 'red')])
+  const values = ['n1', 'n2', 'n3', 'n4'].map((member) => known.get(entryKey(9, 2), member)?.value)
+  expect(values).toEqual(['blue', 'blue', 'red', 'red'])
+})

@@ -1,0 +1,141 @@
+import { expect, test } from 'vitest'
+
+import { readGuide } from '../src/node/cli/read-guide.ts'
+import { summarizeEntry } from '../src/etcd/server/payload.ts'
+import { Player } from '../src/sim/cluster/player.ts'
+import { formatEntryLabel } from '../src/web/i18n/text-part.ts'
+import { getTranslator } from '../src/web/i18n/translator.ts'
+import { FULL_DETAIL } from '../src/model/protocol/view/layers.ts'
+import { BACKGROUND_CLIENT } from '../src/model/input/client-name.ts'
+import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
+import { entryKey, EntryStore } from '../src/web/session/store/entry-store.ts'
+import { getPlaylistLinks } from '../src/model/story/guide.ts'
+import { allCaptions } from '../src/model/story/story.ts'
+import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
+import { getLessonDetail } from '../src/web/ui/kit/lesson-layers.ts'
+import { planPresentationSidebar } from '../src/web/ui/presentation/sidebar-plan.ts'
+import { storyCommandsUpTo } from '../src/web/ui/panels/subject/TerminalFigure.tsx'
+import { sceneTexts } from '../src/web/ui/stage/scene-texts.ts'
+import { buildStills } from '../src/worker/guide/stills.ts'
+import { SeekableRun } from '../src/worker/seekable-run.ts'
+import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
+
+const GUIDE = readGuide('en')
+const LECTURE = getPlaylistLinks(GUIDE, 'one-lecture')
+  .map(({ name }) => name)
+  .filter((name) => getLessonDetail(name, 0) === null)
+const RECREATING_STORIES = [...GUIDE.cards]
+  .filter(([, { text }]) => /force-new-cluster|snapshot restore|^wipe /m.test(text))
+  .map(([name]) => name)
+  .filter((name) => !/^(night|exercise)-/.test(name))
+
+test.each(RECREATING_STORIES)(
+  'in %s, each entry is labeled as the member has it at that time, even though later entries are known',
+  (name) => {
+    const story = playBuiltInStory(name)
+    for (const [runIndex, { recording }] of story.runs.entries()) {
+      const moments = allCaptions(story)
+        .filter(({ run }) => run === runIndex)
+        .map(({ pos }) => pos)
+        .sort((a, b) => a.at - b.at || a.seq - b.seq)
+      if (moments.length === 0) continue
+      const run = new SeekableRun(recording, [], false)
+      run.moveTo(moments.at(-1)!)
+      // Add the entries twice, as happens after a seek.
+      const all = EntryStore.EMPTY.with(run.history.entries.all).with(run.history.entries.all)
+      const player = Player.start(recording)
+      for (const pos of moments) {
+        player.runTo(pos)
+        const { sim } = player
+        const known = all.at(sim.trace.length)
+        for (const { name: member, server } of sim.members) {
+          if (server === null || server.node.storage.lastIndex() < server.node.storage.firstIndex()) continue
+          const { storage } = server.node
+          const log = storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity)
+          if (typeof log !== 'object') throw new Error(log)
+          const displayed = log.map(({ index, term }) => known.get(entryKey(index, term), member))
+          const real = log.map((entry) => summarizeEntry(entry, (id) => sim.nameOf(id)))
+          // Compare only the kind of other entries, because a replacement member reuses the name.
+          const describe = (entry: (typeof displayed)[number]) =>
+            entry && (entry.kind === 'put' ? formatEntryLabel(entry, 'en') : entry.kind)
+          expect(displayed.map(describe), `${member} at ${pos.at}`).toEqual(real.map(describe))
+        }
+      }
+    }
+  },
+)
+
+/** Stage sizes next to a five-member log in presentation mode (with a caption and with a question), and on a phone. */
+const NARROW = [
+  { width: 392, height: 298, isPresenting: true },
+  { width: 392, height: 257, isPresenting: true },
+  { width: 390, height: 399 },
+]
+
+test.each(LECTURE)("in %s, every client's response and every rejected vote is drawn", (name) => {
+  const story = playBuiltInStory(name)
+  const missing = buildStills(story).flatMap((still, step) =>
+    NARROW.flatMap((size) => {
+      const { highlights, checks } = story.steps[step]!
+      const ids = buildStillFrameScene(
+        still,
+        buildHighlights(highlights, []),
+        size,
+        sceneTexts(getTranslator('en')),
+        FULL_DETAIL,
+      ).map(({ id }) => id)
+      const clients = still.world.clients.filter(
+        (one) => one.name !== BACKGROUND_CLIENT && one.requests.length > 0,
+      )
+      const rejections = checks.some((one) => one.includes(' refuses '))
+        ? [still.flights.findLast(({ reject }) => reject)?.id]
+        : []
+      return [
+        ...clients.map((one) => `client:${one.name}:answer`),
+        ...rejections.map((id) => `message:${id}:answer`),
+      ]
+        .filter((id) => !ids.includes(id))
+        .map((id) => `${step + 1}, ${size.height}: ${id}`)
+    }),
+  )
+  expect(missing).toEqual([])
+})
+
+test.each(LECTURE)(
+  'in presentation mode, the board of %s keeps its width across the steps of a run',
+  (name) => {
+    const story = playBuiltInStory(name)
+    const kinds = new Map<number, string>()
+    for (const stop of story.steps.filter(({ beside }) => beside === null)) {
+      const has = [...new Set(planPresentationSidebar(story, stop)?.all)].sort().join()
+      expect(has).toBe(kinds.get(stop.run) ?? has)
+      kinds.set(stop.run, has)
+    }
+  },
+)
+
+test("a membership request is labeled with the member's name and its resulting state", () => {
+  const describe = sceneTexts(getTranslator('en'))
+  const requests = buildStills(playBuiltInStory('learner'))
+    .at(-1)!
+    .world.clients.flatMap((one) => one.requests)
+  expect(requests.map((one) => `${describe.request(one)}: ${describe.state(one, 0)}`)).toEqual([
+    'member add n4 --learner: ok · no vote yet',
+    'put color=red: ok · revision 2',
+    'member promote n4: ok · has a vote',
+  ])
+})
+
+test('`show console` lists the commands that the story has run so far, with their output', () => {
+  const block = (lines: string): string => `\`\`\`lab\n${lines}\n\`\`\`\n\nSo it is.\n\n`
+  const { runs, steps } = playStoryOrThrow(
+    `# Typed\n\n${block('show console\nwait until everybody is up\netcdctl put color red')}${block('etcdctl get color')}`,
+  )
+  const typed = steps.map(({ line, pos }) =>
+    storyCommandsUpTo(runs[0]!.lines, line, pos).map(({ text, printed }) => `${text}: ${printed}`),
+  )
+  expect(typed).toEqual([
+    ['etcdctl put color red: OK\n'],
+    ['etcdctl put color red: OK\n', 'etcdctl get color: color\nred\n'],
+  ])
+})

@@ -1,0 +1,101 @@
+import { ID_NONE } from '../../../src/base/id64.ts'
+import { findDisabledPrerequisites } from '../../../src/model/claims/why-card.ts'
+import type { ClientRequest } from '../../../src/model/input/client-request.ts'
+import type { Name } from '../../../src/model/input/input.ts'
+import type { SimRequest } from '../../../src/sim/cluster/client.ts'
+import { formatReply } from '../../../src/sim/cluster/reply-text.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import type { ClaimCheckers } from './check.ts'
+import { causingMessage, memberNameOf, raftStatusOf, committedTermAt, termAt } from './sim-queries.ts'
+
+/** Claim checkers for client requests and responses, and for how requests reach the leader. */
+export const clientCheckers = {
+  proposed: ({ member, request, outcome, lead, index }, { sim, requestHandler }) => {
+    const raft = raftStatusOf(sim, member)
+    if (request > 0 && requestHandler(request) !== member) return false
+    switch (outcome) {
+      case 'appended':
+        return raft?.role === 'leader' && termAt(sim, member, index) > 0
+      case 'forwarded':
+        return raft?.role !== 'leader' && lead !== null && memberNameOf(sim, raft?.lead ?? ID_NONE) === lead
+      case 'waiting':
+        return lead === null && (raft?.lead ?? ID_NONE) === ID_NONE
+    }
+  },
+  'proposal-dropped': ({ member, client, request, why, to }, seen) => {
+    const raft = raftStatusOf(seen.sim, member)
+    const successor = memberNameOf(seen.sim, raft?.leadTransferee ?? ID_NONE)
+    return (
+      raft !== null &&
+      seen.requestSent(request)?.client === client &&
+      to === (why === 'handover' ? successor : null) &&
+      (why === 'handover') === (raft.role === 'leader' && successor !== null) &&
+      (why === 'no-leader') === (raft.role !== 'leader')
+    )
+  },
+  'read-index': ({ stage, member, request, index, cause, unconfirmed, byHalf }, seen) => {
+    const isUnasked = seen.sim.config.rulesOff.includes('read-index-confirmation')
+    const isByHalf = seen.sim.config.rulesOff.includes('majority-quorum')
+    const answer = causingMessage({ cause }, seen.sim)
+    const raft = raftStatusOf(seen.sim, member)
+    // A single voter confirms with nobody, and after a crash its commit index may be lower than what was committed
+    // (stepLeader, MsgReadIndex).
+    const minIndex = raft?.voters.length === 1 ? 1 : seen.commitAtReadStart(request)
+    return (
+      raft !== null &&
+      (request === 0 || seen.requestHandler(request) === member) &&
+      (answer?.type !== 'MsgReadIndexResp' || answer.index === index) &&
+      (stage === 'asked'
+        ? index === 0
+        : isUnasked === (unconfirmed === true) &&
+          isByHalf === (byHalf === true) &&
+          // The caption only reports the leader's commit index. With a safety rule disabled, that index can really be
+          // stale or belong to a commit that was lost later, and the card warns of it.
+          (findDisabledPrerequisites('read-index', seen.sim.config).length > 0 || index >= minIndex) &&
+          (committedTermAt(seen, index) > 0 || (index > 0 && index <= seen.everCommitted)))
+    )
+  },
+  'client-sent': ({ client, request, to, what }, { sim }) => {
+    const asked = findRequest(sim, client, request)
+    return asked?.to === to && isSame(asked.what, what)
+  },
+  'client-done': ({ client, request, status, what, text, revision, value }, seen) => {
+    const sent = seen.requestSent(request)
+    const asked = findRequest(seen.sim, client, request)
+    if (sent?.client !== client || !isSame(sent.what, what)) return false
+    // A busy client keeps only its most recent requests.
+    if (asked === undefined) return true
+    const { state } = asked
+    return state === status && asked.text === text && asked.revision === revision && asked.value === value
+  },
+  'client-heard': ({ client, request, what, text }, seen) => {
+    const sent = seen.requestSent(request)
+    const last = findRequest(seen.sim, client, request)?.received.last.at(-1)
+    const isAnswer = last === undefined || formatReply(what, last) === text
+    return sent?.client === client && isSame(sent.what, what) && isAnswer
+  },
+  'client-again': ({ client, request, what, from, to, noLeader }, seen) => {
+    const sent = seen.requestSent(request)
+    const asked = findRequest(seen.sim, client, request)
+    const isThere = asked?.accepted === (to !== null) && (to === null || asked.to === to)
+    const hasNoLeader = seen.sim.member(from).server?.nodeLead === ID_NONE
+    // Distinguish a server-side timeout, which fires exactly at the deadline, from a broken connection.
+    const isTimeout = seen.deadlineOf(request) === seen.sim.pos.at
+    return (
+      sent?.client === client &&
+      isSame(sent.what, what) &&
+      isThere &&
+      seen.requestHandler(request) === from &&
+      noLeader === (isTimeout && hasNoLeader)
+    )
+  },
+} satisfies Partial<ClaimCheckers>
+
+function isSame(one: ClientRequest, other: ClientRequest): boolean {
+  return one === other || JSON.stringify(one) === JSON.stringify(other)
+}
+
+/** Returns a client's record of a request, or undefined once it has been discarded. */
+function findRequest(sim: Simulation, client: Name, request: number): SimRequest | undefined {
+  return sim.clients.find(({ name }) => name === client)?.requests.find((one) => one.request === request)
+}

@@ -1,0 +1,41 @@
+import type { Input, InputKind, InputOf } from '../../../src/model/input/input.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import type { ClaimCheckers } from './check.ts'
+
+type InputEffectChecks = { readonly [K in InputKind]?: (input: InputOf<K>, sim: Simulation) => boolean }
+
+/** Checks the effects of the user actions that emit no event of their own. */
+const INPUT_EFFECTS: InputEffectChecks = {
+  'slow-disk': ({ member, micros }, sim) => sim.member(member).fsyncMicros === micros,
+  'disk-full': ({ member, full }, sim) => sim.member(member).disk.full === full,
+  'fsync-lies': ({ member, lies }, sim) => sim.member(member).disk.ignoresFsync === lies,
+  stall: ({ client, stalled }, sim) =>
+    sim.clients.some(({ name, deferredTasks }) => name === client && (deferredTasks !== null) === stalled),
+  clock: ({ member, percent }, sim) =>
+    sim.member(member).tickMicros === Math.round((sim.config.heartbeatMs * 100_000) / percent),
+  'long-timers': (_, sim) =>
+    sim.members.every(({ server }) => {
+      const raft = server?.node.status()
+      return raft === undefined || raft.randomizedElectionTimeout >= Math.floor(raft.electionTimeout * 1.5)
+    }),
+  'torn-write': ({ member }, sim) => sim.member(member).tearNextSync || sim.member(member).status === 'down',
+  loss: ({ permille }, sim) => sim.links.lossPermille === permille,
+  latency: ({ from, to, micros }, sim) => sim.links.latencyMicros(from, to) === micros,
+  delay: ({ message }, sim) => [...sim.flights.values()].some(({ id, delayed }) => id === message && delayed),
+  wipe: ({ member }, sim) => sim.member(member).disk.paths().length === 0,
+  'copy-dir': ({ member, as }, sim) => sim.dataDirCopies(member).includes(as),
+  'put-back': ({ member, copy }, sim) => sim.dataDirCopies(member).includes(copy),
+}
+
+export const inputCheckers = {
+  /** Verifies that the trace recorded the input and that it took effect. */
+  input: ({ id, input }, { sim }) => {
+    const noted = sim.trace.at(id)
+    const hasEffect = INPUT_EFFECTS[input.kind] as ((made: Input, sim: Simulation) => boolean) | undefined
+    return (
+      noted.kind === 'input' &&
+      JSON.stringify(noted.input) === JSON.stringify(input) &&
+      (hasEffect === undefined || hasEffect(input, sim))
+    )
+  },
+} satisfies Partial<ClaimCheckers>

@@ -1,0 +1,90 @@
+import type { LogPoint } from '../../../src/model/pb/raft-state.ts'
+import { ID_NONE, type Id64 } from '../../../src/base/id64.ts'
+import type { Name } from '../../../src/model/input/input.ts'
+import type { Pos } from '../../../src/model/position.ts'
+import type { TraceEvent, TraceKind, TraceEventOf } from '../../../src/model/events/trace.ts'
+import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
+import {
+  isCoveredBySnapshot as isStoredInSnapshot,
+  storedTerm,
+} from '../../../src/sim/cluster/checkers/stored-log.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import type { RunObservation } from './run-observer.ts'
+
+/** Returns a member's current Raft status, or null if it has no running server. */
+export function raftStatusOf(sim: Simulation, member: Name): RaftStatus | null {
+  return sim.member(member).server?.node.status() ?? null
+}
+
+export function memberNameOf(sim: Simulation, id: Id64): Name | null {
+  return id === ID_NONE ? null : (sim.memberById(id)?.name ?? null)
+}
+
+/**
+ * Returns the term of the entry at an index of a member's log, whether durable or not, or 0 if there is none. The
+ * result is meaningless for a compacted entry.
+ */
+export function termAt(sim: Simulation, member: Name, index: number): number {
+  const one = sim.member(member)
+  return one.server?.node.term(index) ?? storedTerm(one, index)
+}
+
+export function hasEntry(sim: Simulation, member: Name, { index, term }: LogPoint): boolean {
+  return index === 0 || termAt(sim, member, index) === term || isCompacted(sim, member, index)
+}
+
+/** Returns whether an index was compacted out of a member's log by a snapshot, which may not be on disk yet. */
+export function isCompacted(sim: Simulation, member: Name, index: number): boolean {
+  const one = sim.member(member)
+  return one.server === null ? isStoredInSnapshot(one, index) : index < one.server.node.firstIndex
+}
+
+/**
+ * Returns the term of the committed entry at an index, or 0 if none is committed. Bootstrap entries count as committed
+ * from the start.
+ */
+export function committedTermAt({ sim, committed }: RunObservation, index: number): number {
+  return committed.term(index) || (index <= sim.config.initialCluster.length ? 1 : 0)
+}
+
+/** Returns the message that caused an event, or null if none did. */
+export function causingMessage(
+  { cause }: Pick<TraceEvent, 'cause'>,
+  { trace }: Simulation,
+): TraceEventOf<'sent'> | null {
+  const received = cause < trace.firstRetainedId ? null : trace.at(cause)
+  if (received?.kind !== 'received' || received.sent < trace.firstRetainedId) return null
+  const sent = trace.at(received.sent)
+  return sent.kind === 'sent' ? sent : null
+}
+
+/** Returns all events of the step at a position, which must be the most recent step. */
+export function eventsOfStep({ at, seq }: Pos, { trace }: Simulation): readonly TraceEvent[] {
+  let first = trace.length
+  while (first > trace.firstRetainedId && trace.at(first - 1).at === at && trace.at(first - 1).seq === seq)
+    first--
+  return trace.since(first)
+}
+
+/** Returns the previous event in the same step with the same kind, member and peer. */
+export function previousSimilarEvent<K extends TraceKind>(
+  event: TraceEventOf<K>,
+  sim: Simulation,
+): TraceEventOf<K> | undefined {
+  const about = (one: object): string =>
+    JSON.stringify(['member', 'peer'].map((key) => (one as Record<string, unknown>)[key]))
+  return eventsOfStep(event, sim).findLast(
+    (one): one is TraceEventOf<K> =>
+      one.id < event.id && one.kind === event.kind && about(one) === about(event),
+  )
+}
+
+/** Returns whether the member restored a snapshot later in the same step, replacing the db that the event describes. */
+export function isDbReplaced(
+  event: Pos & { readonly id: number; readonly member: Name },
+  sim: Simulation,
+): boolean {
+  return eventsOfStep(event, sim).some(
+    (one) => one.kind === 'snapshot-restored' && one.member === event.member && one.id > event.id,
+  )
+}

@@ -1,0 +1,229 @@
+import type { Lang } from '../../../src/base/lang.ts'
+import { Rng } from '../../../src/base/rng.ts'
+import { verifyActionError } from '../claims/action-error-claims.ts'
+import { verifyWriteOutcome } from '../claims/state-claims.ts'
+import { verifyClaim } from '../claims/verify-claim.ts'
+import { verifiableEvents } from '../claims/check.ts'
+import { RuleMonitor } from '../claims/rules.ts'
+import { type RunObservation, RunObserver } from '../claims/run-observer.ts'
+import { Player } from '../../../src/sim/cluster/player.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import { LANGS } from '../../../src/web/i18n/catalog.ts'
+import { formatEventCaption } from '../../../src/web/i18n/captions/event-caption.ts'
+import { formatWhyCard, formatFact } from '../../../src/web/i18n/explain/format-why-card.ts'
+import type { WhyQuery } from '../../../src/model/protocol/view/why.ts'
+import {
+  findDisabledPrerequisites,
+  type WhyCardData,
+  type CitedRule,
+} from '../../../src/model/claims/why-card.ts'
+import type { Claim, ClaimedEvent } from '../../../src/model/claims/claim.ts'
+import { randomInput } from '../../../src/model/input/random-input.ts'
+import { INPUT_KINDS } from '../../../src/model/input/input.ts'
+import type { ActionError } from '../../../src/model/recording/user-error.ts'
+import { endOfInstant, type Pos, type SimMicros } from '../../../src/model/position.ts'
+import type { Recording } from '../../../src/model/recording/recording.ts'
+import type { TraceEvent } from '../../../src/model/events/trace.ts'
+import { getIdleStatus } from '../../../src/model/explain/idle-status.ts'
+import { getEntryStatus } from '../../../src/model/explain/entry-status.ts'
+import { hasWhyCard } from '../../../src/model/events/event-display.ts'
+import { SeekableRun, SETTLE_MICROS } from '../../../src/worker/seekable-run.ts'
+import { buildWhyContext, buildWhyCard, buildWhyView } from '../../../src/worker/panels/why.ts'
+import { ContradictionFinder } from './contradictions.ts'
+
+export interface VerificationResult {
+  /** Number of explanations requested. Asking about the same thing at another time counts again. */
+  readonly asked: number
+  readonly claims: number
+  /** The claims about this run, and the general rules, that the run refutes. */
+  readonly false: readonly FalseClaim[]
+  readonly contradictions: readonly { readonly at: SimMicros; readonly claims: readonly Claim[] }[]
+}
+
+export interface FalseClaim {
+  readonly at: SimMicros
+  /** The refuted claim, rule or action error. An action error claims why an action is impossible. */
+  readonly claim: Claim | CitedRule | ActionError
+}
+
+/** Number of entries of each log that the user sees without scrolling. */
+const VISIBLE_ROWS = 16
+/** Number of times per run at which the whole visible state is queried. */
+const SAMPLE_COUNT = 32
+
+/**
+ * Requests and verifies explanations for everything that a run shows up to `end`: each event when it happens and again
+ * at the `later` times, and the visible entries periodically. Each claim is verified against the run at the event's own
+ * time.
+ */
+export function verifyExplanations(
+  recording: Recording,
+  end: SimMicros,
+  later: readonly SimMicros[],
+  listener: ExplanationListener = () => undefined,
+): VerificationResult {
+  return new ExplanationVerifier(recording, end, listener).verifyAll(later)
+}
+
+/** Receives each why-card, each claim and each step's events, with the observation that they are verified against. */
+export type ExplanationListener = (
+  item: WhyCardData | Claim | readonly TraceEvent[],
+  seen: RunObservation,
+) => void
+
+class ExplanationVerifier {
+  private readonly run: SeekableRun
+  private readonly observer: RunObserver
+  private readonly cards = new Map<number, string>()
+  private readonly verdicts = new ContradictionFinder()
+  private readonly rules = new RuleMonitor()
+  private readonly rng: Rng
+  private asked = 0
+  private claims = 0
+  private readonly falseClaims: FalseClaim[] = []
+
+  constructor(
+    private readonly recording: Recording,
+    private readonly end: SimMicros,
+    private readonly listener: ExplanationListener,
+  ) {
+    this.rng = Rng.fromSeed(recording.seed).fork('notices')
+    this.run = new SeekableRun(recording, [], false)
+    const ending = new RunObserver(this.run.sim)
+    const settled = Math.max(end, recording.inputs.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
+    this.run.advance(endOfInstant(settled), (sim) => ending.observe(sim))
+    this.observer = new RunObserver(Player.start(recording).sim, ending)
+  }
+
+  verifyAll(later: readonly SimMicros[]): VerificationResult {
+    let next = 0
+    Player.start(this.recording).runTo(endOfInstant(this.end), (sim) => {
+      this.observer.observe(sim, (events) => {
+        for (const claim of this.rules.observe(events, this.observer))
+          this.falseClaims.push({ at: sim.pos.at, claim })
+        this.listener(events, this.observer)
+        this.verifyStep(sim, events)
+      })
+      if (sim.pos.at < next) return
+      next = sim.pos.at + this.end / SAMPLE_COUNT
+      this.verifyMoment(sim)
+    })
+    for (const at of later) {
+      // At the end, reuse the run that has already been played in full.
+      const run = at === this.end ? this.run : new SeekableRun(this.recording, [], false)
+      run.moveTo(endOfInstant(at))
+      this.verifyCardsUnchanged(run)
+    }
+    const { asked, claims, falseClaims, verdicts } = this
+    return { asked, claims, false: falseClaims, contradictions: verdicts.contradictions }
+  }
+
+  /** Verifies the captions and why-cards of one step's events. */
+  private verifyStep(sim: Simulation, events: readonly TraceEvent[]): void {
+    for (const event of verifiableEvents(events)) if (isClaimed(event)) this.verify(event, sim.pos)
+    for (const event of events) {
+      if (!hasWhyCard(event)) continue
+      this.asked++
+      const card = this.cardFor(this.run, sim, { about: 'why', event: event.id })
+      this.cards.set(event.id, JSON.stringify(card))
+      // The card of a failed membership request describes the earlier rejection, which was verified when it happened.
+      if (card !== null && (!('id' in card.subject) || card.subject.at === event.at))
+        this.verifyCard(card, sim.pos)
+    }
+  }
+
+  /**
+   * Verifies the state at one moment: the idle caption, the entries, the leaders' progress, and the outcomes of client
+   * requests.
+   */
+  private verifyMoment(sim: Simulation): void {
+    const context = buildWhyContext(this.run, sim)
+    const { world } = context
+    this.verify(getIdleStatus(world), sim.pos)
+    const seen = new Set<string>()
+    for (const { last, firstIndex, runs } of world.members)
+      for (let index = Math.max(firstIndex, last.index - VISIBLE_ROWS); index <= last.index; index++) {
+        const term = runs.findLast((run) => run.index <= index)?.term ?? 0
+        if (seen.has(`${index} ${term}`)) continue
+        seen.add(`${index} ${term}`)
+        this.asked++
+        const status = getEntryStatus(world, index, term)
+        if (status !== null) this.verify(status, sim.pos)
+        const card = buildWhyCard({ about: 'why', index, term }, null, context)
+        if (card !== null) this.verifyCard(card, sim.pos)
+      }
+    for (const { name, progress } of world.members)
+      for (const { peer } of progress ?? []) {
+        this.asked++
+        const card = buildWhyCard({ about: 'why', member: name, peer }, null, context)
+        if (card !== null) this.verifyCard(card, sim.pos)
+      }
+    // The stage shows a write's outcome so far, while a why-card shows its final outcome.
+    for (const { requests } of world.clients)
+      for (const { outcome } of requests)
+        if (outcome !== null) this.verify(outcome, sim.pos, verifyWriteOutcome(outcome, this.observer))
+    this.verifyActionErrors(sim)
+  }
+
+  /** Tries a random input of every kind, and verifies the error of each one that is rejected. */
+  private verifyActionErrors(sim: Simulation): void {
+    const names = sim.members.map(({ name }) => name)
+    for (const kind of INPUT_KINDS) {
+      const input = randomInput(kind, this.rng, names)
+      const error = input === null ? null : sim.validate(input)
+      if (error === null) continue
+      this.asked++
+      this.claims++
+      if (!verifyActionError(error, sim)) this.falseClaims.push({ at: sim.pos.at, claim: error })
+    }
+  }
+
+  /**
+   * Requests each event's why-card again with the playhead at another time and nothing played beyond it. The cards must
+   * not change.
+   */
+  private verifyCardsUnchanged(run: SeekableRun): void {
+    const { trace } = run.sim
+    for (let id = trace.firstRetainedId; id < trace.length; id++) {
+      const event = trace.at(id)
+      if (!hasWhyCard(event)) continue
+      this.asked++
+      const card = this.cardFor(run, run.simAt(event), { about: 'why', event: id })
+      const before = this.cards.get(id)
+      if (JSON.stringify(card) !== before)
+        this.verdicts.recordUnstableCard(event.at, JSON.parse(before ?? 'null') as WhyCardData | null, card)
+    }
+  }
+
+  private cardFor(run: SeekableRun, sim: Simulation, question: WhyQuery): WhyCardData | null {
+    return buildWhyView({ run, at: sim.pos }, sim, question).card
+  }
+
+  private verifyCard(card: WhyCardData, pos: Pos): void {
+    formatWhyCard(card, this.nextLang())
+    this.listener(card, this.observer)
+    // An event was already verified together with its caption.
+    const of = 'id' in card.subject ? [] : [card.subject]
+    for (const claim of [...of, ...card.relatedFacts, ...card.counts]) this.verify(claim, pos)
+  }
+
+  private verify(claim: Claim, { at }: Pos, isTrue = verifyClaim(claim, this.observer)): void {
+    this.claims++
+    if (!isTrue) this.falseClaims.push({ at, claim })
+    // Skip the contradiction check if a disk was tampered with or a required rule is disabled, because committed
+    // entries can then be lost.
+    const { tampered, config } = this.observer.end.sim
+    if (!tampered && findDisabledPrerequisites('commit', config).length === 0) this.verdicts.record(claim, at)
+    this.listener(claim, this.observer)
+    if (!('id' in claim)) formatFact(claim, this.nextLang())
+  }
+
+  /** Alternates between the languages, so that a claim that cannot be rendered in one of them throws. */
+  private nextLang(): Lang {
+    return LANGS[this.claims % LANGS.length] ?? 'en'
+  }
+}
+
+function isClaimed(event: TraceEvent): event is ClaimedEvent {
+  return event.kind !== 'violation' && formatEventCaption(event, 'en') !== null
+}
