@@ -118,7 +118,7 @@ async function measureStartup(browser: Browser, site: string, cpuSlowdown = 1): 
 const STARTUP_PROBE = `window.shifted = 0
 new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (shifted += value))).observe({ type: 'layout-shift', buffered: true })
 requestAnimationFrame(function look(now) {
-  const ready = document.querySelector('#root [data-opening=write] button') !== null && document.getElementById('poster') === null
+  const ready = document.querySelector('#root [data-tour=write] button') !== null && document.getElementById('poster') === null
   if (ready) window.readyAt = now
   else requestAnimationFrame(look)
 })`

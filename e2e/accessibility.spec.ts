@@ -2,7 +2,7 @@ import { axeViolations } from './axe.ts'
 import { memberButton, memberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
-for (const theme of ['paper', 'night'])
+for (const theme of ['light', 'dark'])
   for (const lang of ['en', 'zh'])
     test(`axe reports no violations (${theme}, ${lang})`, async ({ page, site }) => {
       await page.goto(`${site}#v=1&play=0&t=3s&theme=${theme}&lang=${lang}`)
@@ -10,7 +10,7 @@ for (const theme of ['paper', 'night'])
       expect(await axeViolations(page)).toEqual([])
       // The remaining screens use the same strings and color tokens, so two of the four combinations cover every theme
       // and language.
-      if ((theme === 'paper') === (lang === 'zh')) return
+      if ((theme === 'light') === (lang === 'zh')) return
       await page
         .getByRole('button', { name: /^n\d[,，]/ })
         .first()
@@ -28,7 +28,7 @@ test('axe reports no violations on a phone or in an embed', async ({ page, site 
   expect(await axeViolations(page)).toEqual([])
   await page.setViewportSize({ width: 720, height: 480 })
   await page.goto('about:blank')
-  await page.goto(`${site}#v=1&play=0&t=3s&embed=stage+narration+tape&controls=play`)
+  await page.goto(`${site}#v=1&play=0&t=3s&embed=stage+narration+timeline&controls=play`)
   await expect(memberButtons(page)).toHaveCount(5)
   expect(await axeViolations(page)).toEqual([])
 })

@@ -18,7 +18,7 @@ test('an operator enters a release, plays a bug side by side with its fix, and r
 
   await row.getByRole('button', { name: 'Play' }).click()
   await page.getByRole('button', { name: /n1 is green/ }).click()
-  await expect(page.locator('[data-said]').first()).toContainText('hears an error')
+  await expect(page.locator('[data-caption]').first()).toContainText('hears an error')
   await page.getByRole('button', { name: 'Next', exact: true }).click()
   const affected = page.getByRole('region', { name: 'etcd 3.6.17' })
   const fixed = page.getByRole('region', { name: 'etcd 3.7.0' })
@@ -62,6 +62,6 @@ test('an embedded bug appears as a card that plays when clicked', async ({ page,
   await expect(page.getByRole('link', { name: 'etcd#20418' })).toBeVisible()
   await expect(page.locator('etcd-scope img')).toHaveJSProperty('naturalWidth', 720)
   await page.getByRole('button', { name: 'Try it live' }).click()
-  await expect(page.frameLocator('iframe').locator('[data-said]').first()).toContainText('tickets')
+  await expect(page.frameLocator('iframe').locator('[data-caption]').first()).toContainText('tickets')
   await notes.close()
 })

@@ -126,7 +126,7 @@ test('a queued command shows that it is waiting, and playback started by a comma
   page,
   site,
 }) => {
-  await page.goto(`${site}${RUN}&play=0&t=4s&speed=1&lens=console`)
+  await page.goto(`${site}${RUN}&play=0&t=4s&speed=1&panel=console`)
   await prompt(page).click()
   await type(page, 'put a 1')
   await expect(commandItem(page, 'put a 1')).toContainText('OK')
@@ -143,7 +143,7 @@ test.describe('by touch on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('a command can be entered, run, interrupted and inspected by touch', async ({ page, site }) => {
-    await page.goto(`${site}${RUN}&t=3s&play=0&speed=1&lens=console`)
+    await page.goto(`${site}${RUN}&t=3s&play=0&speed=1&panel=console`)
     await waitForLeader(page)
     await prompt(page).tap()
     await prompt(page).fill('watch tea &')

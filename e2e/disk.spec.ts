@@ -9,7 +9,7 @@ import { expect, readLeaderName, test } from './site.ts'
 /** Tests the Disk panel: WAL rotation, corrupted bytes, power loss, and the errors that etcd then reports. */
 
 const SMALL_WAL_HASH =
-  'v=1&seed=7&members=3&set.walSegmentBytes=2048&set.snapshotCount=20&set.maxWals=2&lens=disk'
+  'v=1&seed=7&members=3&set.walSegmentBytes=2048&set.snapshotCount=20&set.maxWals=2&panel=disk'
 
 function diskPanel(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Disk' })
@@ -180,7 +180,7 @@ test('every fault button sends its fault, and each toggle can be switched off ag
     ['Torn write', { kind: 'torn-write' }],
     ['Stop cleanly', { kind: 'stop' }],
     ['Wipe the dir', { kind: 'wipe' }],
-    ['Put copy A back', { kind: 'put-back', copy: 'A' }],
+    ['Put copy A back', { kind: 'restore-dir', copy: 'A' }],
     ['Restart', { kind: 'restart' }],
   ] as const) {
     await faults.getByRole('button', { name, exact: true }).click()

@@ -7,11 +7,11 @@ import { openVisualTestPage, setDisplay, type DisplaySettings } from './visual-p
 import { expect, test } from './site.ts'
 
 const DISPLAYS: readonly DisplaySettings[] = [
-  { width: 1440, height: 900, touch: false, theme: 'paper', lang: 'en' },
-  { width: 1366, height: 768, touch: false, theme: 'night', lang: 'zh' },
-  { width: 820, height: 1180, touch: true, theme: 'night', lang: 'en' },
-  { width: 390, height: 844, touch: true, theme: 'paper', lang: 'zh' },
-  { width: 844, height: 390, touch: true, theme: 'paper', lang: 'en' },
+  { width: 1440, height: 900, touch: false, theme: 'light', lang: 'en' },
+  { width: 1366, height: 768, touch: false, theme: 'dark', lang: 'zh' },
+  { width: 820, height: 1180, touch: true, theme: 'dark', lang: 'en' },
+  { width: 390, height: 844, touch: true, theme: 'light', lang: 'zh' },
+  { width: 844, height: 390, touch: true, theme: 'light', lang: 'en' },
 ]
 
 /** Locates the alert that fires during a drill, while the stage is covered. */
@@ -26,7 +26,7 @@ for (const { name, use, press, type } of INPUT_METHODS)
       page,
       site,
     }) => {
-      await page.goto(`${site}#v=1&seed=7&play=0&lens=guide`)
+      await page.goto(`${site}#v=1&seed=7&play=0&panel=guide`)
       await press(page.getByRole('button', { name: /06:14/ }))
       await expect(alert(page)).toContainText('etcdNoLeader')
       await expect(page).toHaveURL(/#drill=3$/)

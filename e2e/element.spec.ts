@@ -18,8 +18,8 @@ test('an embed is controlled by buttons in the host page and follows its theme, 
   const one = page.frameLocator('#one >> iframe')
   await page.getByRole('button', { name: 'crash it' }).click()
   await expect(one.getByRole('button', { name: /^n\d, (crashed|down)/ }).first()).toBeVisible()
-  await expect(one.locator('html')).toHaveAttribute('data-theme', 'paper')
-  for (const theme of ['night', 'paper', 'night']) {
+  await expect(one.locator('html')).toHaveAttribute('data-theme', 'light')
+  for (const theme of ['dark', 'light', 'dark']) {
     await page.evaluate(() => document.documentElement.classList.toggle('dark'))
     await expect(one.locator('html')).toHaveAttribute('data-theme', theme)
   }
@@ -30,13 +30,13 @@ test('an embed is controlled by buttons in the host page and follows its theme, 
   await one.getByRole('link', { name: 'Open in etcdscope' }).click()
   const fullPage = await opened
   await expect(fullPage.getByRole('banner')).toBeVisible()
-  await expect(fullPage.locator('html')).toHaveAttribute('data-theme', 'night')
+  await expect(fullPage.locator('html')).toHaveAttribute('data-theme', 'dark')
   await fullPage.evaluate(() => localStorage.setItem('kept', 'yes'))
   await fullPage.close()
 
   await expect(page.locator('#two >> iframe')).toHaveCount(0)
   await page.locator('#two').getByRole('button', { name: '动手试试' }).click()
-  await expect(page.frameLocator('#two >> iframe').locator('[data-said]')).toContainText(/[一-鿿]/)
+  await expect(page.frameLocator('#two >> iframe').locator('[data-caption]')).toContainText(/[一-鿿]/)
   const state = await page
     .locator('#two')
     .evaluate((element) => (element as unknown as { state(): Promise<{ members: unknown[] }> }).state())
@@ -59,19 +59,19 @@ test('an embed with load="now" starts before it is scrolled into view', async ({
 test('the snippet from the Embed dialog shows the same moment in another page', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders`)
   await expect(page.locator('[data-story=here]')).toBeVisible()
-  const caption = (await page.locator('[data-said]').textContent()) ?? ''
+  const caption = (await page.locator('[data-caption]').textContent()) ?? ''
   await page.getByRole('button', { name: 'Embed', exact: true }).click()
   const dialog = page.getByRole('dialog', { name: 'Put this into your page' })
-  await expect(dialog.frameLocator('iframe').locator('[data-said]')).toHaveText(caption)
+  await expect(dialog.frameLocator('iframe').locator('[data-caption]')).toHaveText(caption)
   await dialog.getByRole('checkbox', { name: 'Time', exact: true }).check()
   await dialog.getByRole('button', { name: 'Custom element' }).click()
   const code = (await dialog.locator('pre').textContent()) ?? ''
-  expect(code).toContain('scene="two-leaders" parts="stage+narration+tape"')
+  expect(code).toContain('scene="two-leaders" parts="stage+narration+timeline"')
   const docs = await serveHostPage(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
   await page.goto(docs.url)
   await page.getByRole('button', { name: 'Try it live' }).click()
   const frame = page.frameLocator('etcd-scope >> iframe')
-  await expect(frame.locator('[data-said]')).toHaveText(caption)
+  await expect(frame.locator('[data-caption]')).toHaveText(caption)
   await expect(frame.getByRole('slider').first()).toBeVisible()
   await docs.close()
 })

@@ -3,8 +3,8 @@ import { serveHostPage, expect, test } from './site.ts'
 
 for (const { width, height, hash } of [
   { width: 320, height: 280, hash: 'embed=stage&controls=play' },
-  { width: 720, height: 480, hash: 'embed=stage+narration+tape&controls=play' },
-  { width: 1200, height: 800, hash: 'embed=stage+log+narration+tape' },
+  { width: 720, height: 480, hash: 'embed=stage+narration+timeline&controls=play' },
+  { width: 1200, height: 800, hash: 'embed=stage+log+narration+timeline' },
 ])
   test(`a ${width}×${height} embed shows the whole cluster and only the requested parts`, async ({
     page,
@@ -41,12 +41,12 @@ test('stepping through an embedded lesson keeps the frame’s URL and emits an e
     }
     etcdscope.on('lessonStep', (e) => heard.push(e))
   })
-  const caption = (await page.locator('[data-said]').textContent()) ?? ''
+  const caption = (await page.locator('[data-caption]').textContent()) ?? ''
   // Next is the first tab stop.
   await page.keyboard.press('Tab')
   await expect(story.getByRole('button', { name: 'Next' })).toBeFocused()
   await page.keyboard.press('Enter')
-  await expect(page.locator('[data-said]')).not.toHaveText(caption)
+  await expect(page.locator('[data-caption]')).not.toHaveText(caption)
   await expect
     .poll(() => page.evaluate(() => (window as unknown as { heard: unknown }).heard))
     .toEqual([{ event: 'lessonStep', lesson: 'the-leader-dies', step: 2 }])
@@ -55,7 +55,7 @@ test('stepping through an embedded lesson keeps the frame’s URL and emits an e
 
 test('a locked embed does not offer actions', async ({ page, site }) => {
   await page.setViewportSize({ width: 720, height: 480 })
-  await page.goto(`${site}#v=1&t=3s&embed=stage+tape&lock=act`)
+  await page.goto(`${site}#v=1&t=3s&embed=stage+timeline&lock=act`)
   await memberButtons(page).first().click()
   await expect(page.getByRole('button', { name: 'Crash', exact: true })).toHaveCount(0)
 })
@@ -65,7 +65,7 @@ test('on a phone, the link to the full app covers no member, and printing shows 
   site,
 }) => {
   await page.setViewportSize({ width: 360, height: 460 })
-  await page.goto(`${site}#v=1&t=3s&theme=night&embed=stage+keys+narration&controls=play`)
+  await page.goto(`${site}#v=1&t=3s&theme=dark&embed=stage+keys+narration&controls=play`)
   const link = await page.getByRole('link', { name: 'Open in etcdscope' }).boundingBox()
   const covered = await memberButtons(page).evaluateAll((buttons, corner) => {
     const boxes = buttons.map((button) => button.getBoundingClientRect())
@@ -80,10 +80,10 @@ test('on a phone, the link to the full app covers no member, and printing shows 
   const printView = page.locator('[data-paper]')
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
   await expect(printView.getByText('n5')).toBeVisible()
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'paper')
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
   await page.evaluate(() => dispatchEvent(new Event('afterprint')))
   await expect(printView).toHaveCount(0)
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'night')
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 })
 
 test('a host page can read and seek the frame, but can act only if the URL allows its origin', async ({
@@ -91,7 +91,7 @@ test('a host page can read and seek the frame, but can act only if the URL allow
   site,
 }) => {
   const html = (allow: string): string =>
-    `<!doctype html><title>A page of docs</title><iframe width="720" height="480" src="${site}#v=1&embed=stage+tape${allow}"></iframe>`
+    `<!doctype html><title>A page of docs</title><iframe width="720" height="480" src="${site}#v=1&embed=stage+timeline${allow}"></iframe>`
   const untrustedHost = await serveHostPage(html(''))
   const trustedHost = await serveHostPage((origin) => html(`&allow=${origin}`))
 
@@ -155,7 +155,7 @@ test('ten thousand hostile messages leave the frame unchanged and responsive', a
       { call: 'step', args: [Number.NaN] },
       { call: 'play', args: [{ valueOf: null }] },
       { etcdscope: new Map(), call: 'state' },
-      { call: 'show', args: [{ theme: 'night' }] },
+      { call: 'show', args: [{ theme: 'dark' }] },
     ]
     const [first] = await sendAll([{ call: 'state' }])
     const replies = await sendAll(Array.from({ length: 1000 }, () => hostile).flat())

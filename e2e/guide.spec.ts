@@ -66,11 +66,11 @@ test('searching for an error message finds its scene, and the scene’s URL open
   await next(page).click()
   await expect(page).toHaveURL(/#scene=no-space&step=2$/)
   await waitForStep(page)
-  const caption = await page.locator('[data-said]').textContent()
+  const caption = await page.locator('[data-caption]').textContent()
   await page.goto('about:blank')
   await page.goto(`${site}#scene=no-space&step=2`)
   await waitForStep(page)
-  await expect(page.locator('[data-said]')).toHaveText(caption ?? '')
+  await expect(page.locator('[data-caption]')).toHaveText(caption ?? '')
 })
 
 test('a lesson works by keyboard: a question blocks playback, an answer continues it, and Escape exits', async ({
@@ -140,7 +140,7 @@ test('a glossary term in a caption opens a definition that closes without leavin
 }) => {
   await page.goto(`${site}#scene=later-term&step=3&motion=reduced`)
   await waitForStep(page)
-  const term = page.locator('[data-said]').getByRole('button', { name: 'vote' })
+  const term = page.locator('[data-caption]').getByRole('button', { name: 'vote' })
   await term.focus()
   await page.keyboard.press('Enter')
   const card = page.getByRole('dialog', { name: 'vote' })
@@ -157,7 +157,7 @@ test('a glossary term in a caption opens a definition that closes without leavin
 })
 
 test('a playlist advances from one scene to the next', async ({ page, site }) => {
-  await page.goto(`${site}#lens=guide&motion=reduced`)
+  await page.goto(`${site}#panel=guide&motion=reduced`)
   await page.getByRole('button', { name: /^One lecture/ }).click()
   await page
     .getByRole('region', { name: 'In a row' })
@@ -231,9 +231,9 @@ test.describe('on a phone, in Chinese', () => {
       .getByRole('button', { name: /^(宕机|崩溃)$/ })
       .first()
       .tap()
-    await expect(exercise.locator('[data-said]')).toBeHidden()
+    await expect(exercise.locator('[data-caption]')).toBeHidden()
     await exercise.getByRole('button', { name: '撤销' }).tap()
-    await expect(exercise.locator('[data-said]')).toBeVisible()
+    await expect(exercise.locator('[data-caption]')).toBeVisible()
   })
 
   test('playback waits for the second tap of a time-critical action', async ({ page, site }) => {

@@ -102,8 +102,8 @@ test('an embed registers no service worker and stores nothing', async ({ page })
 test('at 640 px with a timeline, members stay legible and messages are not tab stops', async ({ page }) => {
   const docs = await serveHostPage(
     buildHostPage(
-      '<etcd-scope scene="two-leaders" step="3" parts="stage+narration+tape" load="now"></etcd-scope>' +
-        '<etcd-scope scene="write-path" step="3" parts="stage+narration+tape" load="now"></etcd-scope>',
+      '<etcd-scope scene="two-leaders" step="3" parts="stage+narration+timeline" load="now"></etcd-scope>' +
+        '<etcd-scope scene="write-path" step="3" parts="stage+narration+timeline" load="now"></etcd-scope>',
       'body{width:640px}',
     ),
   )
@@ -127,7 +127,7 @@ test('at 640 px with a timeline, members stay legible and messages are not tab s
 
 test('a cluster without a client is centered', async ({ page }) => {
   const docs = await serveHostPage(
-    buildHostPage('<etcd-scope scene="first-election" signs="all" load="now"></etcd-scope>'),
+    buildHostPage('<etcd-scope scene="first-election" layers="all" load="now"></etcd-scope>'),
   )
   await page.goto(docs.url)
   const frame = page.frameLocator('iframe')
@@ -156,7 +156,7 @@ test('an element plays a story from a file, and shows an error if the file is mi
     '# An outage\n\n```lab\ncampaign n2\nwait until n2 leads\n```\n\nAt first {leader} leads — très bien.\n',
   )
   await page.goto(docs.url)
-  await expect(page.locator('iframe').first().contentFrame().locator('[data-said]')).toContainText(
+  await expect(page.locator('iframe').first().contentFrame().locator('[data-caption]')).toContainText(
     'At first n2 leads — très bien.',
   )
   await expect(page.getByText('The story could not be loaded.')).toBeVisible()

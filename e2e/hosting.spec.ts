@@ -108,7 +108,7 @@ test('the element works under a strict CSP without violations, and in a page loa
   await page.evaluate(() => document.body.style.setProperty('color', 'white'))
   await expect(page.frameLocator('etcd-scope >> iframe').locator('html')).toHaveAttribute(
     'data-theme',
-    'night',
+    'dark',
   )
   await docs.close()
 })

@@ -18,7 +18,7 @@ function inspectPanel(page: Page): Locator {
 
 /** Opens a paused cluster with the Inspect panel showing. */
 async function openInspectPanel(page: Page, url: string): Promise<void> {
-  await page.goto(`${url}#v=1&seed=7&t=3s&play=0&lens=inspect`)
+  await page.goto(`${url}#v=1&seed=7&t=3s&play=0&panel=inspect`)
   await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 }
 
@@ -314,7 +314,7 @@ test('the upgrade check predicts that 3.7 panics on this data dir, reproduces it
     timeout: 60_000,
   })
   await expect(page.getByRole('button', { name: /^m1, leader, term 5/ })).toBeVisible()
-  await expect(page).toHaveURL(/#v=1&lens=inspect$/)
+  await expect(page).toHaveURL(/#v=1&panel=inspect$/)
 })
 
 test('pasted endpoint status output is visualized and reproduced with the same names, leader and lag', async ({
@@ -340,7 +340,7 @@ Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
   await page.getByRole('button', { name: /^east, leader/ }).click()
   await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
   await expect(page.getByRole('button', { name: /^east, down/ })).toBeVisible()
-  await expect(page).toHaveURL(/#v=1&lens=inspect$/)
+  await expect(page).toHaveURL(/#v=1&panel=inspect$/)
 })
 
 test('text can be pasted anywhere on the panel, and typed text survives a window resize', async ({

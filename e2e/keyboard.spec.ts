@@ -135,7 +135,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
     await expect(page.getByRole('dialog', { name: 'Keys, signs and settings' })).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(page.getByRole('dialog')).toHaveCount(0)
-    await tabTo(page, /^Time tape$/)
+    await tabTo(page, /^Time timeline$/)
     await playOrPause(page, 'Pause')
     await playOrPause(page, 'Play')
     await page.keyboard.press('Home')

@@ -6,7 +6,7 @@ import { expect, test } from './site.ts'
 
 /** Tests the Keys panel: revisions, historical reads, compaction, watches and the pages of the db file. */
 
-const RUN = 'v=1&seed=7&members=3&set.workload=0&t=3s&play=0&lens=keys'
+const RUN = 'v=1&seed=7&members=3&set.workload=0&t=3s&play=0&panel=keys'
 
 function keysPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Keys' })

@@ -42,7 +42,7 @@ test('an introductory exercise shows only the tools that it needs', async ({ pag
 test('a story opened from the guide shows its poster while it loads', async ({ page, site }) => {
   await serveStaticPages(page, site, 'two-copies')
   await page.route(/assets\/part-story-loader/, () => undefined)
-  await page.goto(`${site}#lens=guide`)
+  await page.goto(`${site}#panel=guide`)
   await page.getByRole('button', { name: 'Why not two copies?', exact: true }).click()
   await expect(page.locator('.poster svg')).toContainText('n2')
 })
@@ -74,7 +74,7 @@ test.describe('on a phone', () => {
   })
 
   test('any step of a story is three taps away from the guide', async ({ page, site }) => {
-    await page.goto(`${site}#lens=guide`)
+    await page.goto(`${site}#panel=guide`)
     const group = page.getByRole('region', { name: 'Keys' })
     await group.getByRole('button', { name: /more/ }).tap()
     await group
@@ -87,8 +87,8 @@ test.describe('on a phone', () => {
   })
 
   test('console output stays visible above the on-screen keyboard', async ({ page, site }) => {
-    await page.goto(`${site}#lens=console&speed=1`)
-    const prompt = page.locator('#lens-body :is(input, textarea)').first()
+    await page.goto(`${site}#panel=console&speed=1`)
+    const prompt = page.locator('#panel-body :is(input, textarea)').first()
     await prompt.tap()
     await page.setViewportSize({ width: 390, height: 400 })
     await prompt.fill('member list')

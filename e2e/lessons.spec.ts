@@ -29,7 +29,7 @@ async function completeLesson(
   await waitForStep(page)
   const steps = await page.getByRole('list', { name: 'Steps' }).getByRole('button').count()
   const captions: string[] = []
-  const recordCaption = async () => captions.push((await page.locator('[data-said]').textContent()) ?? '')
+  const recordCaption = async () => captions.push((await page.locator('[data-caption]').textContent()) ?? '')
   for (let step = 1; step <= steps; step += 1) {
     await waitForStep(page)
     await expect(page.getByRole('banner')).toContainText(`${step} of ${steps}`)
@@ -85,7 +85,7 @@ test('a question repeats with new runs until three answers in a row are correct'
   for (let right = 1; right <= 3; right += 1) {
     await expect(choices(page)).toHaveCount(2)
     await waitForStep(page)
-    const question = (await page.locator('[data-said]').textContent()) ?? ''
+    const question = (await page.locator('[data-caption]').textContent()) ?? ''
     // Answer correctly: the leader must know that a majority has the entry.
     await choices(page)
       .nth(/knows of (three|four|five)/.test(question) ? 0 : 1)

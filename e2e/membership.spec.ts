@@ -380,10 +380,10 @@ test('the Members panel passes the visual checks on every screen size, in both l
   site,
 }) => {
   for (const [width, height, theme, lang] of [
-    [1440, 900, 'night', 'en'],
-    [1366, 768, 'paper', 'zh'],
-    [820, 1180, 'paper', 'en'],
-    [390, 844, 'night', 'zh'],
+    [1440, 900, 'dark', 'en'],
+    [1366, 768, 'light', 'zh'],
+    [820, 1180, 'light', 'en'],
+    [390, 844, 'dark', 'zh'],
   ] as const) {
     const touch = width < 900
     const context = await browser.newContext({
@@ -393,7 +393,7 @@ test('the Members panel passes the visual checks on every screen size, in both l
     })
     const page = await context.newPage()
     await page.goto(
-      `${site}#v=1&seed=7&members=3&play=0&motion=reduced&t=7s&lens=members&select=member:n1&theme=${theme}&lang=${lang}`,
+      `${site}#v=1&seed=7&members=3&play=0&motion=reduced&t=7s&panel=members&select=member:n1&theme=${theme}&lang=${lang}`,
     )
     const tab = page.getByRole('tabpanel')
     await expect(tab.getByRole('row')).toHaveCount(5)
@@ -445,7 +445,7 @@ test('by pointer: a rolling upgrade moves three members to the next release, one
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=3&members=3&release=3.6&t=6s&lens=members&play=0`)
+  await page.goto(`${site}#v=1&seed=3&members=3&release=3.6&t=6s&panel=members&play=0`)
   const list = page.getByRole('region', { name: 'Upgrade to etcd 3.7' })
   for (const left of [2, 1, 0]) {
     const next = list.getByRole('button', { name: /^Upgrade n\d$/ })

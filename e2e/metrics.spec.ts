@@ -9,7 +9,7 @@ test('a pending alert shows when it will fire and can skip to that time, and cli
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&members=3&t=3s&play=0&lens=metrics`)
+  await page.goto(`${site}#v=1&seed=7&members=3&t=3s&play=0&panel=metrics`)
   const leader = await waitForLeader(page)
   const panel = page.getByRole('region', { name: 'Metrics' })
   const alerts = panel.getByRole('list', { name: 'Alerts' })

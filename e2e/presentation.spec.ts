@@ -7,7 +7,7 @@ import { expect, test, readTraceHash } from './site.ts'
 const PAUSED_HASH = 'v=1&t=12s&play=0'
 
 test('Space toggles playback after a tab is clicked, and popovers stay on screen', async ({ page, site }) => {
-  await page.goto(`${site}#${PAUSED_HASH}&lens=members&lang=zh`)
+  await page.goto(`${site}#${PAUSED_HASH}&panel=members&lang=zh`)
   const table = page.getByRole('region', { name: '成员及其状态' })
   await expect(table.getByRole('cell', { name: /^3\.\d+\.\d+$/ })).toHaveCount(5)
   expect(await table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
@@ -32,7 +32,7 @@ test('Space toggles playback after a tab is clicked, and popovers stay on screen
 
 test.describe('in presentation mode', () => {
   test.use({ viewport: { width: 1366, height: 768 } })
-  const caption = (page: Page) => page.locator('[data-room] [data-said]')
+  const caption = (page: Page) => page.locator('[data-presentation] [data-caption]')
 
   for (const name of ['learner', 'later-term', 'quorum-lost'])
     test(`the stage of ${name} has the same width at every step`, async ({ page, site }) => {
@@ -82,9 +82,9 @@ test.describe('in presentation mode', () => {
     page,
     site,
   }) => {
-    const here = page.locator('[data-room] [data-story=here]')
-    const coming = page.locator('[data-room] [data-story=coming]')
-    await page.goto(`${site}#lens=guide`)
+    const here = page.locator('[data-presentation] [data-story=here]')
+    const coming = page.locator('[data-presentation] [data-story=coming]')
+    await page.goto(`${site}#panel=guide`)
     await page
       .getByRole('listitem')
       .filter({ hasText: 'One lecture' })
@@ -94,7 +94,7 @@ test.describe('in presentation mode', () => {
 
     await test.step('a transition shows only the author’s caption, and another key press skips to the next step', async () => {
       await page.keyboard.press('PageDown')
-      await expect(coming.locator('[data-said]')).toContainText('A single server stores')
+      await expect(coming.locator('[data-caption]')).toContainText('A single server stores')
       await page.keyboard.press('PageDown')
       await expect(caption(page)).toContainText('The server loses its power')
       await expect(page).toHaveURL(/scene=one-server&step=2&present=1$/)
@@ -149,7 +149,7 @@ test.describe('in presentation mode', () => {
 
 /** Returns the texts rendered smaller than 26 px. Single digits in messages and votes count as icons and are exempt. */
 function findSmallText(page: Page): Promise<readonly string[]> {
-  return page.locator('[data-room]').evaluate((room) => {
+  return page.locator('[data-presentation]').evaluate((room) => {
     const zoom = (element: Element): number =>
       (element as unknown as { currentCSSZoom: number }).currentCSSZoom
     return [...room.querySelectorAll<HTMLElement | SVGTextElement>('*')].flatMap((element) => {
@@ -169,7 +169,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('the Keys and Members panels show three rows below their controls', async ({ page, site }) => {
-    await page.goto(`${site}#${PAUSED_HASH}&lens=members`)
+    await page.goto(`${site}#${PAUSED_HASH}&panel=members`)
     const timeline = await page.getByRole('contentinfo').boundingBox()
     const spaceBelow = async (row: Locator): Promise<number> => {
       const box = await row.boundingBox()

@@ -66,5 +66,5 @@ async function playScenario(
   for (const at of seeks) await api.seek(at)
   if (steps !== undefined) await api.step(steps, 'event')
   if (select !== undefined) api.show({ select })
-  if (panel !== undefined) api.show({ lens: panel })
+  if (panel !== undefined) api.show({ panel: panel })
 }

@@ -7,7 +7,7 @@ import { renderStoryFiles } from '../src/node/prerender/guide-files.ts'
 /** Serves the English static pages and posters of one story, which the full build writes but the test build omits. */
 export async function serveStaticPages(page: Page, site: string, story: string): Promise<void> {
   const languages = [{ guide: readGuide('en'), glossary: await loadGlossary('en') }]
-  const palettes = { paper: () => '#fff', night: () => '#000' }
+  const palettes = { light: () => '#fff', dark: () => '#000' }
   for (const { path, text } of renderStoryFiles(story, { languages, palettes, site: null }))
     await page.route(site + path, (route) =>
       route.fulfill({

@@ -16,7 +16,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
 }) => {
   await page.goto(`${site}#v=1&seed=7`)
   await expect(memberButtons(page)).toHaveCount(5)
-  const timeline = page.getByRole('slider', { name: 'Time tape' })
+  const timeline = page.getByRole('slider', { name: 'Time timeline' })
   const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
   const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
 
@@ -65,7 +65,7 @@ test('playback runs until there is a leader and then pauses, and a member campai
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&lens=members&set.preVote=false`)
+  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&panel=members&set.preVote=false`)
   await expect(memberButtons(page)).toHaveCount(5)
   const until = async (what: string): Promise<void> => {
     await page.keyboard.press('j')
@@ -86,7 +86,7 @@ test('Step and Step back move by the chosen unit', async ({ page, site }) => {
   await expect(memberButtons(page)).toHaveCount(5)
   const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
   const reached = new Set<string>()
-  for (const unit of ['sentence', 'event', 'message']) {
+  for (const unit of ['caption', 'event', 'message']) {
     await playbackControls(page).getByRole('combobox', { name: 'One step' }).first().selectOption(unit)
     for (const [name, direction] of [
       ['Step', 1],
@@ -108,7 +108,7 @@ test('the timeline’s keys move backward and forward within the played range', 
   await page.goto(`${site}#v=1&seed=7&t=30s&play=0`)
   await expect(memberButtons(page)).toHaveCount(5)
   const seconds = (): Promise<number> => page.evaluate('parseFloat(etcdscope.state().at)')
-  const timeline = page.getByRole('slider', { name: 'Time tape' })
+  const timeline = page.getByRole('slider', { name: 'Time timeline' })
   const KEYS = {
     Home: -1,
     PageUp: 1,

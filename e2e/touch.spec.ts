@@ -79,7 +79,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   })
 
   await test.step('tapping the timeline seeks to before the write', async () => {
-    const timeline = page.getByRole('slider', { name: 'Time tape' })
+    const timeline = page.getByRole('slider', { name: 'Time timeline' })
     const box = (await timeline.boundingBox())!
     await timeline.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
     await expect(logEntries(page, 'tea=green')).toHaveCount(0)
@@ -99,7 +99,7 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
 }) => {
   await page.goto(`${site}#v=1&play=0`)
   await expect(memberButtons(page)).toHaveCount(5)
-  const handle = page.getByRole('separator', { name: 'Height of the lens' })
+  const handle = page.getByRole('separator', { name: 'Height of the panel' })
   const before = Number(await handle.getAttribute('aria-valuenow'))
   await handle.press('ArrowUp')
   await handle.press('ArrowUp')

@@ -41,8 +41,8 @@ export async function* walkTour(
   await page.goto(site)
   await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#poster))')
   await setDisplay(page, display)
-  const strip = page.locator('section[data-opening]')
-  const currentStepId = async (): Promise<string> => (await strip.getAttribute('data-opening')) ?? ''
+  const strip = page.locator('section[data-tour]')
+  const currentStepId = async (): Promise<string> => (await strip.getAttribute('data-tour')) ?? ''
   yield await currentStepId()
   for (const action of actions) {
     const before = await currentStepId()
@@ -50,7 +50,7 @@ export async function* walkTour(
     if (action !== 'on' && 'word' in action) await strip.getByRole('textbox').fill(action.word)
     if (action !== 'on' && 'server' in action) await page.locator(`[data-member=${action.server}]`).click()
     else await strip.getByRole('button').click()
-    await page.waitForSelector(`section[data-opening]:not([data-opening=${before}], [aria-busy=true])`)
+    await page.waitForSelector(`section[data-tour]:not([data-tour=${before}], [aria-busy=true])`)
     await page.mouse.move(0, 0)
     yield await currentStepId()
   }

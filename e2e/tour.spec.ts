@@ -17,7 +17,7 @@ const servers = (page: Page) => page.getByRole('group', { name: 'Servers' }).get
 const CAPTION_RECORDER = `
   window.sentences = []
   new MutationObserver(() => {
-    const said = document.querySelector('section[data-opening] p')?.textContent.replaceAll('\\n', ' ') ?? ''
+    const said = document.querySelector('section[data-tour] p')?.textContent.replaceAll('\\n', ' ') ?? ''
     if (said !== window.sentences.at(-1)) window.sentences.push(said)
   }).observe(document, { subtree: true, childList: true, characterData: true })`
 
@@ -115,10 +115,10 @@ for (const [name, actions] of Object.entries(TOUR_PATHS))
   test(`every step of "${name}" passes the visual checks on every screen size`, async ({ browser, site }) => {
     test.slow()
     const page = await openVisualTestPage(browser)
-    const first = { ...TOUR_VIEWPORTS[0]!, theme: 'paper', lang: 'en' } as const
+    const first = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
     for await (const caption of walkTour(page, site, actions, first))
       for (const screen of TOUR_VIEWPORTS)
-        for (const display of [first, { theme: 'night', lang: 'zh' } as const]) {
+        for (const display of [first, { theme: 'dark', lang: 'zh' } as const]) {
           await setDisplay(page, { ...display, ...screen })
           const where = `${caption}, ${screen.width}×${screen.height} ${display.lang}`
           expect.soft(await findVisualProblems(page, screen.touch), where).toEqual([])

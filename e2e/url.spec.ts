@@ -58,12 +58,12 @@ const click = (selector: string) => async (page: Page) => {
 }
 
 const HASHES = [
-  'seed=8&t=3s&play=0&lens=disk',
-  'seed=3&members=3&t=2s&again=preVote:false',
+  'seed=8&t=3s&play=0&panel=disk',
+  'seed=3&members=3&t=2s&compare=preVote:false',
   'seed=5&t=2s&create=captions&lang=zh',
   'scene=later-term&step=2&lang=en',
   'exercise=n3-leads',
-  'scene=bugs&theme=night',
+  'scene=bugs&theme=dark',
   '',
 ]
 
@@ -123,7 +123,7 @@ test('a changed segment size survives a reload, and running a script changes the
   page,
   site,
 }) => {
-  await page.goto(`${site}#seed=8&t=3s&play=0&lens=disk`)
+  await page.goto(`${site}#seed=8&t=3s&play=0&panel=disk`)
   const slider = page.getByRole('slider', { name: /segment size/i })
   const initial = await slider.inputValue()
   await slider.press('ArrowLeft')
@@ -142,7 +142,7 @@ test('a changed segment size survives a reload, and running a script changes the
 test('Compare opens and closes with the URL', async ({ page, site }) => {
   await page.goto(`${site}#seed=8`)
   await expect(memberButtons(page)).toHaveCount(5)
-  await setHash(page, 'seed=8&again=preVote:false')
+  await setHash(page, 'seed=8&compare=preVote:false')
   await expect(memberButtons(page)).toHaveCount(10)
   await setHash(page, 'seed=8')
   await expect(memberButtons(page)).toHaveCount(5)
@@ -174,7 +174,7 @@ test.describe('on a first visit', () => {
 
   test('the URL stays empty until the user acts, and then restores the tour', async ({ page, site }) => {
     await page.goto(site)
-    const tour = page.locator('section[data-opening]')
+    const tour = page.locator('section[data-tour]')
     await expect(tour).toBeVisible()
     await advanceTime(page, 0.5)
     expect((await settled(page)).url).toBe(site)

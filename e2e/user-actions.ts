@@ -58,7 +58,7 @@ export async function waitForLeader(page: Page, excluded: readonly string[] = []
 
 /** Selects a playback speed, first expanding the timeline that contains the control. */
 export async function setSpeed(page: Page, label: string): Promise<void> {
-  const expandButton = page.getByRole('button', { name: 'Tape', expanded: false })
+  const expandButton = page.getByRole('button', { name: 'Timeline', expanded: false })
   if (await expandButton.isVisible()) await expandButton.click()
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label })
 }

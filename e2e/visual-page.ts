@@ -12,7 +12,7 @@ export interface DisplaySettings {
   readonly touch: boolean
   /** Whether to use presentation mode. */
   readonly present?: boolean
-  readonly theme: 'paper' | 'night'
+  readonly theme: 'light' | 'dark'
   readonly lang: 'en' | 'zh'
 }
 
@@ -66,7 +66,7 @@ export async function showScenario(
   await setScreen(page, display)
   const { theme, lang } = display
   const run = resolved.hash || 'v=1&seed=7&play=0'
-  const hash = `lens=log&${run}&theme=${theme}&lang=${lang}&motion=reduced${extraParams}`
+  const hash = `panel=log&${run}&theme=${theme}&lang=${lang}&motion=reduced${extraParams}`
   if (page.url().startsWith(site))
     await page.evaluate((next) => {
       location.hash = next
@@ -110,13 +110,13 @@ async function openRecording(
   resolved: ResolvedScenario,
 ): Promise<void> {
   await page.evaluate(
-    async ({ recording, at, lens }) => {
+    async ({ recording, at, panel }) => {
       const { etcdscope } = window as unknown as PageWindow
       await etcdscope.load({ recording })
       await etcdscope.seek(at)
-      if (lens !== undefined) etcdscope.show({ lens })
+      if (panel !== undefined) etcdscope.show({ panel })
     },
-    { recording: recordingToJson(resolved.recording), at: resolved.at, lens: scenario.panel },
+    { recording: recordingToJson(resolved.recording), at: resolved.at, panel: scenario.panel },
   )
 }
 

@@ -21,7 +21,7 @@ const TOUCH_SCREENS: readonly Screen[] = [
   { width: 844, height: 390, touch: true },
 ]
 const PROJECTOR: Screen = { width: 1366, height: 768, touch: false, present: true }
-const EMBED = '&embed=stage+narration+tape&controls=play'
+const EMBED = '&embed=stage+narration+timeline&controls=play'
 const EMBED_SCREENS: readonly Screen[] = [
   { width: 320, height: 280, touch: true },
   { width: 720, height: 480, touch: true },
@@ -30,10 +30,10 @@ const EMBED_SCREENS: readonly Screen[] = [
 type ThemeAndLang = Pick<DisplaySettings, 'theme' | 'lang'>
 
 const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
-  { theme: 'night', lang: 'en' },
-  { theme: 'paper', lang: 'zh' },
-  { theme: 'paper', lang: 'en' },
-  { theme: 'night', lang: 'zh' },
+  { theme: 'dark', lang: 'en' },
+  { theme: 'light', lang: 'zh' },
+  { theme: 'light', lang: 'en' },
+  { theme: 'dark', lang: 'zh' },
 ]
 
 for (const [i, moment] of VISUAL_SCENARIOS.entries())
@@ -99,7 +99,7 @@ test('an embed shows the logs of all five members beside the stage', async ({ sh
       width,
       height: Math.round(width / 1.5),
       touch: false,
-      theme: 'paper',
+      theme: 'light',
       lang: 'en',
     })
     expect.soft(await findVisualProblems(page, false), `${width} px`).toEqual([])
@@ -112,7 +112,7 @@ test('the visual checks detect a folded difference, a hidden value and an off-sc
   browser,
 }) => {
   const page = await openVisualTestPage(browser)
-  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&lens=log`)
+  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&panel=log`)
   await page.locator('[data-log-cell="n1:13"]').waitFor()
   expect(await findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {

@@ -95,7 +95,7 @@ test('stepping by caption always reaches a new caption, and goes straight from a
   const kinds: string[] = []
   for (let i = 0; i < 10; i++) {
     const before = computeCaption(session, 'en').caption?.event.id
-    await session.step(1, 'sentence')
+    await session.step(1, 'caption')
     const { event } = computeCaption(session, 'en').caption!
     expect(event.id).not.toBe(before)
     kinds.push(event.kind)

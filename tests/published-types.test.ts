@@ -28,10 +28,10 @@ const RIGHT = `
   await cluster.load({ recording: await cluster.recording() })
   document.addEventListener('etcdscope:election', ({ detail }) => console.log(detail.term + 1, leader, exit))
   document.querySelector('iframe')!.contentWindow?.etcdscope?.on('commit', ({ index }) => console.log(index + 1))
-  export const page = <etcd-scope scene="two-leaders" step={2} theme="night" className="wide">A text.</etcd-scope>`
+  export const page = <etcd-scope scene="two-leaders" step={2} theme="dark" className="wide">A text.</etcd-scope>`
 const WRONG = `
   await document.querySelector('etcd-scope')!.step(1, 'second')
-  export const page = <etcd-scope theme="dark" />`
+  export const page = <etcd-scope theme="night" />`
 
 test('the published types accept correct embedding code and reject mistakes, including in JSX', () => {
   writeFileSync(join(projectDir, 'right.tsx'), RIGHT)
@@ -42,6 +42,6 @@ test('the published types accept correct embedding code and reject mistakes, inc
   })
   expect(stdout.match(/^\S.*error.*/gm)).toEqual([
     expect.stringMatching(/^wrong.*'"second"' is not assignable to parameter of type 'StepUnit/),
-    expect.stringMatching(/^wrong.*'"dark"' is not assignable to type '"night" \| "paper"/),
+    expect.stringMatching(/^wrong.*'"night"' is not assignable to type '"(dark|light)" \| "(dark|light)"/),
   ])
 })

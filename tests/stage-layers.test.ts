@@ -210,9 +210,9 @@ function calloutsShown(page: string, met: readonly string[]): readonly string[] 
 }
 
 test('a later story explains each layer once, and not at all to a user who has seen it', () => {
-  const signs = calloutsShown('lesson-the-life-of-a-write', [])
-  expect(signs).toEqual(['log', 'founding', 'disk', 'commit'])
-  expect(calloutsShown('lesson-the-life-of-a-write', signs)).toEqual([])
+  const callouts = calloutsShown('lesson-the-life-of-a-write', [])
+  expect(callouts).toEqual(['log', 'founding', 'disk', 'commit'])
+  expect(calloutsShown('lesson-the-life-of-a-write', callouts)).toEqual([])
 })
 
 test('the CheckQuorum arc and the snapshot band get callouts, and an arriving snapshot always does', () => {

@@ -56,10 +56,10 @@ const ARTICLE_EMBED = {
 }
 /** @type {Pick<import('../e2e/visual-page.ts').DisplaySettings, 'theme' | 'lang'>[]} */
 const LOOKS = [
-  { theme: 'night', lang: 'en' },
-  { theme: 'paper', lang: 'zh' },
-  { theme: 'paper', lang: 'en' },
-  { theme: 'night', lang: 'zh' },
+  { theme: 'dark', lang: 'en' },
+  { theme: 'light', lang: 'zh' },
+  { theme: 'light', lang: 'en' },
+  { theme: 'dark', lang: 'zh' },
 ]
 
 if (!values['no-build'] || !existsSync(`${root}dist/index.html`)) await build({ root, logLevel: 'warn' })
@@ -126,7 +126,7 @@ async function captureReadmeImage() {
   const page = await openVisualTestPage(browser)
   if (moment === undefined) throw new Error(`there is no moment ${values.only}`)
   /** @type {import('../e2e/visual-page.ts').DisplaySettings} */
-  const look = { width: 1440, height: 900, touch: false, theme: 'paper', lang: 'en' }
+  const look = { width: 1440, height: 900, touch: false, theme: 'light', lang: 'en' }
   await showScenario(page, site.url, moment, await resolveScenario(moment), look)
   await page.screenshot({ path: `${root}docs/picture.png` })
   console.log('docs/picture.png is drawn')

@@ -18,7 +18,7 @@ export type BlockNote =
    * unchanged.
    */
   | { readonly kind: 'lacks'; readonly what: string; readonly passed: boolean }
-  | { readonly kind: 'stands-for'; readonly written: string; readonly own: string }
+  | { readonly kind: 'substituted'; readonly written: string; readonly own: string }
   | { readonly kind: 'supposed'; readonly lines: string }
   | { readonly kind: 'fill-in'; readonly placeholder: string }
   | { readonly kind: 'quota'; readonly bytes: number }

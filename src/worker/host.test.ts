@@ -28,7 +28,7 @@ type RequestBody = WorkerRequest extends infer T
 
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
-  lens: () => Promise.resolve(handlePanelQuery),
+  panel: () => Promise.resolve(handlePanelQuery),
   promises: () => Promise.resolve(CHECKERS),
   inspect: () => Promise.resolve(handleInspectRequest),
   guide: () => Promise.resolve(handleGuideRequest),
@@ -80,7 +80,7 @@ class TestHost {
       scrolled: [],
       selected: null,
     } as const
-    this.host.handleMessage({ kind: 'lens', at, query, request: ++this.request })
+    this.host.handleMessage({ kind: 'panel', at, query, request: ++this.request })
     for (let i = 0; i < 5 && this.reports.length === before; i++) await Promise.resolve()
     return this.answer()
   }
@@ -353,7 +353,7 @@ test('a panel query is answered for its own position without moving the run', as
   const hash = worker.window.hash
   const bytes = async (at: Pos): Promise<number> => {
     const answer = await worker.queryDisk(at)
-    if (answer.kind !== 'done' || answer.response.kind !== 'lens') throw new Error(JSON.stringify(answer))
+    if (answer.kind !== 'done' || answer.response.kind !== 'panel') throw new Error(JSON.stringify(answer))
     const { view } = answer.response
     const files = view.about === 'disk' ? view.disk.files : []
     return files.reduce((sum, file) => sum + file.bytes, 0)

@@ -53,7 +53,7 @@ export interface LazyChunks {
   /** Runs lab script and etcdctl. */
   readonly line: typeof lines
   /** Handles panel queries. */
-  readonly lens: typeof handlePanelQuery
+  readonly panel: typeof handlePanelQuery
   /** The invariant checkers for Raft and etcd. */
   readonly promises: readonly CheckerDefinition[]
   /** Inspects files that the user opened. */
@@ -113,7 +113,7 @@ export class WorkerHost {
    */
   private requiredChunk(message: WorkerRequest): keyof LazyChunks | null {
     const { kind } = message
-    if (kind === 'lens' || kind === 'inspect' || kind === 'guide') return kind
+    if (kind === 'panel' || kind === 'inspect' || kind === 'guide') return kind
     if (kind === 'load') {
       const { at, recording } = message
       // Invariants are not checked on imported data dirs, whose history is unknown.
@@ -192,9 +192,9 @@ export class WorkerHost {
         const entries = run.history.entries.all.filter(({ index }) => index >= from && index < to)
         return ok({ kind: 'entries', entries })
       }
-      case 'lens': {
+      case 'panel': {
         if (message.at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
-        const lookUp = defined(this.chunks.lens, 'the panel chunk is loaded')
+        const lookUp = defined(this.chunks.panel, 'the panel chunk is loaded')
         const view = lookUp(
           run.simAt(message.at),
           message.query,
@@ -202,7 +202,7 @@ export class WorkerHost {
           run.history.revisions,
           { run, at: message.at },
         )
-        return view.ok ? ok({ kind: 'lens', view: view.value }) : view
+        return view.ok ? ok({ kind: 'panel', view: view.value }) : view
       }
       case 'events':
         return ok({ kind: 'events', events: run.sim.trace.range(message.from, message.to) })

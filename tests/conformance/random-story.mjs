@@ -72,7 +72,7 @@ export function randomFaultStory(seed) {
   /** Wipes a member's data dir, copies it, or restores an earlier copy. */
   function tamperWithDataDir(name) {
     const copy = `old${name}`
-    if (state.copied.has(name)) return [`put-back ${name} ${copy}`]
+    if (state.copied.has(name)) return [`restore-dir ${name} ${copy}`]
     if (rng.chance(1, 2)) return [`wipe ${name}`]
     state.copied.add(name)
     return [`copy-dir ${name} as ${copy}`]

@@ -11,7 +11,7 @@ const MAX_ABORTED = 10
  * marks recipes that need strace.
  */
 export const BUG_RECIPES = {
-  'drops-reads-of-txn': {
+  'txn-drops-reads': {
     members: 3,
     async force(cluster) {
       await mustRun(cluster, 'put color red', 'put color green', 'compact 3')
@@ -22,7 +22,7 @@ export const BUG_RECIPES = {
     },
   },
 
-  'asks-again-by-old-id': {
+  'read-index-reuses-id': {
     members: 3,
     async force(cluster) {
       await mustRun(cluster, 'put k old')
@@ -116,7 +116,7 @@ wait 2200ms`)
     },
   },
 
-  'leads-unasked': {
+  'stale-leader-revokes-leases': {
     members: 3,
     disks: true,
     async force(cluster) {

@@ -286,7 +286,7 @@ export class RealCluster {
         // Create the directory first, so that a wiped data dir can be copied too.
         mkdirSync(join(this.#dir, input.member), { recursive: true })
         return cp(join(this.#dir, input.member), join(this.#dir, `copy-${input.as}`), { recursive: true })
-      case 'put-back':
+      case 'restore-dir':
         await rm(join(this.#dir, input.member), { recursive: true, force: true })
         return cp(join(this.#dir, `copy-${input.copy}`), join(this.#dir, input.member), {
           recursive: true,
@@ -307,7 +307,7 @@ export class RealCluster {
         return this.#network.cut([])
       case 'cut':
         return this.#network.cut([...this.#network.cuts, `${input.from}>${input.to}`])
-      case 'mend':
+      case 'restore-link':
         return this.#network.cut([...this.#network.cuts].filter((cut) => cut !== `${input.from}>${input.to}`))
       case 'latency':
         return void this.#network.latency.set(`${input.from}>${input.to}`, input.micros / 1000)

@@ -177,11 +177,11 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     await page.goto(url)
     const frames = await startEmbeds(page)
     for (const frame of frames) {
-      await expect(frame.locator('html')).toHaveAttribute('data-theme', 'paper')
+      await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light')
       await expect(frame.locator('[data-member]')).toHaveCount(5)
     }
     await darken(page)
-    for (const frame of frames) await expect(frame.locator('html')).toHaveAttribute('data-theme', 'night')
+    for (const frame of frames) await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark')
   })
 
   test('shows the embeds in Chinese on its Chinese page, without overflowing a phone', async (context) => {
@@ -189,7 +189,7 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto(url + chinese)
     for (const frame of await startEmbeds(page))
-      await expect(frame.locator('[data-said]')).toContainText(/[一-鿿]/)
+      await expect(frame.locator('[data-caption]')).toContainText(/[一-鿿]/)
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390)
   })
 
@@ -269,7 +269,7 @@ async function startEmbeds(page: Page): Promise<FrameLocator[]> {
     await expect(element).toContainText(/\p{L}.*[.。？?]/u)
     await element.getByRole('button').click()
     const frame = element.locator('iframe').contentFrame()
-    await expect(frame.locator('[data-said]')).toBeVisible()
+    await expect(frame.locator('[data-caption]')).toBeVisible()
     frames.push(frame)
   }
   expect(frames).toHaveLength(3)

@@ -86,7 +86,7 @@ function randomScriptLine(rng: Rng, members: number): string {
     `flip-byte ${n} wal ${rng.between(0, 3000)}`,
     `wipe ${n}`,
     `copy-dir ${n} as A`,
-    `put-back ${n} A`,
+    `restore-dir ${n} A`,
     `transfer ${n}`,
     `campaign ${n}`,
     `loss ${rng.between(0, 10)}%`,

@@ -31,7 +31,7 @@ export function createInProcessWorker(): InProcessWorker {
     defer,
     chunks: {
       line: () => import('../../src/worker/run-line.ts'),
-      lens: async () => (await import('../../src/worker/panels/handle-panel-query.ts')).handlePanelQuery,
+      panel: async () => (await import('../../src/worker/panels/handle-panel-query.ts')).handlePanelQuery,
       promises: async () => (await import('../../src/sim/cluster/checkers/index.ts')).CHECKERS,
       inspect: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).handleInspectRequest,
       guide: async () => (await import('../../src/worker/guide/handle-guide-request.ts')).handleGuideRequest,

@@ -49,7 +49,7 @@ if (site !== null) {
     .map(staticFileName)
     .map((id) => [join(dist, posterPath('en', id, 1)), join(dist, `guide/cards/${id}.png`)])
   if (font === undefined) throw new Error('dist/assets has no Inter for the cards')
-  await renderPreviewCards(cards, join(dist, 'assets', font), palettes.paper('bg0'))
+  await renderPreviewCards(cards, join(dist, 'assets', font), palettes.light('bg0'))
 }
 addNoscriptLinks()
 console.log(
@@ -62,8 +62,8 @@ function styles() {
   const colors = (theme) => tokens.map((token) => `--${token}:${palettes[theme](token)}`).join(';')
   return [
     `@font-face{font-family:'Inter V';src:url('../assets/${font}') format('woff2');font-weight:400 900;font-display:swap}`,
-    `:root{color-scheme:light dark;${colors('paper')}}`,
-    `@media(prefers-color-scheme:dark){:root{${colors('night')}}}`,
+    `:root{color-scheme:light dark;${colors('light')}}`,
+    `@media(prefers-color-scheme:dark){:root{${colors('dark')}}}`,
     readFileSync(join(root, 'src/node/prerender/guide.css'), 'utf8'),
   ].join('\n')
 }

@@ -51,7 +51,7 @@ export const CODE_BLOCK_MESSAGES_EN: CodeBlockMessages = {
         return note.passed
           ? `This page has no “${note.what}”. You see what it would have read.`
           : `This page has no “${note.what}”, so that was left out.`
-      case 'stands-for':
+      case 'substituted':
         return `Here ${note.written} stands for ${note.own}.`
       case 'supposed':
         return `Done first, as the page supposes: ${note.lines}`
@@ -93,7 +93,7 @@ export const CODE_BLOCK_MESSAGES_ZH: CodeBlockMessages = {
         return note.passed
           ? `本页没有“${note.what}”，显示的是它本该读到的内容。`
           : `本页没有“${note.what}”，已跳过。`
-      case 'stands-for':
+      case 'substituted':
         return `这里用 ${note.own} 代替 ${note.written}。`
       case 'supposed':
         return `按本页的前提，已先执行：${note.lines}`

@@ -40,7 +40,7 @@ export interface Etcdscope {
 }
 
 export type Speed = 'director' | number
-export type StepUnit = 'sentence' | 'event' | 'message'
+export type StepUnit = 'caption' | 'event' | 'message'
 
 /** The output and exit code of a lab script line. */
 export interface PrintedLine {
@@ -50,7 +50,7 @@ export interface PrintedLine {
 }
 
 export interface ShowView {
-  readonly lens?: string
+  readonly panel?: string
   readonly select?: string
   readonly theme?: string
   readonly lang?: string
@@ -179,8 +179,8 @@ export interface EtcdScopeAttributes {
   parts?: string
   controls?: 'none' | 'play' | 'full'
   lock?: 'act' | 'seek' | '1'
-  signs?: 'all'
-  theme?: 'paper' | 'night'
+  layers?: 'all'
+  theme?: 'light' | 'dark'
   lang?: string
   load?: 'near' | 'now'
   ratio?: string

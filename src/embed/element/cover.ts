@@ -5,7 +5,7 @@ import { BUG_CARD_STEP, posterPath, captionsScriptPath } from './frame-url.ts'
  * what the element already has.
  */
 declare global {
-  var etcdscopeSaid: Partial<Record<string, readonly string[]>> | undefined
+  var etcdscopeCaptions: Partial<Record<string, readonly string[]>> | undefined
 }
 
 export interface CoverElements {
@@ -70,7 +70,7 @@ export function createCover(element: HTMLElement, options: CoverOptions): CoverE
         ? null
         : site +
           (bug === null
-            ? posterPath(lang, story, step, element.getAttribute('signs'))
+            ? posterPath(lang, story, step, element.getAttribute('layers'))
             : posterPath(lang, story, BUG_CARD_STEP))
     const poster = element.getAttribute('poster') ?? builtPoster
     if (authorImage !== undefined) authorImage.slot = 'poster'
@@ -117,7 +117,7 @@ async function loadCaptions(site: string, lang: string, story: string): Promise<
   const name = `${lang}/${story}`
   // The id becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
   if (!/^[a-z\d-]+$/.test(story)) return []
-  if (globalThis.etcdscopeSaid?.[name] === undefined) {
+  if (globalThis.etcdscopeCaptions?.[name] === undefined) {
     const script = createElement('script')
     script.src = site + captionsScriptPath(lang, story)
     await new Promise((resolve) => {
@@ -126,7 +126,7 @@ async function loadCaptions(site: string, lang: string, story: string): Promise<
     })
     script.remove()
   }
-  return globalThis.etcdscopeSaid?.[name] ?? []
+  return globalThis.etcdscopeCaptions?.[name] ?? []
 }
 
 function createElement<K extends keyof HTMLElementTagNameMap>(tag: K): HTMLElementTagNameMap[K] {

@@ -156,7 +156,7 @@ class EtcdScope extends HTMLElement {
   }
 
   private get theme(): string {
-    return this.getAttribute('theme') ?? (isInDarkTheme(this) ? 'night' : 'paper')
+    return this.getAttribute('theme') ?? (isInDarkTheme(this) ? 'dark' : 'light')
   }
 
   private get frameUrl(): string {

@@ -8,23 +8,23 @@ const SITE = 'https://docs.example/etcdscope/'
 function urlFor(attributes: Readonly<Record<string, string>>): string {
   return buildFrameUrl(SITE, {
     attribute: (name) => attributes[name] ?? null,
-    theme: 'night',
+    theme: 'dark',
     lang: 'zh',
     allow: 'https://docs.example',
   })
 }
 
 test('the element’s attributes produce a URL that the app parses without errors', () => {
-  const url = urlFor({ scene: 'figure-8', parts: 'stage+log+tape', lock: 'act' })
+  const url = urlFor({ scene: 'figure-8', parts: 'stage+log+timeline', lock: 'act' })
   expect(url.startsWith(`${SITE}#`)).toBe(true)
   const { state, warnings, errors } = parseHash(url.slice(url.indexOf('#')))
   expect([warnings, errors]).toEqual([[], []])
   expect(state).toMatchObject({
     scene: 'figure-8',
-    theme: 'night',
+    theme: 'dark',
     lang: 'zh',
     allow: ['https://docs.example'],
-    embed: { parts: ['log', 'tape'], controls: 'play', lock: 'act' },
+    embed: { parts: ['log', 'timeline'], controls: 'play', lock: 'act' },
   })
 })
 

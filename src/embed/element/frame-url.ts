@@ -20,7 +20,7 @@ const PASSTHROUGH_ATTRIBUTES = [
   'step',
   'controls',
   'lock',
-  'signs',
+  'layers',
   'select',
   'release',
 ] as const
@@ -64,11 +64,11 @@ export function buildFrameUrl(
 /** Returns the minimum height in px at which the given embed parts fit, assuming a phone column 360 px wide. */
 export function minEmbedHeight(parts: string): number {
   const has = new Set(parts.split(/[+ ]/))
-  const controlsHeight = has.has('tape') ? 68 : 52
+  const controlsHeight = has.has('timeline') ? 68 : 52
   const captionHeight = has.has('narration') ? 96 : 0
-  const hasPanel = [...has].some((part) => !['stage', 'tape', 'narration'].includes(part))
+  const hasPanel = [...has].some((part) => !['stage', 'timeline', 'narration'].includes(part))
   // With a timeline, member glyphs are drawn in full detail and need more height to stay legible.
-  const stage = has.has('tape') && !hasPanel ? 340 : 200
+  const stage = has.has('timeline') && !hasPanel ? 340 : 200
   return Math.round((stage + controlsHeight + captionHeight) / (hasPanel ? 0.58 : 1) / 20) * 20
 }
 

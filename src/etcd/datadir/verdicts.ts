@@ -68,7 +68,7 @@ export function buildBootReport(
       const older =
         (one === release && requested !== null) || !newest.boots
           ? null
-          : lastReleaseWithBug('dies-of-v2-entries', one)
+          : lastReleaseWithBug('panics-on-v2-entries', one)
       const verdict = older === null ? newest : predictBoot(members, older, false)
       const { boots, fatal, entryIndex } = verdict
       return [

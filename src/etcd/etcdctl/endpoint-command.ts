@@ -262,7 +262,9 @@ function* fetchMemberList(cmd: Invocation): Generator<CommandEffect, RpcReply, E
   try {
     const call = cmd.buildCall(buildMemberListRequest(cmd))
     return yield* callOne(
-      getReleaseBehavior(cmd.shell.release).has('lists-unnamed') ? { ...call, token: '' } : call,
+      getReleaseBehavior(cmd.shell.release).has('member-list-drops-credentials')
+        ? { ...call, token: '' }
+        : call,
     )
   } catch (error) {
     throw error instanceof ExitError ? new ExitError(EXIT_ERROR, error.message) : error

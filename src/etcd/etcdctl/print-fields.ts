@@ -171,7 +171,7 @@ export function formatStatusFields(status: StatusResponse, endpoint: string, con
     formatField('Leader', idToDecimal(status.leader)),
     formatField('IsLearner', status.isLearner),
     formatField('RaftIndex', status.raftIndex),
-    getReleaseBehavior(context.release).has('tells-term-twice')
+    getReleaseBehavior(context.release).has('prints-term-twice')
       ? formatField('RaftTerm', status.raftTerm)
       : '',
     formatField('RaftAppliedIndex', status.raftAppliedIndex),

@@ -50,7 +50,7 @@ export function applyRequest(
   if (put !== undefined) return applyPut(state, put, header)
   if (deleteRange !== undefined) return applyDelete(state, deleteRange, header)
   if (txn !== undefined) {
-    const dropsReads = !state.isAwaited && state.etcd.has('drops-reads-of-txn')
+    const dropsReads = !state.isAwaited && state.etcd.has('txn-drops-reads')
     return applyTxn(state, dropsReads ? withoutReads(txn) : txn, header)
   }
   if (range !== undefined) return checkRangeRevision(kv, range) ?? executeRange(kv, range, header, state.etcd)

@@ -69,7 +69,7 @@ export type ClientEvent =
    * server knew no leader until it timed out.
    */
   | {
-      readonly kind: 'client-again'
+      readonly kind: 'client-retry'
       readonly noLeader: boolean
       readonly client: Name
       readonly request: number
@@ -118,7 +118,7 @@ export const CLIENT_EVENT_SPECS = {
   'client-done': {
     hashed: ['client', 'request', 'status', 'text', 'revision', 'value'],
     learnt: 'said',
-    priority: ({ status }) => (status === 'ok' ? 'other' : 'readers-write'),
+    priority: ({ status }) => (status === 'ok' ? 'other' : 'user-write'),
     why: {
       // A request that the user interrupted needs no explanation.
       when: ({ status, text }) => status !== 'ok' && text !== 'Error: interrupted',
@@ -129,6 +129,6 @@ export const CLIENT_EVENT_SPECS = {
       },
     },
   },
-  'client-again': { hashed: null, learnt: 'said', priority: 'other' },
+  'client-retry': { hashed: null, learnt: 'said', priority: 'other' },
   'client-heard': { hashed: ['client', 'request', 'text', 'revision'], learnt: 'said', priority: 'other' },
 } satisfies EventSpecTable<ClientEvent>

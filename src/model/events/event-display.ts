@@ -49,12 +49,12 @@ export function isMessageEvent(event: TraceEvent): boolean {
 }
 
 /** Granularities for stepping through a run: to the next caption, the next event, or the next message event. */
-export const STEP_UNITS = ['sentence', 'event', 'message'] as const
+export const STEP_UNITS = ['caption', 'event', 'message'] as const
 export type StepUnit = (typeof STEP_UNITS)[number]
 
 /** For each step unit, the predicate for events that end a step. */
 export const STEP_END_PREDICATES: Readonly<Record<StepUnit, (event: TraceEvent) => boolean>> = {
-  sentence: hasCaption,
+  caption: hasCaption,
   event: isInEventLog,
   message: isMessageEvent,
 }

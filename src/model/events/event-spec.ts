@@ -9,7 +9,7 @@ export const CAPTION_PRIORITIES = [
   'election',
   'change',
   'commit',
-  'readers-write',
+  'user-write',
   'candidacy',
   'other',
 ] as const

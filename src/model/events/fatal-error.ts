@@ -4,7 +4,7 @@ export function classifyFatalError(text: string): keyof typeof FATAL_ERROR_PATTE
 }
 
 const FATAL_ERROR_PATTERNS = {
-  'kept-promise': /^panic: tocommit/,
+  'acked-entries-kept': /^panic: tocommit/,
   'empty-dir': /already been bootstrapped/,
   'no-room': /no space left on device/,
   'only-copy': /database|freepages|v3 backend|mvccpb|smaller revision/,

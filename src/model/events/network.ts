@@ -8,7 +8,7 @@ export type NetworkEvent =
   | { readonly kind: 'link-cut'; readonly from: Name; readonly to: Name }
   /** A cut link was restored. `stillPartitioned` is true if a partition still separates the two members. */
   | {
-      readonly kind: 'link-mended'
+      readonly kind: 'link-restored'
       readonly from: Name
       readonly to: Name
       readonly stillPartitioned: boolean
@@ -44,7 +44,7 @@ export const NETWORK_EVENT_SPECS = {
   partitioned: { hashed: null, learnt: 'said', priority: 'action' },
   healed: { hashed: null, learnt: 'said', priority: 'action' },
   'link-cut': { hashed: null, learnt: 'said', priority: 'action' },
-  'link-mended': { hashed: null, learnt: 'said', priority: 'action' },
+  'link-restored': { hashed: null, learnt: 'said', priority: 'action' },
   sent: {
     // The message number is not hashed, because it follows from the send order.
     hashed: [

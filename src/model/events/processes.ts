@@ -74,7 +74,7 @@ export const PROCESS_EVENT_SPECS = {
     priority: ({ why }) => (why === 'fatal' ? 'violation' : 'action'),
     why: {
       when: ({ why, text }) => why === 'removed' || classifyFatalError(text) !== null,
-      scene: ({ text }) => (classifyFatalError(text) === 'kept-promise' ? 'yesterdays-disk' : null),
+      scene: ({ text }) => (classifyFatalError(text) === 'acked-entries-kept' ? 'yesterdays-disk' : null),
     },
     mark: { icon: 'M-4-4L4 4M4-4L-4 4M-5 6H5', when: ({ why }) => why !== 'clean' },
   },

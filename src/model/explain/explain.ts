@@ -64,7 +64,7 @@ export function explainEvent(event: TraceEvent, context: ExplainContext): WhyCar
         clockSpeedFact(event.member, context),
       ])
     case 'leases-restarted':
-      return createWhyCard(event, 'leases-anew')
+      return createWhyCard(event, 'leases-refreshed')
     case 'compacted':
       return createWhyCard(event, 'compaction')
     case 'defragmented':
@@ -72,7 +72,7 @@ export function explainEvent(event: TraceEvent, context: ExplainContext): WhyCar
     case 'alarm':
       return createWhyCard(event, 'quota')
     case 'snapshot-restored':
-      return createWhyCard(event, 'snapshot-stands')
+      return createWhyCard(event, 'snapshot-replaces-log')
     case 'configured':
       return explainMemberChange(event, context)
     case 'member-refused':

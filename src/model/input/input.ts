@@ -200,9 +200,9 @@ export const INPUT_SPECS = {
     fuzzWeight: 4,
   },
   /** Restores one cut link. */
-  mend: {
+  'restore-link': {
     fields: { from: memberField('n1'), to: memberField('n2') },
-    lines: ['mend {from} -> {to}'],
+    lines: ['restore-link {from} -> {to}'],
     fuzzWeight: 5,
   },
   /** Drops one in-flight message. */
@@ -317,9 +317,9 @@ export const INPUT_SPECS = {
     fuzzWeight: 0,
   },
   /** Replaces the data dir of a member that is down with a copy saved by `copy-dir`. */
-  'put-back': {
+  'restore-dir': {
     fields: { member: memberField(), copy: copyNameField },
-    lines: ['put-back {member} {copy}'],
+    lines: ['restore-dir {member} {copy}'],
     fuzzWeight: 0,
   },
   // Clients

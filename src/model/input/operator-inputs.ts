@@ -1,7 +1,14 @@
 import type { Input } from './input.ts'
 
 /** Lab script verbs that an operator can use during an incident. Network, disk and clock faults are not among them. */
-export const OPERATOR_VERBS: readonly string[] = ['start', 'stop', 'restart', 'wipe', 'put-back', 'copy-dir']
+export const OPERATOR_VERBS: readonly string[] = [
+  'start',
+  'stop',
+  'restart',
+  'wipe',
+  'restore-dir',
+  'copy-dir',
+]
 
 /** Input kinds produced by command-line tools. */
 const TERMINAL_INPUT_KINDS: readonly Input['kind'][] = [

@@ -106,7 +106,7 @@ export class MetricsCollector {
       case 'sent':
       case 'received':
       case 'proposed':
-      case 'client-again':
+      case 'client-retry':
       case 'client-done':
         return this.client(event)
       default:

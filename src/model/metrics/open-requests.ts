@@ -7,7 +7,7 @@ import { addObservation, EMPTY_REQUEST_HISTOGRAM } from './histogram.ts'
 import type { MetricsChange, ProcessMetrics } from './process-metrics.ts'
 
 export type RequestTraceEvent = TraceEventOf<
-  'client-sent' | 'sent' | 'received' | 'proposed' | 'client-again' | 'client-done'
+  'client-sent' | 'sent' | 'received' | 'proposed' | 'client-retry' | 'client-done'
 >
 
 /** A change to one member's metrics, caused by a client request. */
@@ -61,7 +61,7 @@ export class OpenRequestTracker {
         return event.type === 'ClientRequest' ? this.arrived(event) : []
       case 'proposed':
         return this.proposed(event)
-      case 'client-again':
+      case 'client-retry':
         return this.retried(event)
       case 'client-done':
         return this.done(event)
@@ -93,7 +93,7 @@ export class OpenRequestTracker {
   }
 
   /** Handles a retry, after a timeout on a leaderless member or a broken connection. */
-  private retried({ request, noLeader, at }: TraceEventOf<'client-again'>): readonly MemberMetricsChange[] {
+  private retried({ request, noLeader, at }: TraceEventOf<'client-retry'>): readonly MemberMetricsChange[] {
     const open = this.open.get(request)
     if (open === undefined) return []
     this.update(request, { member: null })

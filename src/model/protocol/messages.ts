@@ -89,7 +89,7 @@ export type WorkerRequest =
     }
   | { readonly kind: 'entries'; readonly request: number; readonly from: number; readonly to: number }
   /** A panel's query about the run at position `at`. It does not move the playhead. */
-  | { readonly kind: 'lens'; readonly request: number; readonly at: Pos; readonly query: PanelQuery }
+  | { readonly kind: 'panel'; readonly request: number; readonly at: Pos; readonly query: PanelQuery }
   /** A query about files that the user opened. It goes to a dedicated worker and needs no run. */
   | { readonly kind: 'inspect'; readonly request: number; readonly query: InspectQuery }
   /** A query that plays guide content, such as a story. It needs no run and leaves the displayed one unchanged. */
@@ -149,7 +149,7 @@ export type WorkerResponse =
     }
   | { readonly kind: 'entries'; readonly entries: readonly EntryView[] }
   | { readonly kind: 'events'; readonly events: readonly TraceEvent[] }
-  | { readonly kind: 'lens'; readonly view: PanelResponse }
+  | { readonly kind: 'panel'; readonly view: PanelResponse }
   | { readonly kind: 'inspect'; readonly view: InspectView }
   | { readonly kind: 'guide'; readonly view: GuideView }
 

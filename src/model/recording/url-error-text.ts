@@ -5,7 +5,7 @@ export function formatUrlError(p: UrlError): string {
   switch (p.is) {
     case 'not-one-of':
       return `it is one of ${p.options.join(', ')}.`
-    case 'not-whole':
+    case 'not-integer':
       return `it is a whole number from ${p.min} to ${p.max}.`
     case 'no-parts':
       return `after "stage" each part is one of ${p.parts.join(', ')}.`

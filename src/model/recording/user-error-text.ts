@@ -85,9 +85,9 @@ export function formatUserError(r: UserError): string {
       return `The worker stopped: ${r.claim}.`
     case 'bad-recording':
       return r.problem
-    case 'plays-otherwise':
+    case 'replay-mismatch':
       return `This link is of etcdscope ${r.engine}, where at this moment ${describeFingerprint(r.was)}. Here the same run takes another course.`
-    case 'bad-address':
+    case 'bad-url':
       return `The address says ${r.key}=${r.value}: ${formatUrlError(r.problem)}`
     case 'bad-escape':
       return `The address has a broken percent sign in "${r.part}".`
@@ -105,7 +105,7 @@ const PLAIN_MESSAGES: Readonly<Record<PlainErrorCode, string>> = {
   'no-machine': 'there is no machine left',
   'client-message-delayed': "a client's messages cannot be delayed",
   'client-message-dropped': "a client's messages cannot be dropped",
-  'network-whole': 'the network is whole',
+  'not-partitioned': 'the network is whole',
   'no-leader': 'nobody leads',
   'joint-already': 'the configuration is joint already',
   'not-joint': 'the configuration is not joint',

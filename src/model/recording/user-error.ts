@@ -32,7 +32,7 @@ type PlainActionErrorCode =
   | 'no-machine'
   | 'client-message-delayed'
   | 'client-message-dropped'
-  | 'network-whole'
+  | 'not-partitioned'
   | 'no-leader'
   | 'joint-already'
   | 'not-joint'
@@ -61,13 +61,13 @@ export type PageError =
   | { readonly why: 'bad-recording'; readonly problem: string }
   /** The state at a link's position differs from what it was in etcdscope version `engine`, which created the link. */
   | {
-      readonly why: 'plays-otherwise'
+      readonly why: 'replay-mismatch'
       readonly engine: string
       readonly was: LinkFingerprint
       readonly is: LinkFingerprint
     }
   | {
-      readonly why: 'bad-address'
+      readonly why: 'bad-url'
       readonly key: string
       readonly value: string
       readonly problem: UrlError
@@ -78,7 +78,7 @@ export type PageError =
 /** Why a value in the page's URL is invalid. */
 export type UrlError =
   | { readonly is: 'not-one-of'; readonly options: readonly string[] }
-  | { readonly is: 'not-whole'; readonly min: number; readonly max: number }
+  | { readonly is: 'not-integer'; readonly min: number; readonly max: number }
   | { readonly is: 'no-parts'; readonly parts: readonly string[] }
   | { readonly is: 'no-origin'; readonly origin: string }
   | {
@@ -112,5 +112,5 @@ export type UserError =
 
 /** Returns whether an error only warns that a link now plays differently. The run is loaded anyway. */
 export function isReplayMismatch({ why }: UserError): boolean {
-  return why === 'plays-otherwise'
+  return why === 'replay-mismatch'
 }

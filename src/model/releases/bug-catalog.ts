@@ -18,8 +18,8 @@ export interface CatalogedBug {
 
 /** The bugs that have a story, keyed by the name of their guide page. */
 export const BUG_CATALOG: Readonly<Record<string, CatalogedBug>> = {
-  'bug-members-differ': { bug: ETCD_BUGS['drops-reads-of-txn'] },
-  'bug-stale-read': { bug: ETCD_BUGS['asks-again-by-old-id'] },
+  'bug-members-differ': { bug: ETCD_BUGS['txn-drops-reads'] },
+  'bug-stale-read': { bug: ETCD_BUGS['read-index-reuses-id'] },
   'bug-lone-write': { bug: ETCD_BUGS['applies-before-save'] },
   'bug-revision-goes-back': { bug: ETCD_BUGS['forgets-compacted-revision'] },
   'bug-index-before-data': { bug: ETCD_BUGS['saves-index-before-rows'] },
@@ -27,7 +27,7 @@ export const BUG_CATALOG: Readonly<Record<string, CatalogedBug>> = {
     bug: ETCD_BUGS['watches-from-the-start'],
     rest: ETCD_BUGS['watches-too-early'],
   },
-  'bug-old-leader-revokes': { bug: ETCD_BUGS['leads-unasked'] },
+  'bug-old-leader-revokes': { bug: ETCD_BUGS['stale-leader-revokes-leases'] },
   'bug-silent-delete': {
     bug: ETCD_BUGS['compacts-last-tombstone'],
     rest: ETCD_BUGS['compacts-last-tombstone'].remains,

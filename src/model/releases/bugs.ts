@@ -26,9 +26,9 @@ type InvariantName =
   | 'linearizability'
   | 'durability-of-acknowledged-writes'
   | 'state-machine-safety'
-  | 'no-process-dies-by-itself'
-  | 'watches-tell-all'
-  | 'leases-last'
+  | 'no-fatal-exit'
+  | 'watch-delivery'
+  | 'lease-ttl'
 
 /**
  * The bugs in which patch releases differ. This and `low-severity-bugs.ts` are the only record of which release has
@@ -39,13 +39,13 @@ export const ETCD_BUGS = {
    * Members with no waiting client skip a transaction's reads, and with them the check that the read revision still
    * exists.
    */
-  'drops-reads-of-txn': {
+  'txn-drops-reads': {
     issue: 18667,
     releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.17',
     violates: 'state-machine-safety',
   },
   /** A retried ReadIndex request reuses its ID, so a late response to the first attempt is accepted. */
-  'asks-again-by-old-id': {
+  'read-index-reuses-id': {
     issue: 20418,
     releases: '3.4.20-3.4.41 3.5.0-3.5.27 3.6.0-3.6.8',
     violates: 'linearizability',
@@ -70,48 +70,56 @@ export const ETCD_BUGS = {
   'watches-from-the-start': {
     issue: 15271,
     releases: '3.4.0-3.4.24 3.5.0-3.5.7',
-    violates: 'watches-tell-all',
+    violates: 'watch-delivery',
   },
   /** A watch on a future revision is reset to the current revision when it is resynced. */
   'watches-too-early': {
     issue: 20221,
     releases: '3.4.0-3.4.37 3.5.0-3.5.21 3.6.0-3.6.1',
-    violates: 'watches-tell-all',
+    violates: 'watch-delivery',
   },
   /** A stalled leader revokes and renews leases without checking that it is still leader. */
-  'leads-unasked': { issue: 15247, releases: '3.4.0-3.4.30 3.5.0-3.5.12', violates: 'leases-last' },
+  'stale-leader-revokes-leases': {
+    issue: 15247,
+    releases: '3.4.0-3.4.30 3.5.0-3.5.12',
+    violates: 'lease-ttl',
+  },
   /** Compacting at the revision of a delete also removes that delete's tombstone. */
   'compacts-last-tombstone': {
     issue: 18089,
     releases: '3.4.0-3.4.33 3.5.0-3.5.15',
-    violates: 'watches-tell-all',
+    violates: 'watch-delivery',
     remains: { issue: 19179, releases: '3.4.34-3.4.35 3.5.16-3.5.17' },
   },
   /**
    * An entry that only lists alarms does not advance the consistent index, so a snapshot at that entry has no matching
    * db.
    */
-  'leaves-index-behind': { issue: 14382, releases: '3.5.3-3.5.4', violates: 'no-process-dies-by-itself' },
+  'leaves-index-behind': { issue: 14382, releases: '3.5.3-3.5.4', violates: 'no-fatal-exit' },
   /** Adding a member requires a connection to every voter, not just to a quorum. */
-  'adding-needs-everybody': {
+  'add-needs-all-voters': {
     issue: 21667,
     releases: '3.4.0-3.4.45 3.5.0-3.5.29 3.6.0-3.6.10',
     violates: null,
   },
   /** `--force-new-cluster` discards entries that the db has applied if the WAL does not yet mark them as committed. */
-  'rescue-drops-applied': { issue: 14009, releases: '3.4.0-3.4.45 3.5.0-3.5.21 3.6.0', violates: null },
+  'force-new-cluster-drops-applied': {
+    issue: 14009,
+    releases: '3.4.0-3.4.45 3.5.0-3.5.21 3.6.0',
+    violates: null,
+  },
   /** `--force-new-cluster` does not detect a db that is ahead of its WAL. */
-  'rescue-trusts-the-db': {
+  'force-new-cluster-trusts-db': {
     issue: null,
     releases: '3.4.0-3.4.45 3.5.0-3.5.35 3.6.0-3.6.16 3.7.0-3.7.3',
     violates: null,
   },
   /** A connection that has been silent for 5 s is not closed. Only TCP closes it, after minutes. */
-  'ignores-silence': { issue: null, releases: '3.5.0-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4', violates: null },
+  'no-peer-read-timeout': { issue: null, releases: '3.5.0-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4', violates: null },
   /** The server cannot read the v2 entries that 3.5 and older use to publish member names and the cluster version. */
-  'dies-of-v2-entries': { issue: null, releases: '3.7.0-3.7.3', violates: null },
+  'panics-on-v2-entries': { issue: null, releases: '3.7.0-3.7.3', violates: null },
   /** `endpoint status -w fields` prints the term twice, in the header and again among the fields. */
-  'tells-term-twice': {
+  'prints-term-twice': {
     issue: 22208,
     releases: '3.4.0-3.4.45 3.5.0-3.5.33 3.6.0-3.6.14 3.7.0-3.7.1',
     violates: null,

@@ -80,7 +80,7 @@ export function connectionsNeededToAdd(
   { release }: Pick<ReleaseBehavior, 'release'>,
   voters: number,
 ): number {
-  return isReleaseInRanges(release, ETCD_BUGS['adding-needs-everybody'].releases) || voters === 1
+  return isReleaseInRanges(release, ETCD_BUGS['add-needs-all-voters'].releases) || voters === 1
     ? voters
     : Math.floor((voters + 1) / 2) + 1
 }

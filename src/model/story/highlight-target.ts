@@ -17,7 +17,7 @@ export type HighlightTarget =
   | { readonly kind: 'log-end'; readonly member: Name }
   | { readonly kind: 'entry'; readonly member: Name; readonly index: number; readonly term: number }
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
-  | { readonly kind: 'wall' }
+  | { readonly kind: 'partition' }
   | { readonly kind: 'client'; readonly client: Name }
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'key'; readonly key: string }
@@ -73,5 +73,5 @@ export function highlightInFlight(m: RunMoment, type: string): readonly Highligh
     .map(({ msg }) => ({ kind: 'message', id: msg }))
 }
 
-export const PARTITION_HIGHLIGHT: HighlightTarget = { kind: 'wall' }
+export const PARTITION_HIGHLIGHT: HighlightTarget = { kind: 'partition' }
 export const QUORUM_HIGHLIGHT: HighlightTarget = { kind: 'quorum' }

@@ -25,7 +25,7 @@ export async function renderLinkPoster(
   const { embed, selection } = state
   const isFullDetail =
     embed !== null &&
-    (embed.signs === 'all' ||
+    (embed.layers === 'all' ||
       embed.parts.some((part) => part !== 'narration') ||
       hash.includes('controls=full'))
   const scene = posterSceneFromHash(state, isFullDetail)

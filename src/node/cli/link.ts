@@ -22,7 +22,7 @@ import { executeRunPlan, parseRunPlan } from './run.ts'
 import { fingerprintAt } from './fingerprint-at.ts'
 
 /** Flags that map to URL parameters of the same name. */
-const VIEW_FLAGS = ['embed', 'controls', 'lock', 'signs', 'select', 'lens', 'lang', 'theme'] as const
+const VIEW_FLAGS = ['embed', 'controls', 'lock', 'layers', 'select', 'panel', 'lang', 'theme'] as const
 const STORY_FLAGS = ['scene', 'lesson', 'exercise'] as const
 
 /** Runs `etcdscope link`: prints the URL of a moment in a run, or an HTML snippet that embeds it. */
@@ -83,7 +83,7 @@ async function buildSnippet(args: ParsedArgs, hash: string, run: readonly string
   else if (!STORY_FLAGS.some((kind) => args.flags.has(kind))) attributes.set('href', `#${run.join('&')}`)
   for (const key of [...STORY_FLAGS, 'step', 'ratio', ...VIEW_FLAGS]) {
     const value = getFlag(args, key)
-    if (value !== null && key !== 'lens') attributes.set(key === 'embed' ? 'parts' : key, value)
+    if (value !== null && key !== 'panel') attributes.set(key === 'embed' ? 'parts' : key, value)
   }
   return ok(
     formatElementSnippet(`${base}etcd-scope.js`, attributes, {

@@ -199,7 +199,7 @@ test.each(COMMANDS)(
     const [name = ''] = usage.split(' ')
     const { out, exit } = await etcdscope(name, '--help')
     expect([exit, out]).toEqual([0, expect.stringContaining(`Examples:\n  etcdscope ${name} `)])
-    const known = Object.keys(options).map((flag) => flag.split(' ')[0])
+    const known = Object.keys(options).map((flag) => /--[a-z-]+(?= |$)/.exec(flag)?.[0])
     if (!acceptsAnyFlag)
       expect(known).toEqual(expect.arrayContaining(examples.join(' ').match(/--[a-z-]+/g) ?? []))
   },
@@ -262,7 +262,7 @@ test('a script may start with a byte order mark', async () => {
 test('run ignores a link’s view parameters and warns about unknown ones', async () => {
   const { err, exit } = await etcdscope(
     'run',
-    '#v=1&seed=3&members=3&lens=console&colour=red',
+    '#v=1&seed=3&members=3&panel=console&colour=red',
     '--until',
     '1s',
   )
@@ -294,10 +294,10 @@ test('a link records its expected state, and check-links detects a mismatch', as
     '--at',
     'after line 4',
     '--embed',
-    'stage+tape',
+    'stage+timeline',
   )
   expect(exit).toBe(0)
-  expect(out).toMatch(/^#v=1&.*&embed=stage\+tape&.*&expect=-,2,13&r=/)
+  expect(out).toMatch(/^#v=1&.*&embed=stage\+timeline&.*&expect=-,2,13&r=/)
   const link = out.trim()
   const documentPath = file(
     'papers.html',

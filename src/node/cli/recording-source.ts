@@ -31,7 +31,7 @@ const LINK_KEYS = [
   'story',
   'playlist',
   'step',
-  'lens',
+  'panel',
   'select',
   'seed',
   'members',
@@ -49,7 +49,12 @@ const LINK_KEYS = [
   'expect',
   'off',
   'release',
-  'playlist',
+  'layers',
+  'compare',
+  'create',
+  'page',
+  'tour',
+  'revealed',
 ]
 
 /** A recording given on the command line, and the position that its link names, if any. */

@@ -64,12 +64,12 @@ export function renderStoryFiles(
     )
     const stills = buildStills(story)
     const posters = stills.flatMap((still, index) =>
-      ([null, 'all'] as const).map((signs) => {
+      ([null, 'all'] as const).map((layers) => {
         const stop = story.steps[index] as StoryStep
-        const scene = stepPosterScene(stop, still, signs === 'all', glossary)
+        const scene = stepPosterScene(stop, still, layers === 'all', glossary)
         const posterOptions = { lang, palettes, ratio: 3 / 2, selected: null }
         return {
-          path: posterPath(lang, id, index + 1, signs),
+          path: posterPath(lang, id, index + 1, layers),
           text: renderTwoRunsPoster(story, stop, scene, palettes) ?? renderPoster(scene, posterOptions).svg,
         }
       }),
@@ -104,7 +104,7 @@ function playGuideStory(
 
 /** Builds the script that supplies a story's captions to `<etcd-scope>`. */
 function captionsFile(lang: Lang, id: string, texts: readonly string[]): GuideFile {
-  const text = `(self.etcdscopeSaid??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify(texts)}\n`
+  const text = `(self.etcdscopeCaptions??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify(texts)}\n`
   return { path: captionsScriptPath(lang, id), text }
 }
 

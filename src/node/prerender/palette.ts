@@ -1,6 +1,6 @@
 import type { ColorToken } from '../../web/scene/mark.ts'
 
-export type Theme = 'night' | 'paper'
+export type Theme = 'dark' | 'light'
 export type Vec3 = readonly [number, number, number]
 
 /**
@@ -74,5 +74,5 @@ function hexPalette(css: string, theme: Theme): (token: ColorToken) => string {
 }
 
 export function buildHexPalettes(css: string): Readonly<Record<Theme, (token: ColorToken) => string>> {
-  return { paper: hexPalette(css, 'paper'), night: hexPalette(css, 'night') }
+  return { light: hexPalette(css, 'light'), dark: hexPalette(css, 'dark') }
 }

@@ -185,7 +185,7 @@ function retryRequest(cluster: Cluster, client: Name, opened: SimRequest): void 
   const { request, what, to, clientDeadline } = opened
   driveServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
   const deadline = Math.min(cluster.at + serverTimeout(cluster, to), clientDeadline)
-  cluster.emit({ kind: 'client-again', client, request, what, from: to, to, noLeader: true })
+  cluster.emit({ kind: 'client-retry', client, request, what, from: to, to, noLeader: true })
   storeRequest(cluster, client, { ...opened, deadline })
   cluster.schedule(deadline, cluster.cause, { kind: 'client-timeout', request })
   sendClientMessage(cluster, client, to, request, null)

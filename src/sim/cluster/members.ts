@@ -57,7 +57,7 @@ function bothRunningSince(one: SimMember, other: SimMember): SimMicros | null {
 
 /** Returns true if the member's release closes a peer connection that stays silent. */
 export function hasPeerReadTimeout({ config }: Cluster, { release }: SimMember): boolean {
-  return !getReleaseBehavior(release ?? config.release).has('ignores-silence')
+  return !getReleaseBehavior(release ?? config.release).has('no-peer-read-timeout')
 }
 
 /** Returns true if both members are running and the link between them is up in both directions. */

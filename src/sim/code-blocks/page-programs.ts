@@ -86,7 +86,7 @@ export class PagePrograms {
     const { jobs, sim } = cluster
     if (variables.get('ETCDCTL_API') === '2') throw new UnsupportedShellError('ETCDCTL_API=2')
     const onSubstitute = (one: string, own: string): void =>
-      caller.note({ kind: 'stands-for', written: one, own })
+      caller.note({ kind: 'substituted', written: one, own })
     const argv = substitutions.rewriteArgv(written, onSubstitute)
     const environment = new Map(variables)
     environment.set(

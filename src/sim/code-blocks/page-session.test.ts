@@ -71,7 +71,7 @@ test('a lease ID from the page is replaced with the real one and noted once; its
     '$ etcdctl lease grant 5\nlease 32695410dcc0ca06 granted with TTL(5s)\n$ etcdctl put a 1 --lease=32695410dcc0ca06',
     'ETCDCTL_API=3 etcdctl lease timetolive 32695410dcc0ca06\nsleep 6\netcdctl get a',
   )
-  expect(outputOf(session.act({ action: 'run', block: 0 }), 0)).toMatch(/granted.*\n\(stands-for\)OK\n$/)
+  expect(outputOf(session.act({ action: 'run', block: 0 }), 0)).toMatch(/granted.*\n\(substituted\)OK\n$/)
   expect(outputOf(session.act({ action: 'run', block: 1 }), 1)).toMatch(
     /^\(log\)lease \w+ granted with TTL\(5s\), remaining\(4s\)\n$/,
   )
@@ -83,7 +83,7 @@ test('addresses map to members in the order in which the page mentions them', ()
     'etcdctl --endpoints db2:2379 endpoint status',
   )
   expect(outputOf(session.act({ action: 'run', block: 1 }), 1)).toMatch(
-    /^\(stands-for\)127.0.0.1:22379, 91bc3c398fb3c146, /,
+    /^\(substituted\)127.0.0.1:22379, 91bc3c398fb3c146, /,
   )
 })
 
@@ -109,7 +109,7 @@ test('after a page removes its own endpoint, commands use another member, and it
     'etcdctl member list',
   )
   const answers = session.act({ action: 'catch-up', block: 3 })
-  expect(outputOf(answers, 1)).toMatch(/^\(stands-for\)Member +\w+ added/)
+  expect(outputOf(answers, 1)).toMatch(/^\(substituted\)Member +\w+ added/)
   expect(outputOf(answers, 2)).toBe('(joined)')
   expect(outputOf(answers, 3)).toContain('started, m4, http://10.0.0.4:2380')
 })

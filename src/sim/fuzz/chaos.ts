@@ -126,7 +126,7 @@ export class ChaosGenerator {
         if (stalled !== undefined) return { kind, client: stalled.name, stalled: false }
         return sim.clients.length === 0 ? null : { kind, client: rng.pick(sim.clients).name, stalled: true }
       }
-      case 'mend':
+      case 'restore-link':
         return sim.links.cuts.length === 0 ? null : { kind, ...rng.pick(sim.links.cuts) }
       case 'drop':
       case 'duplicate':

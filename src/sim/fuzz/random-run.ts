@@ -11,7 +11,7 @@ import { ChaosGenerator, CHAOS_WEIGHTS, healingInputs, MEMBER_WEIGHTS } from './
 import { randomConfig } from './fuzz-run.ts'
 
 /** Weights for faults that destroy durable data, after which the invariants no longer apply. */
-const DAMAGE_WEIGHTS = { 'flip-byte': 2, 'bit-rot': 2, wipe: 4, 'copy-dir': 6, 'put-back': 6 } as const
+const DAMAGE_WEIGHTS = { 'flip-byte': 2, 'bit-rot': 2, wipe: 4, 'copy-dir': 6, 'restore-dir': 6 } as const
 const MAX_GAP: SimMicros = 400_000
 
 /**

@@ -7,7 +7,7 @@ import type { Input, Name } from '../../model/input/input.ts'
 import { findIdleClient } from './chaos.ts'
 
 /** The ways to tamper with a member's disk, while it runs or after it is down. */
-const KINDS = ['wipe', 'put-back', 'fsync-lies'] as const
+const KINDS = ['wipe', 'restore-dir', 'fsync-lies'] as const
 
 /**
  * Tampers with one disk at a time while the cluster is healthy, then follows etcd's documented procedure: remove the
@@ -35,7 +35,7 @@ export class DiskTamperer {
     if (!isHealthy || !this.rng.chance(1, 4)) return null
     this.victim = { name: this.rng.pick(voters).name, kind: this.rng.pick(KINDS) }
     const { name, kind } = this.victim
-    return kind === 'put-back' ? { kind: 'copy-dir', member: name, as: name } : null
+    return kind === 'restore-dir' ? { kind: 'copy-dir', member: name, as: name } : null
   }
 
   private tamper(sim: Simulation): Input | null {

@@ -13,7 +13,7 @@ export function hitTwoOutcomesBug({
   return (
     first?.claim === 'state-machine-safety' &&
     config.rulesOff.length === 0 &&
-    getReleaseBehavior(config.release).has('drops-reads-of-txn') &&
+    getReleaseBehavior(config.release).has('txn-drops-reads') &&
     inputs.some(({ pos, input }) => pos.at < first.at && readsOldRevision(input))
   )
 }

@@ -13,13 +13,13 @@ const STORIES: readonly (readonly [
   having: Release,
   mended: Release,
 ])[] = [
-  ['drops-reads-of-txn', 'members-differ', '3.6.17', '3.7.0'],
-  ['asks-again-by-old-id', 'stale-read', '3.6.8', '3.6.9'],
+  ['txn-drops-reads', 'members-differ', '3.6.17', '3.7.0'],
+  ['read-index-reuses-id', 'stale-read', '3.6.8', '3.6.9'],
   ['applies-before-save', 'lone-write', '3.5.4', '3.5.5'],
   ['forgets-compacted-revision', 'revision-goes-back', '3.5.13', '3.5.14'],
   ['saves-index-before-rows', 'index-before-data', '3.5.2', '3.5.3'],
   ['watches-from-the-start', 'watch-back-in-time', '3.5.7', '3.5.22'],
-  ['leads-unasked', 'old-leader-revokes', '3.5.12', '3.5.13'],
+  ['stale-leader-revokes-leases', 'old-leader-revokes', '3.5.12', '3.5.13'],
 ]
 
 function played(story: string, release: Release): ReturnType<typeof playScript> {

@@ -36,7 +36,7 @@ wait 5s
 etcdctl put color red
 wait 1s`)
     expect(results[1]?.stdout).toBe('PUT\ncolor\nblue\nPUT\ncolor\ngreen\nPUT\ncolor\nred\n')
-    const again = sim.trace.since(0).flatMap((event) => (event.kind === 'client-again' ? [event.to] : []))
+    const again = sim.trace.since(0).flatMap((event) => (event.kind === 'client-retry' ? [event.to] : []))
     expect(again).toEqual([null, 'n1'])
   })
 
@@ -206,7 +206,7 @@ printf 'ver("a") = "0"\n\nput a yes\n\nget a\n\n' | etcdctl txn --endpoints=127.
 wait 16s
 heal`)
   expect(out[4]).toContain('SUCCESS')
-  expect(eventsOfKind(sim, 'client-again').map(({ noLeader, to }) => [noLeader, to])).toEqual([
+  expect(eventsOfKind(sim, 'client-retry').map(({ noLeader, to }) => [noLeader, to])).toEqual([
     [true, 'n1'],
     [true, 'n1'],
   ])

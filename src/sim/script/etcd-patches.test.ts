@@ -45,7 +45,7 @@ type Case = readonly [
 /** For each bug, the expected output of the script's last line before and after the fix. */
 const CASES: readonly Case[] = [
   [
-    'watches-below-zero',
+    'watches-negative-revision',
     '3.6.5',
     '3.6.6',
     'etcdctl watch a --rev=-1',
@@ -69,7 +69,7 @@ const CASES: readonly Case[] = [
     /^SUCCESS/,
   ],
   [
-    'dies-of-failed-defrag',
+    'panics-after-failed-defrag',
     '3.5.16',
     '3.5.17',
     'disk-full n1\netcdctl defrag\netcdctl endpoint status',
@@ -78,18 +78,25 @@ const CASES: readonly Case[] = [
   ],
   ['quota-stops-any-txn', '3.5.6', '3.5.7', `${FULL}\n${txn('get a')}`, /space exceeded/, /^SUCCESS/],
   [
-    'trusts-puts-of-txn',
+    'txn-put-skips-auth',
     '3.6.10',
     '3.6.11',
     `${USERS}\n${txn('put secret 2 --prev-kv', '--user=w:w')}`,
     /secret\n1/,
     /denied/,
   ],
-  ['answers-everybody', '3.5.27', '3.5.28', `${USERS}\netcdctl compact 2`, /^compacted/, /name is empty/],
-  ['lists-for-root', '3.6.9', '3.6.10', `${USERS}\netcdctl --user=w:w member list`, /denied/, /started/],
-  ['status-for-root', '3.6.11', '3.6.12', `${USERS}\netcdctl --user=w:w endpoint status`, /denied/, /true/],
+  ['missing-auth-checks', '3.5.27', '3.5.28', `${USERS}\netcdctl compact 2`, /^compacted/, /name is empty/],
+  ['list-requires-root', '3.6.9', '3.6.10', `${USERS}\netcdctl --user=w:w member list`, /denied/, /started/],
   [
-    'lists-unnamed',
+    'status-requires-root',
+    '3.6.11',
+    '3.6.12',
+    `${USERS}\netcdctl --user=w:w endpoint status`,
+    /denied/,
+    /true/,
+  ],
+  [
+    'member-list-drops-credentials',
     '3.6.9',
     '3.6.10',
     `${USERS}\netcdctl --user=root:r endpoint status --cluster`,
@@ -97,7 +104,7 @@ const CASES: readonly Case[] = [
     /true/,
   ],
   [
-    'tells-keys-of-lease',
+    'leaks-lease-keys',
     '3.5.8',
     '3.5.9',
     `${USERS}\netcdctl --user=w:w lease timetolive $lease --keys`,
@@ -137,7 +144,7 @@ const CASES: readonly Case[] = [
     /promoted/,
   ],
   [
-    'promotes-unnamed',
+    'promote-drops-credentials',
     '3.6.5',
     '3.6.6',
     `set members=2\ncampaign n1\nwait 6s\n${USERS}
@@ -147,7 +154,7 @@ start n3\nwait 2s\netcdctl --user=root:r member promote $n3 ${N2}`,
     /promoted/,
   ],
   [
-    'rescue-keeps-learners',
+    'force-new-cluster-keeps-learners',
     '3.6.5',
     '3.6.6',
     `set snapshotCount=1\nwait until leader\n${LEARNER}\netcdctl put a 1 ${N1}\nstop n2\nstop n1

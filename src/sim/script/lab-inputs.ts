@@ -27,8 +27,8 @@ const ROLE_ALIASES: readonly Name[] = ['leader', 'follower']
 const ALREADY_SATISFIED: Readonly<Partial<Record<Input['kind'], ActionError['why']>>> = {
   restart: 'running-already',
   resume: 'not-paused',
-  heal: 'network-whole',
-  mend: 'not-cut',
+  heal: 'not-partitioned',
+  'restore-link': 'not-cut',
   campaign: 'leads-already',
   transfer: 'leads-already',
 }

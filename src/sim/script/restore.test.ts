@@ -89,12 +89,12 @@ as c2 etcdctl get color`)
 it('a data dir restored from a backup can replace a member’s own', () => {
   const { sim, outputOf } =
     play(`${BACKED_UP}etcdutl snapshot restore backup.db --data-dir n1r --name n1 --initial-cluster n1=http://127.0.0.1:2380 --initial-advertise-peer-urls http://127.0.0.1:2380
-put-back n1 nowhere
-put-back n1 n1r
+restore-dir n1 nowhere
+restore-dir n1 n1r
 restart n1
 wait until leader
 etcdctl get color`)
-  expect(outputOf('put-back n1 nowhere')).toBe('there is no copy "nowhere"\n')
+  expect(outputOf('restore-dir n1 nowhere')).toBe('there is no copy "nowhere"\n')
   expect(sim.dataDirCopies('n1')).toEqual(['n1r'])
   expect(outputOf('etcdctl get')).toBe('color\nred\n')
 })

@@ -46,7 +46,7 @@ function actionHighlights(action: LabAction, { moment }: EvalContext): readonly 
     return [{ kind: 'client', client: action.client ?? 'c1' }]
   if (action.kind !== 'input') return []
   const { input } = action
-  if (input.kind === 'partition') return [{ kind: 'wall' }]
+  if (input.kind === 'partition') return [{ kind: 'partition' }]
   if ('from' in input && 'to' in input && typeof input.from === 'string' && typeof input.to === 'string')
     return [{ kind: 'link', a: input.from, b: input.to }]
   return 'member' in input &&

@@ -60,7 +60,7 @@ export function createApi(session: Session): Etcdscope {
     pause: () => session.pause(),
     step: (n = 1, unit = 'event') => {
       if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('A step is a whole number up to 1000.')
-      if (!STEP_UNITS.includes(unit)) return reject('A step is by "sentence", "event" or "message".')
+      if (!STEP_UNITS.includes(unit)) return reject('A step is by "caption", "event" or "message".')
       return runOrThrow(session, () => session.step(n, unit))
     },
     undo: () => runOrThrow(session, () => session.undo()),
@@ -111,7 +111,7 @@ async function runOrThrow(session: Session, call: () => Promise<void>): Promise<
  * still loads.
  */
 function isErrorNotice({ tone, error }: Notice): boolean {
-  return tone === 'refusal' || (error !== null && !isReplayMismatch(error))
+  return tone === 'error' || (error !== null && !isReplayMismatch(error))
 }
 
 /** Resolves once the cluster has started and any scene or lesson named in the URL has opened. */
@@ -195,7 +195,7 @@ async function openStory(
 function show(session: Session, view: ShowView): void {
   if (typeof view !== 'object' || view === null) throw new Error('A view is a record.')
   if (Object.keys(view).length === 0)
-    throw new Error('Say what to show: lens, select, theme, lang or present.')
+    throw new Error('Say what to show: panel, select, theme, lang or present.')
   const { state, errors, warnings } = parseHash(
     Object.entries(view)
       .map(
@@ -205,7 +205,7 @@ function show(session: Session, view: ShowView): void {
       .join('&'),
   )
   const [bad] = errors
-  if (bad?.why === 'bad-address')
+  if (bad?.why === 'bad-url')
     throw new Error(`The view says ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
   if (warnings[0] !== undefined) throw new Error(warnings[0])
   const { panel, theme, lang } = viewStateFromHash(state)

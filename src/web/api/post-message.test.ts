@@ -64,7 +64,7 @@ test.each([
   [{ etcdscope: 1, id: 1, call: 'seek', args: [12] }],
   [{ etcdscope: 1, id: 1, call: 'play', args: ['fast'] }],
   [{ etcdscope: 1, id: 1, call: 'show', args: [{}] }],
-  [{ etcdscope: 1, id: 1, call: 'show', args: [{ lens: 'soup' }] }],
+  [{ etcdscope: 1, id: 1, call: 'show', args: [{ panel: 'soup' }] }],
 ])('the malformed message %j gets an error reply and changes nothing', async (message) => {
   const before = api.state()
   expect(await send(TRUSTED_ORIGIN, message)).toHaveProperty('error')
@@ -118,7 +118,7 @@ const hostile: fc.Arbitrary<HostileMessage> = fc.oneof(
     data: fc.constantFrom(
       { etcdscope: 1, id: 7, call: 'act', args: ['crash n1'] },
       { etcdscope: 1, id: 7, call: 'undo' },
-      { etcdscope: 1, id: 7, call: 'show', args: [{ theme: 'night' }] },
+      { etcdscope: 1, id: 7, call: 'show', args: [{ theme: 'dark' }] },
       { etcdscope: 1, id: 7, call: 'load', args: [{ seed: 3 }] },
     ),
   }),

@@ -25,9 +25,9 @@ test('every field round-trips through the URL hash', () => {
     speed: 0.05,
     play: false,
     lang: 'zh',
-    theme: 'night',
+    theme: 'dark',
     motion: 'reduced',
-    embed: { parts: ['log', 'tape'], controls: 'play', lock: 'all' },
+    embed: { parts: ['log', 'timeline'], controls: 'play', lock: 'all' },
     present: true,
     allow: ['https://example.org', 'http://localhost:3000'],
   }
@@ -58,7 +58,7 @@ test.each([
 })
 
 test('an unknown key produces a warning and the other keys still apply', () => {
-  const { state, warnings, errors } = parseHash('#v=1&colour=red&lens=log')
+  const { state, warnings, errors } = parseHash('#v=1&colour=red&panel=log')
   expect(state.panel).toBe('log')
   expect(warnings).toHaveLength(1)
   expect(errors).toEqual([])
@@ -66,7 +66,7 @@ test('an unknown key produces a warning and the other keys still apply', () => {
 
 test.each([
   't=soon',
-  'lens=soup',
+  'panel=soup',
   'speed=-1',
   'seed=1.5',
   'members=99',
@@ -104,14 +104,14 @@ test('an empty hash selects the default recording, and a seed or setting creates
 
 test('the Members panel starts at a time when members can be added, unless the URL gives a time', () => {
   const begins = (hash: string) => resolveRunFromHash(parseHash(hash).state).at?.at
-  expect(begins('lens=members')).toBeGreaterThan(5_000_000)
-  expect(begins('lens=members&seed=9')).toBeGreaterThan(5_000_000)
-  expect(begins('lens=members&t=2s')).toBe(2_000_000)
-  expect(begins('lens=log')).toBeUndefined()
+  expect(begins('panel=members')).toBeGreaterThan(5_000_000)
+  expect(begins('panel=members&seed=9')).toBeGreaterThan(5_000_000)
+  expect(begins('panel=members&t=2s')).toBe(2_000_000)
+  expect(begins('panel=log')).toBeUndefined()
 })
 
 test('only keys present in the URL affect the view', () => {
-  expect(viewStateFromHash(parseHash('lens=members').state)).toEqual({ panel: 'members' })
+  expect(viewStateFromHash(parseHash('panel=members').state)).toEqual({ panel: 'members' })
 })
 
 test('a link to a run with a disabled rule names the rule in readable form', () => {

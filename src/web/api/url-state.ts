@@ -36,13 +36,17 @@ export interface ParsedHash {
 const PEERS_CONNECTED_POS: Pos = { at: 6_000_000, seq: 0 }
 
 const MAX_MEMBERS = 9
-const EMBED_PARTS: readonly EmbedSettings['parts'][number][] = [...EMBEDDABLE_PANEL_IDS, 'narration', 'tape']
+const EMBED_PARTS: readonly EmbedSettings['parts'][number][] = [
+  ...EMBEDDABLE_PANEL_IDS,
+  'narration',
+  'timeline',
+]
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 type Draft = Mutable<ShareState> & {
   controls: EmbedSettings['controls'] | null
   lock: EmbedSettings['lock']
-  signs: 'all' | null
+  layers: 'all' | null
 }
 
 /** Result of parsing one value from the URL hash. */
@@ -53,7 +57,7 @@ type UrlParseResult<T> = Result<T, UrlError>
  * still apply.
  */
 export function parseHash(hash: string): ParsedHash {
-  const draft: Draft = { ...EMPTY_SHARE_STATE, settings: [], controls: null, lock: null, signs: null }
+  const draft: Draft = { ...EMPTY_SHARE_STATE, settings: [], controls: null, lock: null, layers: null }
   const warnings: string[] = []
   const errors: UserError[] = []
   for (const part of hash.replace(/^#/, '').split('&')) {
@@ -76,14 +80,14 @@ export function parseHash(hash: string): ParsedHash {
     const problem = read(draft, value)
     if (problem !== null) errors.push(invalidUrlValue(key, value.slice(0, 40), problem))
   }
-  const { controls, lock, signs, ...state } = draft
+  const { controls, lock, layers, ...state } = draft
   if (state.embed !== null)
-    state.embed = { ...state.embed, controls: controls ?? 'full', lock, ...(signs !== null && { signs }) }
+    state.embed = { ...state.embed, controls: controls ?? 'full', lock, ...(layers !== null && { layers }) }
   return { state, warnings, errors }
 }
 
 function invalidUrlValue(key: string, value: string, problem: UrlError): UserError {
-  return { why: 'bad-address', key, value, problem }
+  return { why: 'bad-url', key, value, problem }
 }
 
 /**
@@ -173,7 +177,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   step: keyParser(integerIn(1, 99), (draft, value) => (draft.step = value)),
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(withUrlError(parsePos), (draft, value) => (draft.at = value)),
-  lens: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
+  panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelection, (draft, value) => (draft.selection = value)),
   release: keyParser(withUrlError(parseRelease), (draft, value) => (draft.release = value)),
   // Informational only: the recording determines which rules are off.
@@ -183,7 +187,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   speed: keyParser(parseSpeed, (draft, value) => (draft.speed = value)),
   play: keyParser(oneOf(['0', '1']), (draft, value) => (draft.play = value === '1')),
   lang: keyParser(oneOf(['en', 'zh']), (draft, value) => (draft.lang = value)),
-  theme: keyParser(oneOf(['paper', 'night', 'auto']), (draft, value) => (draft.theme = value)),
+  theme: keyParser(oneOf(['light', 'dark', 'auto']), (draft, value) => (draft.theme = value)),
   motion: keyParser(oneOf(['full', 'reduced']), (draft, value) => (draft.motion = value)),
   embed: keyParser(parseEmbed, (draft, value) => (draft.embed = value)),
   controls: keyParser(oneOf(['none', 'play', 'full']), (draft, value) => (draft.controls = value)),
@@ -191,9 +195,9 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
     oneOf(['act', 'seek', '1']),
     (draft, value) => (draft.lock = value === '1' ? 'all' : value),
   ),
-  signs: keyParser(oneOf(['all']), (draft, value) => (draft.signs = value)),
+  layers: keyParser(oneOf(['all']), (draft, value) => (draft.layers = value)),
   present: keyParser(oneOf(['0', '1']), (draft, value) => (draft.present = value === '1')),
-  again: keyParser(withUrlError(parseSettingChange), (draft, value) => (draft.compared = value)),
+  compare: keyParser(withUrlError(parseSettingChange), (draft, value) => (draft.compared = value)),
   engine: keyParser(parseEngine, (draft, value) => (draft.engine = value)),
   expect: keyParser(withUrlError(parseFingerprint), (draft, value) => (draft.expect = value)),
   allow: keyParser(parseOrigins, (draft, value) => (draft.allow = value)),
@@ -216,7 +220,7 @@ function oneOf<const T extends string>(options: readonly T[]): (text: string) =>
 function integerIn(low: number, high: number): (text: string) => UrlParseResult<number> {
   return (text) => {
     const value = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN
-    return value >= low && value <= high ? ok(value) : err({ is: 'not-whole', min: low, max: high })
+    return value >= low && value <= high ? ok(value) : err({ is: 'not-integer', min: low, max: high })
   }
 }
 
@@ -262,7 +266,7 @@ export function parseSelection(text: string): UrlParseResult<AppSelection> {
   const [kind = '', a = '', b = '', c = ''] = parts
   const name = /^[A-Za-z0-9._-]{1,64}$/
   const digits = /^\d{1,15}$/
-  if (kind === 'wall' && parts.length === 1) return ok({ kind: 'wall' })
+  if (kind === 'partition' && parts.length === 1) return ok({ kind: 'partition' })
   if (kind === 'member' && parts.length === 2 && name.test(a)) return ok({ kind: 'member', member: a })
   if (kind === 'client' && parts.length === 2 && name.test(a)) return ok({ kind: 'client', client: a })
   if (kind === 'link' && parts.length === 3 && name.test(a) && name.test(b)) return ok({ kind: 'link', a, b })
@@ -292,7 +296,9 @@ function parseEmbed(text: string): UrlParseResult<EmbedSettings> {
   const [first, ...rest] = text.split(/[+ ]/)
   if (first !== 'stage') return err({ is: 'no-stage' })
   const parts: EmbedSettings['parts'][number][] = []
-  for (const part of rest) {
+  for (const name of rest) {
+    // The values of `embed` are part of the public contract, so the former name still works.
+    const part = name === 'tape' ? 'timeline' : name
     const known = oneOf(EMBED_PARTS)(part)
     if (!known.ok) return err({ is: 'no-parts', parts: EMBED_PARTS })
     if (!parts.includes(known.value)) parts.push(known.value)

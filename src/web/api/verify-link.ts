@@ -9,7 +9,7 @@ export function verifyLinkFingerprint(session: Session, { recording, at, engine,
   const verify = ({ moment }: AppState): void => {
     const is = moment === null ? expect : computeFingerprint(moment.world)
     if (!isSameFingerprint(expect, is))
-      session.showError({ why: 'plays-otherwise', engine: engine ?? '?', was: expect, is })
+      session.showError({ why: 'replay-mismatch', engine: engine ?? '?', was: expect, is })
   }
   const now = session.store.getState()
   if (isMomentReady(now)) return verify(now)

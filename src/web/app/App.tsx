@@ -40,7 +40,7 @@ function useLoadedLang(): Lang {
     let isCurrent = true
     loadTranslations(wanted).then(
       () => isCurrent && setShown(wanted),
-      () => isCurrent && session.showNotice('refusal', getTranslator('en')('shell.langFailed')),
+      () => isCurrent && session.showNotice('error', getTranslator('en')('shell.langFailed')),
     )
     return () => void (isCurrent = false)
   }, [session, wanted])
@@ -56,7 +56,7 @@ function useDocumentAttributes(lang: Lang): void {
   const dark = useMediaQuery('(prefers-color-scheme: dark)')
 
   useEffect(() => {
-    document.documentElement.dataset.theme = theme === 'auto' ? (dark ? 'night' : 'paper') : theme
+    document.documentElement.dataset.theme = theme === 'auto' ? (dark ? 'dark' : 'light') : theme
   }, [theme, dark])
   useEffect(() => {
     document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'

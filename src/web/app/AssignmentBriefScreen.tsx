@@ -27,7 +27,7 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
   const session = useSession()
   const [help, setHelp] = useState(false)
   const covered = useApp(({ view }) => view.drill !== null)
-  const isReady = useStory((now) => now.hasTag('tried'))
+  const isReady = useStory((now) => now.hasTag('attempting'))
   const usedPointer = useRef(false)
   const begin = (): void => {
     if (!usedPointer.current) focusWorkspace()

@@ -26,7 +26,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const isShort = useMediaQuery(SHORT_SCREEN_QUERY)
   const { width } = useViewport()
-  const tape = useApp(({ view }) => view.isTimelineOpen)
+  const timeline = useApp(({ view }) => view.isTimelineOpen)
   const storyKind = useStory(selectStoryKind)
   const isInTour = useApp(({ view }) => view.tour?.endedAtAction === null)
   const [wasInTour, setWasInTour] = useState(isInTour)
@@ -39,18 +39,18 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const wide =
     useApp(({ view }) => isWidePanel(view.panel) || (view.panel === 'guide' && authoringMode === 'grades')) &&
     !isSubject
-  const defaultSize = usePaneSize('lens', panelWidthBounds(width, false))
-  const panelSize = usePaneSize(wide ? 'lens-wide' : 'lens', panelWidthBounds(width, wide))
+  const defaultSize = usePaneSize('panel', panelWidthBounds(width, false))
+  const panelSize = usePaneSize(wide ? 'panel-wide' : 'panel', panelWidthBounds(width, wide))
   return (
     <div
       className={`${styles.desktop} ${isShort ? styles.short : ''}`}
-      data-tape={tape ? 'open' : 'folded'}
-      data-told={storyKind}
-      data-calm={isSimple || undefined}
-      data-alone={(!isInTour && !hasSide) || undefined}
-      data-opening={isInTour ? 'led' : undefined}
-      data-arrives={(wasInTour && !isInTour) || undefined}
-      style={{ '--lens': `${panelSize.value}px`, '--tabs': `${defaultSize.value}px` } as CSSProperties}
+      data-timeline={timeline ? 'open' : 'folded'}
+      data-story-kind={storyKind}
+      data-simple={isSimple || undefined}
+      data-no-panel={(!isInTour && !hasSide) || undefined}
+      data-tour={isInTour ? 'led' : undefined}
+      data-entering={(wasInTour && !isInTour) || undefined}
+      style={{ '--panel': `${panelSize.value}px`, '--tabs': `${defaultSize.value}px` } as CSSProperties}
     >
       {isInTour ? <TourHeader /> : <Header onHelp={onHelp} />}
       <main className={styles.stage} aria-label={t('shell.stage')}>
@@ -60,7 +60,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
         <CaptionArea />
       </section>
       {hasSide && (
-        <aside className={styles.side} aria-label={t('shell.lens')}>
+        <aside className={styles.side} aria-label={t('shell.panel')}>
           <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />
           {isSimple && subject !== null ? (
             <LazyStoryFigure shown={subject} />
@@ -70,8 +70,8 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
         </aside>
       )}
       {!isInTour && !isSimple && (
-        <footer className={styles.time} aria-label={t('shell.tape')}>
-          {tape ? (
+        <footer className={styles.time} aria-label={t('shell.timeline')}>
+          {timeline ? (
             <>
               <div className={styles.playbackControls}>
                 <PlaybackControls />

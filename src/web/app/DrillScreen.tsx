@@ -17,7 +17,7 @@ export function DrillScreen({ children }: { readonly children: ReactNode }) {
   const now = useStory((state) => state)
   const { revealedAt, solved, captionValues, problem } = now.context
   const drill = getDrill(now.context)
-  const isActive = now.hasTag('tried')
+  const isActive = now.hasTag('attempting')
   // An incident plays in real time.
   useEffect(() => {
     if (!isActive) return

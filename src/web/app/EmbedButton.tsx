@@ -21,7 +21,7 @@ export function EmbedButton() {
   const session = useSession()
   const [open, setOpen] = useState(false)
   const openDialog = (): void => {
-    if (session.store.getState().view.hasPrivateFiles) session.showNotice('refusal', t('shell.privateOpen'))
+    if (session.store.getState().view.hasPrivateFiles) session.showNotice('error', t('shell.privateOpen'))
     else setOpen(true)
   }
   return (

@@ -23,8 +23,8 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const t = useT()
   const session = useSession()
   const shown = useApp((state) => state.moment !== null)
-  const hasTimeline = embed.parts.includes('tape')
-  const hasPanel = embed.parts.some((part) => part !== 'tape' && part !== 'narration')
+  const hasTimeline = embed.parts.includes('timeline')
+  const hasPanel = embed.parts.some((part) => part !== 'timeline' && part !== 'narration')
   const why = useWhyCard()
   // A story's caption strip has its own navigation buttons.
   const hasStoryNav = useStory(selectStoryKind) === 'story' && embed.parts.includes('narration')
@@ -67,14 +67,14 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
           </div>
         )}
         {hasPanel && (
-          <aside className={styles.panel} aria-label={t('shell.lens')}>
+          <aside className={styles.panel} aria-label={t('shell.panel')}>
             {shown && <PanelTabs />}
           </aside>
         )}
         {(hasTimeline || embed.controls === 'full' || (embed.controls === 'play' && !hasStoryNav)) && (
           <footer
             className={`${styles.time} ${embed.controls === 'full' ? styles.full : ''} ${hasTimeline ? '' : styles.compact}`}
-            aria-label={t('shell.tape')}
+            aria-label={t('shell.timeline')}
           >
             {embed.controls === 'play' && <CompactControls />}
             {embed.controls === 'full' && (
@@ -98,7 +98,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
 function CompactControls() {
   const t = useT()
   return (
-    <div className={styles.transport} role="group" aria-label={t('tape.deck')}>
+    <div className={styles.transport} role="group" aria-label={t('timeline.deck')}>
       <TransportButtons />
     </div>
   )

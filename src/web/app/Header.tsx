@@ -56,7 +56,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
   const session = useSession()
   const phone = useMediaQuery(PHONE_QUERY)
   const share = useShareLink()
-  const [tape, drill, page] = useApp(({ view, route }) => [view.isTimelineOpen, view.drill, route.page])
+  const [timeline, drill, page] = useApp(({ view, route }) => [view.isTimelineOpen, view.drill, route.page])
   const isOwnRun = page === 'playground' || page === 'editor'
   const storyKind = useStory(selectStoryKind)
   // On phones, drop most buttons to leave room for the story or drill title.
@@ -110,7 +110,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
           </button>
         )}
         {showsAllTools && <EmbedButton />}
-        {showsAllTools && tape && page !== 'compare' && <TimelineToggle open />}
+        {showsAllTools && timeline && page !== 'compare' && <TimelineToggle open />}
         {showsAllTools && <SaveImageMenu />}
         <LanguageSwitch />
         {!phone && !isSimple && <ThemeSwitch />}
@@ -290,10 +290,10 @@ function ThemeSwitch() {
   const t = useT()
   const choose = useSetPreference()
   const order: readonly ThemeSetting[] = useMediaQuery('(prefers-color-scheme: dark)')
-    ? ['auto', 'paper', 'night']
-    : ['auto', 'night', 'paper']
+    ? ['auto', 'light', 'dark']
+    : ['auto', 'dark', 'light']
   const theme = useApp((state) => state.view.theme)
-  const name = { auto: t('shell.themeAuto'), paper: t('shell.themePaper'), night: t('shell.themeNight') }
+  const name = { auto: t('shell.themeAuto'), light: t('shell.themeLight'), dark: t('shell.themeDark') }
   const label = t('shell.theme', { theme: name[theme] })
   return (
     <button
@@ -303,7 +303,7 @@ function ThemeSwitch() {
       title={label}
       onClick={() => choose({ theme: order[(order.indexOf(theme) + 1) % 3] ?? 'auto' })}
     >
-      {theme === 'auto' ? <SunMoon {...ICON} /> : theme === 'paper' ? <Sun {...ICON} /> : <Moon {...ICON} />}
+      {theme === 'auto' ? <SunMoon {...ICON} /> : theme === 'light' ? <Sun {...ICON} /> : <Moon {...ICON} />}
     </button>
   )
 }

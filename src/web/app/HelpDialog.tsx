@@ -118,7 +118,7 @@ function ShortcutList({ title, rows }: { readonly title: string; readonly rows: 
   )
 }
 
-const THEMES: readonly ThemeSetting[] = ['auto', 'paper', 'night']
+const THEMES: readonly ThemeSetting[] = ['auto', 'light', 'dark']
 
 function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   const t = useT()
@@ -126,7 +126,7 @@ function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   const choose = useSetPreference()
   const [theme, reduced] = useApp((state) => [state.view.theme, state.view.motion === 'reduced'])
   const [letters, setLetters] = useState(letterShortcutsSetting.on)
-  const name = { auto: t('shell.themeAuto'), paper: t('shell.themePaper'), night: t('shell.themeNight') }
+  const name = { auto: t('shell.themeAuto'), light: t('shell.themeLight'), dark: t('shell.themeDark') }
   return (
     <section className={styles.settings}>
       <h3>{tHelp('settingsTitle')}</h3>

@@ -24,12 +24,12 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
         {notice !== null && (
           <p
             key={notice.id}
-            className={`${styles.notice} ${notice.tone === 'refusal' ? styles.error : ''}`}
+            className={`${styles.notice} ${notice.tone === 'error' ? styles.error : ''}`}
             {...hoverProps}
           >
             <span>
               {t('shell.refusal', notice)}
-              {notice.error?.why === 'plays-otherwise' && (
+              {notice.error?.why === 'replay-mismatch' && (
                 <OriginalReleaseLink engine={notice.error.engine} />
               )}
             </span>

@@ -23,7 +23,7 @@ export function PanelHost({ children }: { readonly children: ReactNode }) {
   const t = useT()
   const mode = useAuthoringMode()
   const authoringPanel =
-    mode === null ? null : { title: t(`lens.${mode}`), body: <AuthoringPanel mode={mode} /> }
+    mode === null ? null : { title: t(`panel.${mode}`), body: <AuthoringPanel mode={mode} /> }
   const [shown, show] = useState(false)
   const [move] = useState(() => (slot: HTMLElement | null) => {
     slot?.append(container)

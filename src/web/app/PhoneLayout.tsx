@@ -36,17 +36,17 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const isHandheld = useMediaQuery(HANDHELD_QUERY)
   const showsClientForm = useApp(({ view }) => view.selection?.kind === 'client') && isHandheld
   const showsActions = useHasStageFooter() && isHandheld
-  const lens = useApp(({ view }) => view.panel)
+  const panel = useApp(({ view }) => view.panel)
   const isInTour = useApp(({ view }) => view.tour?.endedAtAction === null)
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
   useBackgroundPlayback(subject !== null || visibleArea !== null)
   const authoringMode = useAuthoringMode()
-  const isAuthoring = authoringMode !== null && lens === 'guide'
+  const isAuthoring = authoringMode !== null && panel === 'guide'
   // A received assignment is solved on the stage, so leave the stage its room.
   const panelFraction =
-    authoringMode === 'received' && lens === 'log' ? 0 : (MIN_SHEET_FRACTION[lens] ?? 0.38)
-  const minFraction = isAuthoring || why.target !== null || lens === 'console' ? 0.42 : panelFraction
+    authoringMode === 'received' && panel === 'log' ? 0 : (MIN_SHEET_FRACTION[panel] ?? 0.38)
+  const minFraction = isAuthoring || why.target !== null || panel === 'console' ? 0.42 : panelFraction
   const minHeight =
     minFraction > 0 ? height * minFraction : showsClientForm ? FORM_HEIGHT : showsActions ? ROW_HEIGHT : 0
   const sheetHeight = Math.max(sheet.value, Math.min(sheet.max, minHeight))
@@ -54,9 +54,9 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
     <div
       className={styles.phone}
       // An exercise in the simplified layout uses the story grid: stage and caption only.
-      data-told={isSimple ? 'story' : storyKind}
+      data-story-kind={isSimple ? 'story' : storyKind}
       data-subject={subject !== null || undefined}
-      data-opening={isInTour ? 'led' : undefined}
+      data-tour={isInTour ? 'led' : undefined}
       data-keyboard={visibleArea !== null || undefined}
       style={
         {
@@ -79,7 +79,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         <CaptionArea armed={!isHandheld} />
       </section>
       {!isInTour && !isSimple && storyKind !== 'story' && (
-        <aside className={styles.side} aria-label={t('shell.lens')}>
+        <aside className={styles.side} aria-label={t('shell.panel')}>
           <div className={styles.grab}>
             <ResizeHandle label={t('shell.sheet')} orientation="horizontal" {...sheet} />
           </div>
@@ -92,7 +92,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         </aside>
       )}
       {!isInTour && !isSimple && (
-        <footer className={styles.time} aria-label={t('shell.tape')}>
+        <footer className={styles.time} aria-label={t('shell.timeline')}>
           <div className={styles.timeline}>
             <Timeline />
           </div>

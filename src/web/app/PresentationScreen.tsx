@@ -36,7 +36,7 @@ export function PresentationScreen() {
     const onFullscreenChange = (): void => {
       if (document.fullscreenElement !== null) return
       // If a stage tool is active, Escape was meant to cancel the tool.
-      if (document.querySelector('[data-room] [role=toolbar]') === null)
+      if (document.querySelector('[data-presentation] [role=toolbar]') === null)
         return setPresentationMode(session, false)
       dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }))
     }

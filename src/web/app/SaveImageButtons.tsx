@@ -20,10 +20,10 @@ export function SaveImageButtons({ onDone }: { readonly onDone: () => void }) {
     if (scene === null) return
     const stem = imageFileStem(session.playhead())
     downloadStageImage(scene, kind, stem).then(
-      () => session.showNotice('news', t('shell.pictureSaved', { name: `${stem}.${kind}` })),
+      () => session.showNotice('info', t('shell.pictureSaved', { name: `${stem}.${kind}` })),
       (error: unknown) => {
         const why = error instanceof ImageExportError ? error.why : null
-        session.showNotice('news', t('shell.pictureFailed', { why }))
+        session.showNotice('info', t('shell.pictureFailed', { why }))
       },
     )
   }

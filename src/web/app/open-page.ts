@@ -12,7 +12,7 @@ import { syncStoryLayers } from './story-layers.ts'
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
 export function openPage(): Session {
   const first = readUrl(location.hash)
-  const timeline = readStored('tape')
+  const timeline = readStored('timeline')
   const session = createSession({
     spawn: startWorker,
     recording: first.recording,

@@ -105,7 +105,7 @@ function storyRunKeys(screen: Screen): Partial<ShareState> {
   }
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
   if (screen.story.matches('away')) return { ...changed, step: step + 1 }
-  if (story.task === null || !(screen.story.hasTag('tried') || revealedAt !== null)) return shown
+  if (story.task === null || !(screen.story.hasTag('attempting') || revealedAt !== null)) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
   const isAttempt =
     resumes ||

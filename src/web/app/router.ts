@@ -152,7 +152,7 @@ async function apply(
   const load = (): Promise<void> => session.load(recording, at, { undo })
   const from = store.getState().route
   const isNextStep =
-    route.page === 'story' && isSamePage(from, route) && !hasRun && story.getSnapshot().hasTag('told')
+    route.page === 'story' && isSamePage(from, route) && !hasRun && story.getSnapshot().hasTag('narrating')
 
   if (isNextStep) {
     const { lang, theme, motion, present, selection } = view
@@ -178,7 +178,7 @@ async function apply(
   if (!isCurrent()) return
   // A story that was told until the user changed its run has just loaded the original.
   const hasStrayed = hasRun && story.getSnapshot().matches('here')
-  if (hasStrayed) story.send({ type: 'STRAY' })
+  if (hasStrayed) story.send({ type: 'DIVERGE' })
   if (hasStrayed || (run === 'user' && !isFirst)) await load()
   else await session.loaded()
   if (!isCurrent()) return
@@ -186,7 +186,7 @@ async function apply(
     session.setView({ panel: url.panel })
   if (run === 'story' && url.selection !== null) session.select(url.selection)
   if (!hasRun) return
-  if (url.revealedAt !== null) story.send({ type: 'LIFT', at: url.revealedAt })
+  if (url.revealedAt !== null) story.send({ type: 'REVEAL', at: url.revealedAt })
   if (!isFirst || run === 'story') {
     if (play) session.play()
     else session.pause()

@@ -8,7 +8,7 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<ViewState, 'la
   const [page = '', hash = ''] = link.split('#')
   const kept = hash
     .split('&')
-    .filter((part) => !/^(embed|controls|lock|signs|allow|play|lang|theme)=/.test(part))
+    .filter((part) => !/^(embed|controls|lock|layers|allow|play|lang|theme)=/.test(part))
   return `${page}#${[...kept, `lang=${lang}`, `theme=${theme}`].join('&')}`
 }
 
@@ -17,7 +17,7 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<ViewState, 'la
  * user actions.
  */
 export function toShareUrl(link: string, recording: Recording): string {
-  const shared = link.replace(/&select=(member|link|msg|client|wall)\b[^&]*/, '')
+  const shared = link.replace(/&select=(member|link|msg|client|partition)\b[^&]*/, '')
   const run = runToUrlFields(recording)
   if (run.recording != null || /&(exercise|drill|story)=/.test(shared)) return shared
   return shared.replace(/&r=[^&]*$/, formatUrlHash({ ...EMPTY_SHARE_STATE, ...run }).replace('v=1', ''))

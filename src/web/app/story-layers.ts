@@ -41,14 +41,14 @@ export function syncStoryLayers(session: Session): void {
     // A layer appears with its caption, and its callout stays as long as that caption is shown.
     const at = captionAt?.step ?? step
     const simpleDetail = view.simplifiesLessons ? simpleDetailOf(now.context, at) : null
-    const { explains: introduced, ...signs } = simpleDetail ?? FULL_DETAIL
+    const { explains: introduced, ...layers } = simpleDetail ?? FULL_DETAIL
     const isCaptionShown = now.matches('here') && captionAt?.answer === null
     const explains = !isCaptionShown
       ? undefined
       : simpleDetail === null && story?.task === null
         ? calloutForStep(story.steps[at])
         : introduced
-    const detail = explains === undefined ? signs : { ...signs, explains }
+    const detail = explains === undefined ? layers : { ...layers, explains }
     if (JSON.stringify(detail) !== JSON.stringify(view.detail)) session.setView({ detail })
   }
   storyActor.subscribe(sync)

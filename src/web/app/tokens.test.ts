@@ -62,7 +62,7 @@ const VISION_MATRICES: Readonly<Record<string, readonly Vec3[]>> = {
   ],
 }
 
-describe.each<Theme>(['night', 'paper'])('%s', (theme) => {
+describe.each<Theme>(['dark', 'light'])('%s', (theme) => {
   const tokens = parseThemeTokens(css, theme)
   const linear = (name: string): Vec3 => oklchToLinearRgb(resolveOklch(tokens, name))
   const luminance = (name: string): number => {

@@ -20,7 +20,7 @@ export function useAreaAboveKeyboard(): VisibleArea | null {
     if (viewport === null) return
     let fullSize = { width: innerWidth, height: innerHeight }
     const update = (): void => {
-      const isTyping = document.activeElement?.matches('#lens-body :is(input, textarea)') === true
+      const isTyping = document.activeElement?.matches('#panel-body :is(input, textarea)') === true
       if (innerWidth !== fullSize.width || innerHeight > fullSize.height)
         fullSize = { width: innerWidth, height: innerHeight }
       const isCovered = fullSize.height - viewport.height * viewport.scale >= MIN_KEYBOARD_HEIGHT

@@ -73,7 +73,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     const { story } = session
     const now = story.getSnapshot()
     if (lock === 'seek' || lock === 'all') return null
-    if (now.matches('closed') || now.matches('staging') || now.hasTag('tried') || now.matches('lifted'))
+    if (now.matches('closed') || now.matches('staging') || now.hasTag('attempting') || now.matches('lifted'))
       return null
     const press = (key: string) => (): void =>
       document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)?.click()
@@ -98,7 +98,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
   }
 
   const timeKey = (event: KeyboardEvent): (() => void) | null => {
-    const unit = event.shiftKey ? 'message' : 'sentence'
+    const unit = event.shiftKey ? 'message' : 'caption'
     switch (event.key) {
       case ' ':
         return () => session.toggle()

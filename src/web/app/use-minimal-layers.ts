@@ -13,10 +13,10 @@ import { selectContextAtStep } from '../ui/kit/use-highlights.ts'
 import { useCaption } from '../ui/captions/use-caption.ts'
 
 /** Limits a small embed's stage to the layers that its caption refers to, unless the author asked for all of them. */
-export function useMinimalLayers({ parts, controls, signs }: EmbedSettings): void {
+export function useMinimalLayers({ parts, controls, layers }: EmbedSettings): void {
   const { lang } = useT()
   const session = useSession()
-  const isMinimal = signs !== 'all' && controls !== 'full' && parts.every((part) => part === 'narration')
+  const isMinimal = layers !== 'all' && controls !== 'full' && parts.every((part) => part === 'narration')
   const context = useStory(selectContextAtStep)
   const texts = useGlossary(isMinimal && context !== null ? lang : null)
   const hasNoStory = useStory(({ context: { source } }) => source === null)

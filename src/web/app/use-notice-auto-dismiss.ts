@@ -73,5 +73,5 @@ function isUrlNotice({ error }: Notice): boolean {
 }
 
 function displayDurationMs({ tone, text }: Notice): number {
-  return tone === 'news' ? INFO_DURATION_MS : ERROR_DURATION_MS + text.length * MS_PER_CHARACTER
+  return tone === 'info' ? INFO_DURATION_MS : ERROR_DURATION_MS + text.length * MS_PER_CHARACTER
 }

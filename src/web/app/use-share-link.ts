@@ -10,12 +10,12 @@ export function useShareLink(): () => void {
   const session = useSession()
   return () => {
     if (session.store.getState().view.hasPrivateFiles)
-      return session.showNotice('refusal', t('shell.privateOpen'))
+      return session.showNotice('error', t('shell.privateOpen'))
     const link = toShareUrl(session.link(), session.recording())
     void copyText(link).then((copied) => {
       const off = getDisabledRules(session.recording().config).length > 0
-      if (copied) session.showNotice('news', t('shell.linkCopied') + (off ? ` ${t('rules.linkSays')}` : ''))
-      else session.showNotice('news', link)
+      if (copied) session.showNotice('info', t('shell.linkCopied') + (off ? ` ${t('rules.linkSays')}` : ''))
+      else session.showNotice('info', link)
     })
   }
 }

@@ -29,9 +29,9 @@ if (story !== null) {
 }
 
 function applyThemeAndLanguage(): void {
-  const theme = (['paper', 'night'] as const).find((one) => one === params.get('theme')) ?? view.theme
+  const theme = (['light', 'dark'] as const).find((one) => one === params.get('theme')) ?? view.theme
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches
-  document.documentElement.dataset.theme = theme === 'auto' ? (isDark ? 'night' : 'paper') : theme
+  document.documentElement.dataset.theme = theme === 'auto' ? (isDark ? 'dark' : 'light') : theme
   document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'
 }
 

@@ -55,7 +55,7 @@ export function showStoryPoster(lang: Lang, story: string, step: number, isPhone
   void loadStoryPoster(lang, story, step).then((poster) => {
     if (poster === null) return removePoster()
     const { isAlone, title, sentence, desk, phone } = poster
-    cover.toggleAttribute('data-alone', isAlone)
+    cover.toggleAttribute('data-no-panel', isAlone)
     cover.innerHTML = `<b>${title}</b>${(isPhone ? phone : desk) || '<i></i>'}<p>${sentence}</p>`
   })
 }

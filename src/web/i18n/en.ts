@@ -11,10 +11,10 @@ import { whyCardTexts } from './en/why-card.ts'
 export const en = {
   shell: appShellTexts,
   stage: stageTexts,
-  tape: timelineTexts,
+  timeline: timelineTexts,
   jump: jumpMenuTexts,
   branches: branchTexts,
-  lens: panelTexts,
+  panel: panelTexts,
   why: whyCardTexts,
   rules: safetyRuleTexts,
 } as const

@@ -83,7 +83,7 @@ export function formatUserErrorZh(r: UserError): string {
       return '客户端的消息不能拖延。'
     case 'client-message-dropped':
       return '客户端的消息不能丢弃。'
-    case 'network-whole':
+    case 'not-partitioned':
       return '网络是完好的。'
     case 'no-leader':
       return '现在没有领导者。'
@@ -146,9 +146,9 @@ export function formatUserErrorZh(r: UserError): string {
       return `模拟停了：“${r.claim}”。`
     case 'bad-recording':
       return `这份运行记录读不了，问题是：“${r.problem}”`
-    case 'plays-otherwise':
+    case 'replay-mismatch':
       return `这个链接是 etcdscope ${r.engine} 做的。那时，这一刻${r.was.leader === null ? '没有领导者' : `是 ${r.was.leader} 在领导`}，任期 ${r.was.term}，已提交到 ${r.was.commit}。现在重放同一次运行，走向不一样了。`
-    case 'bad-address':
+    case 'bad-url':
       return r.key === 'r'
         ? `链接里的运行记录读不了：${formatUrlErrorZh(r.problem)}`
         : `地址里的 ${r.key}=${r.value} 用不了：${formatUrlErrorZh(r.problem)}`
@@ -163,7 +163,7 @@ function formatUrlErrorZh(p: UrlError): string {
   switch (p.is) {
     case 'not-one-of':
       return `只能是 ${p.options.join('、')} 里的一个。`
-    case 'not-whole':
+    case 'not-integer':
       return `请写 ${p.min} 到 ${p.max} 之间的整数。`
     case 'no-parts':
       return `“stage”之后每一部分只能是 ${p.parts.join('、')} 里的一个。`

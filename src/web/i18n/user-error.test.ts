@@ -46,7 +46,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'no-machine': { why: 'no-machine' },
   'client-message-delayed': { why: 'client-message-delayed' },
   'client-message-dropped': { why: 'client-message-dropped' },
-  'network-whole': { why: 'network-whole' },
+  'not-partitioned': { why: 'not-partitioned' },
   'no-leader': { why: 'no-leader' },
   'joint-already': { why: 'joint-already' },
   'not-joint': { why: 'not-joint' },
@@ -76,15 +76,15 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'no-worker': { why: 'no-worker' },
   'worker-stopped': { why: 'worker-stopped', claim: 'out of memory' },
   'bad-recording': { why: 'bad-recording', problem: 'This recording is refused: recording.seed is missing.' },
-  'plays-otherwise': {
-    why: 'plays-otherwise',
+  'replay-mismatch': {
+    why: 'replay-mismatch',
     engine: '0.0.9',
     was: { leader: 'n4', term: 2, commit: 15 },
     is: { leader: null, term: 3, commit: 14 },
   },
-  'bad-address': {
-    why: 'bad-address',
-    key: 'lens',
+  'bad-url': {
+    why: 'bad-url',
+    key: 'panel',
     value: 'log2',
     problem: { is: 'not-one-of', options: ['log', 'disk'] },
   },
@@ -117,7 +117,7 @@ test('Chinese error messages contain no English except in quotes', () => {
 test('every URL error has a distinct message in both languages', () => {
   const problems: readonly UrlError[] = [
     { is: 'not-one-of', options: ['log', 'disk'] },
-    { is: 'not-whole', min: 1, max: 9 },
+    { is: 'not-integer', min: 1, max: 9 },
     { is: 'no-parts', parts: ['log'] },
     { is: 'no-origin', origin: 'x' },
     { is: 'other-version' },
@@ -128,7 +128,7 @@ test('every URL error has a distinct message in both languages', () => {
     { is: 'large-link' },
     { is: 'words', text: 'recording.seed is missing' },
   ]
-  const all = problems.map((problem): UserError => ({ why: 'bad-address', key: 'r', value: '', problem }))
+  const all = problems.map((problem): UserError => ({ why: 'bad-url', key: 'r', value: '', problem }))
   expect(new Set(all.map(formatUserError)).size).toBe(all.length)
   expect(new Set(all.map(inChinese)).size).toBe(all.length)
   for (const error of all) {

@@ -12,10 +12,10 @@ import { whyCardTexts } from './zh/why-card.ts'
 export const zh: { readonly [A in keyof typeof en]: TranslatedCatalog<(typeof en)[A]> } = {
   shell: appShellTexts,
   stage: stageTexts,
-  tape: timelineTexts,
+  timeline: timelineTexts,
   jump: jumpMenuTexts,
   branches: branchTexts,
-  lens: panelTexts,
+  panel: panelTexts,
   why: whyCardTexts,
   rules: safetyRuleTexts,
 }

@@ -223,14 +223,14 @@ function isAcrossPartition(
 ): boolean {
   if (target === null) return false
   const way = { x1: x + width / 2, y1: y + height / 2, x2: target.x, y2: target.y }
-  return partitionLines.some((wall) => segmentIntersection(way, wall) !== null)
+  return partitionLines.some((divider) => segmentIntersection(way, divider) !== null)
 }
 
 function hardCost(box: Box, layout: StageLayout, cards: readonly ClientCard[]): number {
   const reach = layout.size.isPresenting === true ? 78 * layout.k + 3 : 82 * layout.k + 6
   let cost = 0
   for (const spot of layout.positions.values()) cost += Math.max(0, circleOverlapDepth(box, spot, reach)) * 50
-  for (const wall of layout.partitionLines) cost += lineLengthInBox(wall, inflateBox(box, 8)) * 20
+  for (const divider of layout.partitionLines) cost += lineLengthInBox(divider, inflateBox(box, 8)) * 20
   for (const other of layout.reserved) cost += overlapArea(inflateBox(box, 6), other)
   for (const clientCard of cards) cost += overlapArea(inflateBox(box, 8), clientCard.box) * 4
   return cost

@@ -33,9 +33,9 @@ test('messages in opposite directions use separate tracks', () => {
 test('a message dropped by a partition stops at the partition line', () => {
   const flight = aFlight(3, { to: 'n5', dropped: { at: FIXTURE_TIME - 1000, why: 'cut' } })
   const point = flightPosition(flight, inputAt(FIXTURE_TIME))!
-  const wall = plan.layout.partitionLines[0]!
+  const divider = plan.layout.partitionLines[0]!
   const side = (p: { x: number; y: number }): number =>
-    (wall.x2 - wall.x1) * (p.y - wall.y1) - (wall.y2 - wall.y1) * (p.x - wall.x1)
+    (divider.x2 - divider.x1) * (p.y - divider.y1) - (divider.y2 - divider.y1) * (p.x - divider.x1)
   expect(Math.sign(side(point))).toBe(Math.sign(side(plan.layout.positions.get('n2')!)))
 })
 

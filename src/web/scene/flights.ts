@@ -355,5 +355,5 @@ function isFree(box: Box, occupancy: Occupancy, input: FlightDrawInput): boolean
     if (overlapArea(box, boxAround(spot, 2 * reach, 2 * reach)) > 0) return false
   }
   const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
-  return input.partitionLines.every((wall) => distanceToLine(center, wall) > 8 + box.height / 2)
+  return input.partitionLines.every((divider) => distanceToLine(center, divider) > 8 + box.height / 2)
 }

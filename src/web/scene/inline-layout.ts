@@ -33,13 +33,13 @@ export function arrangeInLine(
   const pitch = Math.min((isRow ? width : height) / count, Math.max(230 * k, isRow ? 100 : 0))
   const at = (index: number): number => (isRow ? width : height) / 2 + (index - (count - 1) / 2) * pitch
   const cut = at(first.length - 0.5)
-  const wall = isRow ? { x1: cut, y1: 0, x2: cut, y2: height } : { x1: 0, y1: cut, x2: width, y2: cut }
+  const divider = isRow ? { x1: cut, y1: 0, x2: cut, y2: height } : { x1: 0, y1: cut, x2: width, y2: cut }
   return {
     k,
     positions: Array.from({ length: count }, (_, i) =>
       isRow ? { x: at(i), y: height / 2 + 8 } : { x: width / 2, y: at(i) },
     ),
-    partitionLines: groups.length === 2 ? [wall] : [],
+    partitionLines: groups.length === 2 ? [divider] : [],
     crossed: 0,
   }
 }

@@ -49,8 +49,8 @@ function layoutProblems(layout: StageLayout): string[] {
     }
     if (layout.reserved.some((box) => circleOverlapDepth(box, p, reach) > 0))
       found.push(`${name} is under buttons`)
-    if (layout.partitionLines.some((wall) => distanceToLine(p, wall) < reach + 6))
-      found.push(`${name} is in a wall`)
+    if (layout.partitionLines.some((divider) => distanceToLine(p, divider) < reach + 6))
+      found.push(`${name} is in a divider`)
   })
   return found
 }
@@ -84,10 +84,12 @@ test('each group is on its own side of the partition line', () => {
     ['n2', 'n4', 'n5'],
     ['n1', 'n3'],
   ])
-  const wall = layout.partitionLines[0]!
+  const divider = layout.partitionLines[0]!
   const side = (name: string): number => {
     const p = layout.positions.get(name)!
-    return Math.sign((wall.x2 - wall.x1) * (p.y - wall.y1) - (wall.y2 - wall.y1) * (p.x - wall.x1))
+    return Math.sign(
+      (divider.x2 - divider.x1) * (p.y - divider.y1) - (divider.y2 - divider.y1) * (p.x - divider.x1),
+    )
   }
   expect(new Set([side('n1'), side('n3')]).size).toBe(1)
   expect(new Set([side('n2'), side('n4'), side('n5')]).size).toBe(1)
@@ -97,7 +99,7 @@ test('each group is on its own side of the partition line', () => {
 test('three groups are separated by three lines that meet at one point', () => {
   const layout = laidOut(5, { width: 872, height: 500 }, [['n1'], ['n2', 'n3'], ['n4', 'n5']])
   expect(layout.partitionLines).toHaveLength(3)
-  expect(new Set(layout.partitionLines.map((wall) => `${wall.x1} ${wall.y1}`)).size).toBe(1)
+  expect(new Set(layout.partitionLines.map((divider) => `${divider.x1} ${divider.y1}`)).size).toBe(1)
   expect(layoutProblems(layout)).toEqual([])
 })
 

@@ -182,7 +182,7 @@ function hardCost(box: Box, member: Name, layout: StageLayout, cards: readonly B
     if (name !== member) cost += Math.max(0, circleOverlapDepth(box, spot, 80 * layout.k + 3)) * 60
   }
   for (const other of [...layout.reserved, ...cards]) cost += overlapArea(inflateBox(box, 4), other)
-  for (const wall of layout.partitionLines) cost += lineLengthInBox(wall, inflateBox(box, 8)) * 12
+  for (const divider of layout.partitionLines) cost += lineLengthInBox(divider, inflateBox(box, 8)) * 12
   return cost
 }
 

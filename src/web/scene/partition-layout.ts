@@ -104,14 +104,14 @@ function relax(
   for (let round = 0; round < rounds; round++) {
     const low = Math.min(...a.map(along))
     const high = Math.max(...b.map(along))
-    const wall = (low + high) / 2
+    const divider = (low + high) / 2
     let pushed = 0
     for (const [group, sign] of [
       [a, 1],
       [b, -1],
     ] as const) {
       for (const i of group) {
-        const short = clear - sign * (along(i) - wall)
+        const short = clear - sign * (along(i) - divider)
         const p = positions[i]
         if (short <= 0 || p === undefined) continue
         p.x += u.x * sign * short

@@ -19,7 +19,7 @@ const HALF_BAND = 5.5
  * Draws a partition as two lines with a solid core. A partition that is still being chosen is dashed and has no core.
  */
 export function partitionLineMarks(line: Line, i: number, planned: boolean): readonly Mark[] {
-  const id = `wall:${i}`
+  const id = `partition:${i}`
   const d = Math.max(1, Math.hypot(line.x2 - line.x1, line.y2 - line.y1))
   const [nx, ny] = [(-(line.y2 - line.y1) / d) * HALF_BAND, ((line.x2 - line.x1) / d) * HALF_BAND]
   const beside = (sign: number): string =>
@@ -134,12 +134,12 @@ export function partitionLabelMarks(label: string, at: Point, rotate: number): r
   const paint = { weight: 560, halo: 'bg0', z: 55 } as const
   if (!isUpright(label, rotate)) {
     const [x, y] = [at.x - 5 * Math.sin(a), at.y + 5 * Math.cos(a)]
-    return [textMark('wall:label', label, { x, y, rotate, ...paint })]
+    return [textMark('partition:label', label, { x, y, rotate, ...paint })]
   }
   const letters = Array.from(label)
   return letters.map((letter, i) => {
     const along = Math.sign(a) * (i - (letters.length - 1) / 2) * CHARACTER_PITCH
     const [x, y] = [at.x + along * Math.cos(a), at.y + along * Math.sin(a) + 5]
-    return textMark(`wall:label:${i}`, letter, { x, y, ...paint })
+    return textMark(`partition:label:${i}`, letter, { x, y, ...paint })
   })
 }

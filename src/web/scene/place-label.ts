@@ -181,7 +181,8 @@ function isFree(box: Box, line: Line, member: Name, { layout, taken }: LabelSpac
       (other) => overlapArea(inflateBox(box, 7), other) === 0 && lineLengthInBox(line, other) < 4,
     ) &&
     partitionLines.every(
-      (wall) => lineLengthInBox(wall, inflateBox(box, 6)) === 0 && segmentIntersection(wall, line) === null,
+      (divider) =>
+        lineLengthInBox(divider, inflateBox(box, 6)) === 0 && segmentIntersection(divider, line) === null,
     ) &&
     [...positions].every(
       ([name, spot]) =>

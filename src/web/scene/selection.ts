@@ -12,7 +12,7 @@ export type StageTarget =
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'client'; readonly client: Name }
-  | { readonly kind: 'wall' }
+  | { readonly kind: 'partition' }
 
 /**
  * Reason for drawing brackets around a target: it is selected, hovered in another view (`linked`) or highlighted by a
@@ -90,7 +90,7 @@ export function stageTargetBox(
       const card = cards.find((one) => one.client === target.client)
       return card === undefined ? null : inflateBox(card.box, 5)
     }
-    case 'wall':
+    case 'partition':
       return partitionLabel ?? partitionCenterBox(layout)
     case 'message':
       return null
@@ -102,10 +102,10 @@ export function linkMidpoint({ line }: StageLink): Point {
 }
 
 function partitionCenterBox({ partitionLines }: StageLayout): Box | null {
-  const [wall] = partitionLines
-  return wall === undefined
+  const [divider] = partitionLines
+  return divider === undefined
     ? null
-    : boxAround({ x: (wall.x1 + wall.x2) / 2, y: (wall.y1 + wall.y2) / 2 }, 30, 30)
+    : boxAround({ x: (divider.x1 + divider.x2) / 2, y: (divider.y1 + divider.y2) / 2 }, 30, 30)
 }
 
 function isPair(link: StageLink, a: Name, b: Name): boolean {

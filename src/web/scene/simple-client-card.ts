@@ -148,10 +148,10 @@ function costOf(
   let cost = isBoxInside(box, size, 2) ? 0 : 1000
   for (const spot of positions.values()) cost += Math.max(0, circleOverlapDepth(box, spot, 74 * k + 3))
   for (const other of [...taken, ...reserved]) cost += overlapArea(inflateBox(box, 6), other)
-  for (const wall of partitionLines) cost += lineLengthInBox(wall, inflateBox(box, 8))
+  for (const divider of partitionLines) cost += lineLengthInBox(divider, inflateBox(box, 8))
   if (target === undefined) return cost
   const way = { x1: box.x + box.width / 2, y1: box.y + box.height / 2, x2: target.x, y2: target.y }
-  return partitionLines.some((wall) => segmentIntersection(way, wall) !== null) ? cost + 5 : cost
+  return partitionLines.some((divider) => segmentIntersection(way, divider) !== null) ? cost + 5 : cost
 }
 
 /** Searches a grid for the zero-cost box closest to a point. */

@@ -34,7 +34,7 @@ export function arrangeSpokes(
     const hub = { x: oval.cx, y: oval.cy }
     const partitionLines = pointsOnEllipse(gaps, oval).map((p) => outward(hub, p, input.size))
     const clear = positions.every((p) =>
-      partitionLines.every((wall) => distanceToLine(p, wall) >= MEMBER_CLEARANCE * k + 10),
+      partitionLines.every((divider) => distanceToLine(p, divider) >= MEMBER_CLEARANCE * k + 10),
     )
     if (clear && membersFit(positions, input, k)) return { positions, partitionLines, crossed: 0 }
   }

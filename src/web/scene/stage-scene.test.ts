@@ -57,7 +57,7 @@ function findOverlaps(plan: StagePlan): string[] {
       found.push(`${name} leaves the stage`)
     }
     const middle = { x: x + width / 2, y: y + height / 2 }
-    if (layout.partitionLines.some((wall) => distanceToLine(middle, wall) < height / 2))
+    if (layout.partitionLines.some((divider) => distanceToLine(middle, divider) < height / 2))
       found.push(`${name} is on a partition line`)
   })
   return found

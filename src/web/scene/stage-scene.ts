@@ -288,8 +288,8 @@ export function buildBackgroundMarks(input: StaticSceneInput, plan: StagePlan): 
   const gone = new Set(world.members.filter(isRemovedMember).map(({ name }) => name))
   for (const link of isFull ? plan.links : [])
     if (!gone.has(link.a) && !gone.has(link.b)) marks.push(...linkMarks(link, world.links))
-  plan.layout.partitionLines.forEach((wall, i) =>
-    marks.push(...partitionLineMarks(wall, i, plannedGroups !== null)),
+  plan.layout.partitionLines.forEach((divider, i) =>
+    marks.push(...partitionLineMarks(divider, i, plannedGroups !== null)),
   )
   for (const card of plan.cards) {
     const client = world.clients.find((one) => one.name === card.client)

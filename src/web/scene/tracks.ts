@@ -148,15 +148,15 @@ function progressOf(
   const span = Math.max(1, flight.arrivesAt - flight.sent.at)
   const died = flight.dropped
   if (died === null) return Math.min(1, Math.max(0, (at - flight.sent.at) / span))
-  const wall = died.why === 'cut' ? firstPartitionCrossing(track, partitionLines) : null
+  const divider = died.why === 'cut' ? firstPartitionCrossing(track, partitionLines) : null
   const end =
-    wall ?? (died.why === 'cut' ? 0.5 : Math.min(1, Math.max(0.08, (died.at - flight.sent.at) / span)))
+    divider ?? (died.why === 'cut' ? 0.5 : Math.min(1, Math.max(0.08, (died.at - flight.sent.at) / span)))
   const life = Math.max(1, died.at - flight.sent.at)
   return end * Math.min(1, Math.max(0, (at - flight.sent.at) / life))
 }
 
 function firstPartitionCrossing(track: Line, walls: readonly Line[]): number | null {
-  const hits = walls.map((wall) => segmentIntersection(track, wall)).filter((share) => share !== null)
+  const hits = walls.map((divider) => segmentIntersection(track, divider)).filter((share) => share !== null)
   return hits.length === 0
     ? null
     : Math.max(0, Math.min(...hits) - 6 / Math.hypot(track.x2 - track.x1, track.y2 - track.y1))

@@ -348,7 +348,7 @@ test('seekLandmark jumps to the next invariant violation', async () => {
   expect(world(session)?.violations).toHaveLength(1)
   await session.seekLandmark('previous', 'violation')
   expect(session.store.getState().notice).toMatchObject({
-    tone: 'news',
+    tone: 'info',
     text: expect.stringMatching(/no violation/) as string,
   })
 })

@@ -85,10 +85,10 @@ export function createSession(options: SessionOptions): Session {
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {
       await run.opened()
       const at = moment ?? frames.currentPos()
-      const response = await client.request({ kind: 'lens', at, query })
+      const response = await client.request({ kind: 'panel', at, query })
       if (!response.ok) return response
       assert(
-        response.value.kind === 'lens' && response.value.view.about === query.about,
+        response.value.kind === 'panel' && response.value.view.about === query.about,
         'a panel query gets a response of the same kind',
       )
       return ok({ at, view: response.value.view as PanelResponseOf<Q> })
@@ -111,7 +111,7 @@ export function createSession(options: SessionOptions): Session {
         shown.recording === null ? options.at : frames.currentPos(),
         shown.userActions,
       )
-      if (store.getState().status.kind === 'ready') modes.send({ type: 'REVIVE' })
+      if (store.getState().status.kind === 'ready') modes.send({ type: 'RESTART' })
     },
     spawnWorker: () => options.spawn(),
     showNotice: (tone, text) => notices.show(tone, text),
@@ -125,13 +125,13 @@ export function createSession(options: SessionOptions): Session {
       const { source, suspended } = storyState.context
       const { step } = suspended ?? storyState.context
       const hash =
-        source !== null && storyState.hasTag('told')
+        source !== null && storyState.hasTag('narrating')
           ? formatStoryHash(source, step)
           : formatMomentHash(
               { view, route },
               recording(),
               at ?? frames.currentPos(),
-              storyState.hasTag('tried') ? source : null,
+              storyState.hasTag('attempting') ? source : null,
               at === undefined && moment !== null ? computeFingerprint(moment.world) : null,
             )
       return `${page}#${hash}`
@@ -152,7 +152,7 @@ export function createSession(options: SessionOptions): Session {
     modes.start()
     if (options.play) modes.send({ type: 'PLAY' })
     return watchUserActivity({
-      onActivity: () => modes.send({ type: 'SIGN' }),
+      onActivity: () => modes.send({ type: 'ACTIVITY' }),
       onHidden: () => modes.send({ type: 'HIDE' }),
       onVisible: () => modes.send({ type: 'SHOW' }),
     })

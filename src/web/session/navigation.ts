@@ -63,6 +63,7 @@ export function isSamePage(a: Route, b: Route): boolean {
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<ViewState> {
   if (page === 'editor') return { panel: 'guide', isTimelineOpen: false, tour: null, detail: FULL_DETAIL }
-  if (page === 'story') return { tour: null, ...(readStored('tape') !== 'open' && { isTimelineOpen: false }) }
+  if (page === 'story')
+    return { tour: null, ...(readStored('timeline') !== 'open' && { isTimelineOpen: false }) }
   return {}
 }

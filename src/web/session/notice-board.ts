@@ -43,9 +43,9 @@ function toneOf({ why }: UserError): Notice['tone'] {
     case 'run-ends':
     case 'nothing-undone':
     case 'nothing-to-undo':
-    case 'plays-otherwise':
-      return 'news'
+    case 'replay-mismatch':
+      return 'info'
     default:
-      return 'refusal'
+      return 'error'
   }
 }

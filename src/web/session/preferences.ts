@@ -11,7 +11,7 @@ export function loadViewPreferences(): Pick<ViewState, 'theme' | 'lang' | 'motio
   const motion = readStored('motion')
   const reduced = matchMedia('(prefers-reduced-motion: reduce)').matches
   return {
-    theme: theme === 'paper' || theme === 'night' ? theme : 'auto',
+    theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
     lang:
       lang === 'en' || lang === 'zh' ? lang : navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en',
     motion: motion === 'full' || motion === 'reduced' ? motion : reduced ? 'reduced' : 'full',

@@ -69,7 +69,7 @@ export function createRunControls(
       const { view, moment } = store.getState()
       const input = formToInput(view.clientForm, moment?.world)
       if (!input.ok) return notices.showError(input.error)
-      modes.send({ type: 'WRITTEN' })
+      modes.send({ type: 'CLOSE_FORM' })
       // Clear the form for the next request. The sent one appears in the request list.
       store.setState(({ view }) => ({
         view: { ...view, clientForm: { ...view.clientForm, key: '', value: '' } },

@@ -56,7 +56,7 @@ export interface Session extends Navigation, TimeControls, RunControls, ViewCont
   spawnWorker(): Promise<Worker>
 
   /** Shows a notice. `text` must already be in the user's language. */
-  showNotice(tone: 'refusal' | 'news', text: string): void
+  showNotice(tone: 'error' | 'info', text: string): void
   showError(error: UserError): void
   dismissNotice(): void
 

@@ -113,14 +113,15 @@ export function createStoryPlayer(
         watch: fromCallback<StoryEvent, StoryMoment>(({ sendBack }) => {
           const here = frames.currentPos()
           return store.subscribe(() => {
-            if (comparePos(frames.currentPos(), here) !== 0) sendBack({ type: 'STRAY' })
+            if (comparePos(frames.currentPos(), here) !== 0) sendBack({ type: 'DIVERGE' })
           })
         }),
         judge: fromCallback<StoryEvent, LoadedStory>(({ input, sendBack }) => {
           let isOver = false
           let leave = (): void => undefined
           void importLoader().then(({ watchGoal }) => {
-            if (!isOver) leave = watchGoal(staging, input, (judged) => sendBack({ type: 'JUDGED', judged }))
+            if (!isOver)
+              leave = watchGoal(staging, input, (judged) => sendBack({ type: 'GOAL_CHECKED', judged }))
           })
           return () => {
             isOver = true
@@ -176,7 +177,7 @@ function syncStoryLanguage(
       (staged) => {
         const isWanted = actor.getSnapshot().context.story === story && store.getState().view.lang === lang
         if (isWanted && staged.story.steps.length === story.steps.length)
-          actor.send({ type: 'REWORD', staged })
+          actor.send({ type: 'TRANSLATE', staged })
       },
       // If loading fails, for example offline, keep the current language.
       () => undefined,

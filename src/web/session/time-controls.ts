@@ -78,7 +78,7 @@ export function createTimeControls(frames: FramePlayer, run: RunClient, modes: M
     setSpeedBoost: (factor) => frames.setSpeedBoost(factor),
     hold: () => {
       let isHeld = true
-      modes.send({ type: 'READ' })
+      modes.send({ type: 'HOLD' })
       return () => {
         if (isHeld) modes.send({ type: 'LEAVE' })
         isHeld = false

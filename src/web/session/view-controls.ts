@@ -44,15 +44,15 @@ export function createViewControls(store: StoreApi<AppState>, modes: ModesActor)
   return {
     select: (selection) => {
       change({ selection })
-      modes.send({ type: 'FOLD' })
+      modes.send({ type: 'CLOSE_TOOLS' })
     },
     hover: (hover) => change({ hover }),
     setView: (view) => change(view.panel === undefined ? view : { showsSideView: false, ...view }),
     armTool: (tool) => modes.send(tool === null ? { type: 'DISARM' } : { type: 'ARM', tool }),
-    setToolbarOpen: (isOpen) => modes.send({ type: isOpen ? 'OFFER' : 'FOLD' }),
-    setFormOpen: (isOpen) => modes.send({ type: isOpen ? 'WRITE' : 'WRITTEN' }),
+    setToolbarOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_TOOLS' : 'CLOSE_TOOLS' }),
+    setFormOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_FORM' : 'CLOSE_FORM' }),
     updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),
-    setBranchListOpen: (isOpen) => modes.send({ type: isOpen ? 'CHOOSE' : 'CHOSEN' }),
+    setBranchListOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_BRANCHES' : 'CLOSE_BRANCHES' }),
     setPrivateFilesOpen: (hasPrivateFiles) => change({ hasPrivateFiles }),
   }
 }

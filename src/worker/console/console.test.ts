@@ -31,7 +31,7 @@ class Page {
     defer: (go) => go(),
     chunks: {
       line: () => Promise.resolve(line),
-      lens: () => Promise.resolve(handlePanelQuery),
+      panel: () => Promise.resolve(handlePanelQuery),
       promises: () => Promise.resolve([]),
       inspect: () => Promise.resolve(handleInspectRequest),
       guide: () => Promise.resolve(handleGuideRequest),
@@ -70,8 +70,8 @@ class Page {
   }
 
   async queryPanel(query: PanelQuery, at: Pos): Promise<unknown> {
-    const answer = await this.send({ kind: 'lens', at, query })
-    if (answer.kind !== 'lens') throw new Error(answer.kind)
+    const answer = await this.send({ kind: 'panel', at, query })
+    if (answer.kind !== 'panel') throw new Error(answer.kind)
     return answer.view
   }
 
@@ -298,7 +298,7 @@ test('completion offers commands, flags, flag values, members, endpoints and key
     const view = await page.queryPanel({ about: 'completion', text, caret: text.length }, seconds(6))
     return (view as { completion: CompletionView }).completion
   }
-  expect((await words('pu')).words).toEqual(['put', 'put-back'])
+  expect((await words('pu')).words).toEqual(['put', 'restore-dir'])
   expect((await words('etcdctl lease k')).words).toEqual(['keep-alive'])
   expect((await words('get --ke')).words).toEqual([
     '--keys-only',

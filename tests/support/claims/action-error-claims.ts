@@ -74,7 +74,7 @@ const ERROR_CHECKERS: ErrorCheckers = {
       requests.some((asked) => asked.request === request && asked.state === 'waiting'),
     ),
   'no-machine': (_, sim) => sim.members.length > 0,
-  'network-whole': (_, { links }) => links.groups === null && links.cuts.length === 0,
+  'not-partitioned': (_, { links }) => links.groups === null && links.cuts.length === 0,
   'no-leader': (_, sim) => sim.leader() === null,
   'joint-already': (_, sim) => isJoint(sim),
   'not-joint': (_, sim) => !isJoint(sim),

@@ -74,7 +74,7 @@ export const clientCheckers = {
     const isAnswer = last === undefined || formatReply(what, last) === text
     return sent?.client === client && isSame(sent.what, what) && isAnswer
   },
-  'client-again': ({ client, request, what, from, to, noLeader }, seen) => {
+  'client-retry': ({ client, request, what, from, to, noLeader }, seen) => {
     const sent = seen.requestSent(request)
     const asked = findRequest(seen.sim, client, request)
     const isThere = asked?.accepted === (to !== null) && (to === null || asked.to === to)

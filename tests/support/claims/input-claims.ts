@@ -24,7 +24,7 @@ const INPUT_EFFECTS: InputEffectChecks = {
   delay: ({ message }, sim) => [...sim.flights.values()].some(({ id, delayed }) => id === message && delayed),
   wipe: ({ member }, sim) => sim.member(member).disk.paths().length === 0,
   'copy-dir': ({ member, as }, sim) => sim.dataDirCopies(member).includes(as),
-  'put-back': ({ member, copy }, sim) => sim.dataDirCopies(member).includes(copy),
+  'restore-dir': ({ member, copy }, sim) => sim.dataDirCopies(member).includes(copy),
 }
 
 export const inputCheckers = {

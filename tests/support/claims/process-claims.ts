@@ -89,10 +89,10 @@ export const processCheckers = {
     sim.members.every(({ name: from }) => sim.members.every(({ name: to }) => !sim.links.isCut(from, to))),
   'link-cut': ({ from, to }, { sim }) =>
     sim.links.cuts.some((cut) => cut.from === from && cut.to === to) && sim.links.isCut(from, to),
-  'link-mended': ({ from, to, stillPartitioned, cause }, { sim }) => {
+  'link-restored': ({ from, to, stillPartitioned, cause }, { sim }) => {
     const { input } = sim.trace.at(cause) as TraceEventOf<'input'>
     return (
-      input.kind === 'mend' &&
+      input.kind === 'restore-link' &&
       input.from === from &&
       input.to === to &&
       sim.links.isCut(from, to) === stillPartitioned

@@ -178,7 +178,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<CitedRule, CheckedByInvariant>, T
     entries: [],
   },
   lease: { kind: 'applied', member: 'n1', index: 9, term: 2, entry: 'lease-revoke', revision: 1 },
-  'leases-anew': { kind: 'leases-restarted', member: 'n2', leases: 1 },
+  'leases-refreshed': { kind: 'leases-restarted', member: 'n2', leases: 1 },
   compaction: { kind: 'compacted', member: 'n1', revision: 2, auto: false },
   defragmentation: { kind: 'defragmented', member: 'n1', stage: 'done', before: 1, after: 1 },
   quota: { kind: 'alarm', member: 'n1', subject: 'n1', alarm: 'NOSPACE', raised: true, left: 1 },
@@ -194,7 +194,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<CitedRule, CheckedByInvariant>, T
   probe: progress,
   replicate: { ...progress, state: 'StateReplicate', inflight: 513 },
   snapshot: { kind: 'snapshot-sent', member: 'n1', to: 'n2', index: 1, term: 1, first: LAST + 9 },
-  'snapshot-stands': {
+  'snapshot-replaces-log': {
     kind: 'snapshot-restored',
     db: { total: 20480, inUse: 16384 },
     member: 'n2',
@@ -203,7 +203,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<CitedRule, CheckedByInvariant>, T
     consistentIndex: 0,
     revision: 0,
   },
-  'kept-promise': fatalExit('panic: tocommit(9) is out of range'),
+  'acked-entries-kept': fatalExit('panic: tocommit(9) is out of range'),
   'empty-dir': fatalExit('discovery failed: member 1 has already been bootstrapped'),
   'no-room': fatalExit('write member/snap/db: no space left on device'),
   'only-copy': fatalExit('panic: freepages: failed to get all reachable pages'),

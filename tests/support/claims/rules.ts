@@ -117,7 +117,7 @@ const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
       return entry !== 'lease-revoke' || lessor?.all.every((lease) => lease.id !== id) !== false
     },
   },
-  'leases-anew': {
+  'leases-refreshed': {
     'leases-restarted': ({ member }, { sim }) => {
       const { server, clock } = sim.member(member)
       const now = clock.toLocalTime(sim.pos.at)
@@ -220,11 +220,11 @@ const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
       return known.state === 'StateSnapshot' ? known.match + 1 < first : known.match + 1 >= first
     },
   },
-  'snapshot-stands': {
+  'snapshot-replaces-log': {
     'snapshot-restored': ({ member, index }, { sim }) =>
       (sim.member(member).server?.applied ?? index) >= index,
   },
-  'kept-promise': fatalOnlyIf(/^panic: tocommit/, ({ tampered }) => tampered),
+  'acked-entries-kept': fatalOnlyIf(/^panic: tocommit/, ({ tampered }) => tampered),
   'empty-dir': fatalOnlyIf(/already been bootstrapped/, ({ tampered }) => tampered),
   'no-room': fatalOnlyIf(/no space left on device/, ({ full }) => full),
   'only-copy': fatalOnlyIf(

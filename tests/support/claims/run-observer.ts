@@ -171,7 +171,7 @@ export class RunObserver implements RunObservation {
     if (each === undefined) return
     each(events)
     for (const event of events)
-      if (event.kind === 'client-sent' || event.kind === 'client-again') {
+      if (event.kind === 'client-sent' || event.kind === 'client-retry') {
         const { request, client } = event
         this.holders.set(request, event.to ?? this.holders.get(request) ?? '')
         const requestSent = sim.clients.find(({ name }) => name === client)?.requests

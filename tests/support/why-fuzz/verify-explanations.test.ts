@@ -132,7 +132,7 @@ pause n3
 wait 200ms
 resume n3
 cut n1 -> n2
-mend n1 -> n2
+restore-link n1 -> n2
 stop n1
 wait 1s
 etcdctl put b ${LARGE}
@@ -233,7 +233,7 @@ restart n3
 etcdctl put a 1
 wait 100ms
 stop n3
-put-back n3 A
+restore-dir n3 A
 restart n3
 wait 300ms
 wipe n3

@@ -96,13 +96,15 @@ function checkOpPermission(context: AuthContext, caller: AuthInfo, op: RequestOp
     case 'range':
       return checkRangePermission(context, caller, op.request)
     case 'put':
-      return context.etcd.has('trusts-puts-of-txn')
+      return context.etcd.has('txn-put-skips-auth')
         ? checkKeyPermission(context.auth, caller, 'WRITE', op.request.key, EMPTY_BYTES)
         : checkPutPermission(context, caller, op.request)
     case 'deleteRange':
       return checkDeletePermission(context, caller, op.request)
     case 'txn':
-      return context.etcd.has('trusts-inner-txn') ? null : checkTxnPermission(context, caller, op.request)
+      return context.etcd.has('nested-txn-skips-auth')
+        ? null
+        : checkTxnPermission(context, caller, op.request)
   }
 }
 

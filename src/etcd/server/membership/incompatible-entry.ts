@@ -20,7 +20,7 @@ export function fatalErrorForEntry(
   if (payload.kind === 'empty') return null
   if (payload.kind === 'v2') {
     const { path, val } = payload.request
-    if (etcd.has('dies-of-v2-entries')) return V2_ENTRY_PANIC
+    if (etcd.has('panics-on-v2-entries')) return V2_ENTRY_PANIC
     if (path !== '/0/version' && !path.endsWith('/attributes')) return otherV2
     return path === '/0/version' && isClusterVersionNewer(val, etcd) ? INVALID_DOWNGRADE_ERROR : null
   }

@@ -49,7 +49,7 @@ export function handleMemberRequest(
   }
   // The leader rejects the forwarded request, and the follower retries for longer than etcdctl waits. DIFF(etcd): a
   // client with a longer deadline would get a timeout error.
-  if (via !== null && server.api.auth.enabled && server.options.etcd.has('promotes-unnamed')) return
+  if (via !== null && server.api.auth.enabled && server.options.etcd.has('promote-drops-credentials')) return
   const rejection = validateMemberRequest(server, memberReq, host)
   if (rejection !== null) return rejectMemberChange(server, request, memberReq, rejection, 0, host)
   const change = buildConfChange(server, memberReq, host)
@@ -162,7 +162,7 @@ function validateMemberRequest(
       const id = parseMemberId(memberReq.id)
       const learner = progressOf(server, id)
       const isUnknown = learner === undefined && membership.member(id) === undefined
-      if (isUnknown && !options.etcd.has('promotes-strangers')) return 'not-found'
+      if (isUnknown && !options.etcd.has('promotes-unknown-member')) return 'not-found'
       if (learner !== undefined && !isCaughtUp(learner.match, server.node.status().lastIndex)) {
         return 'learner-not-ready'
       }

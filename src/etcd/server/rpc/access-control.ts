@@ -16,7 +16,7 @@ type Verb = ClientRequest['verb']
 type AccessLevel = 'all' | 'users' | 'root'
 
 /**
- * The access level of each RPC, after and before the fix for the `answers-everybody` bug. RPCs that are not listed are
+ * The access level of each RPC, after and before the fix for the `missing-auth-checks` bug. RPCs that are not listed are
  * authorized when they are applied or read.
  */
 const RPC_ACCESS_LEVELS: Readonly<Partial<Record<Verb, readonly [now: AccessLevel, before: AccessLevel]>>> = {
@@ -63,12 +63,12 @@ export function checkRpcAccess(server: ServerState, incoming: ServerRequest): st
 
 function requiredAccessLevel(what: ClientRequest, etcd: ReleaseBehavior): AccessLevel {
   const { verb } = what
-  if (verb === 'status' && etcd.has('status-for-root')) return 'root'
-  if ((verb === 'member-list' || verb === 'alarm-list') && etcd.has('lists-for-root')) return 'root'
+  if (verb === 'status' && etcd.has('status-requires-root')) return 'root'
+  if ((verb === 'member-list' || verb === 'alarm-list') && etcd.has('list-requires-root')) return 'root'
   if (verb === 'move-leader' && etcd.auth.moveLeaderNeedsRoot) return 'root'
-  if (verb === 'lease-timetolive' && what.keys && !etcd.has('tells-keys-of-lease')) return 'users'
+  if (verb === 'lease-timetolive' && what.keys && !etcd.has('leaks-lease-keys')) return 'users'
   const [now, before] = RPC_ACCESS_LEVELS[verb] ?? ['all', 'all']
-  return etcd.has('answers-everybody') ? before : now
+  return etcd.has('missing-auth-checks') ? before : now
 }
 
 /**
@@ -114,7 +114,7 @@ export function checkWatchAccess(
   incoming: ServerRequest,
   { key, span, revision }: Extract<ClientRequest, { readonly verb: 'watch' }>,
 ): string | null {
-  if (revision < 0 && !etcd.has('watches-below-zero')) return RPC_ERRORS.compacted
+  if (revision < 0 && !etcd.has('watches-negative-revision')) return RPC_ERRORS.compacted
   if (!api.auth.enabled) return null
   const caller = identifyCaller(api, incoming)
   const start = key === '' ? Uint8Array.of(0) : encodeUtf8(key)

@@ -12,7 +12,7 @@ const STALLED_AFTER_TICKS = 3
 export function isActiveLeasePrimary({ api, options, lastTickAt }: ServerState, now: SimMicros): boolean {
   if (!api.lessor.isPrimary) return false
   return (
-    options.etcd.has('leads-unasked') ||
+    options.etcd.has('stale-leader-revokes-leases') ||
     now - lastTickAt < STALLED_AFTER_TICKS * options.config.heartbeatMs * 1000
   )
 }

@@ -24,7 +24,7 @@ export function queueLinearizableRead(server: ServerState, incoming: ServerReque
 export function retryReadIndex(server: ServerState, host: ServerHost): void {
   const { current } = server.reads
   if (current === null) return
-  const [first = server.nextId()] = server.options.etcd.has('asks-again-by-old-id') ? current.contexts : []
+  const [first = server.nextId()] = server.options.etcd.has('read-index-reuses-id') ? current.contexts : []
   server.reads.current = { ...current, contexts: [...current.contexts, first] }
   sendReadIndex(server, first, host)
 }

@@ -19,16 +19,16 @@ export function restartAsStandalone(
   const { wal, snapshot, backend } = recovered
   const last = recovered.entries.at(-1)?.index ?? 0
   const end = Math.max(last, snapshot?.metadata.index ?? 0)
-  if (backend.consistentIndex > end && !etcd.has('rescue-trusts-the-db')) {
+  if (backend.consistentIndex > end && !etcd.has('force-new-cluster-trusts-db')) {
     const problem = `adjusted commit index ${backend.consistentIndex} exceeds the last WAL entry index ${end}`
     return err(`discovery failed: ${problem}`)
   }
-  const known = etcd.has('rescue-drops-applied') ? 0 : Math.min(backend.consistentIndex, last)
+  const known = etcd.has('force-new-cluster-drops-applied') ? 0 : Math.min(backend.consistentIndex, last)
   const hardState = { ...recovered.hardState, commit: Math.max(recovered.hardState.commit, known) }
   const kept = recovered.entries.filter(({ index }) => index <= hardState.commit)
   const dropped = recovered.entries.length - kept.length
   const added = buildRemovalChanges(
-    collectMemberIds(snapshot, kept, etcd.has('rescue-keeps-learners')),
+    collectMemberIds(snapshot, kept, etcd.has('force-new-cluster-keeps-learners')),
     id,
   ).map((change, position): Entry => {
     const index = hardState.commit + 1 + position

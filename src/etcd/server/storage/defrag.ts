@@ -19,7 +19,7 @@ export function beginDefrag(server: ServerState, request: number, host: ServerHo
     const error = `write ${DB_PATH}.tmp.${request}: no space left on device`
     host.respond(request, errorResponse(`rpc error: code = Unknown desc = ${error}`))
     // DIFF(etcd): real etcd panics only when it next accesses its db.
-    if (server.options.etcd.has('dies-of-failed-defrag')) server.exitFatally(FAILED_DEFRAG_PANIC, host)
+    if (server.options.etcd.has('panics-after-failed-defrag')) server.exitFatally(FAILED_DEFRAG_PANIC, host)
     return
   }
   server.backend.forceCommit(defragCommitState(server), host)

@@ -7,13 +7,13 @@ import type { Simulation } from '../simulation.ts'
 import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
 import { findStreamResponse } from './stream-response.ts'
 
-const NAME = 'leases-last'
+const NAME = 'lease-ttl'
 const EVENT_KINDS = [
   'input',
   'client-sent',
   'client-heard',
   'client-done',
-  'client-again',
+  'client-retry',
   'lease-expired',
   'applied',
 ] as const
@@ -77,7 +77,7 @@ function checker(
           if (isEnd) pending.delete(event.request)
           // The client sends the next keep-alive after a third of the TTL.
           else pending.set(event.request, { at: event.at + ttl / 3, received })
-        } else if (event.kind === 'client-again') {
+        } else if (event.kind === 'client-retry') {
           const before = pending.get(event.request)
           if (before !== undefined)
             pending.set(event.request, { ...before, at: Math.min(before.at, event.at) })

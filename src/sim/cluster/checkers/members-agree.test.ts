@@ -12,7 +12,7 @@ etcdctl put color red
 wait 300ms
 crash n1
 crash n3
-put-back n3 A
+restore-dir n3 A
 restart n3
 heal
 wait 4s

@@ -5,7 +5,7 @@ import { MEMBER_REMOVED_ERROR } from '../../../etcd/server/server-log.ts'
 import type { Simulation } from '../simulation.ts'
 import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
 
-const NAME = 'no-process-dies-by-itself'
+const NAME = 'no-fatal-exit'
 const EVENT_KINDS = ['stopped'] as const
 type ObservedKind = (typeof EVENT_KINDS)[number]
 

@@ -9,8 +9,8 @@ import { createViolation, type Checker, type CheckerDefinition, type Violation }
 import { findStreamResponse } from './stream-response.ts'
 import { appliedChanges } from './key-changes.ts'
 
-const NAME = 'watches-tell-all'
-const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-again', 'client-heard'] as const
+const NAME = 'watch-delivery'
+const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-retry', 'client-heard'] as const
 type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
@@ -65,7 +65,7 @@ function checker(watches: Map<number, WatchState>, changes: Changes, newest: num
         if (watch === undefined || !('request' in event)) continue
         const { request } = event
         if (event.kind === 'client-done') watches.delete(request)
-        if (event.kind === 'client-again')
+        if (event.kind === 'client-retry')
           watches.set(request, { ...watch, next: Math.min(watch.next, watch.resumes) })
         if (event.kind !== 'client-heard') continue
         const received = watch.received + 1

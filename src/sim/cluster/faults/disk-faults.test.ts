@@ -206,12 +206,14 @@ describe('a corrupted disk', () => {
     sim.apply(copy)
     for (let i = 0; i < 4; i++) put(sim, leaderOf(sim).name, 'more', String(i))
     runFor(sim, 1)
-    expect(inputErrorMessage(sim, { kind: 'put-back', member: name, copy: 'B' })).toBe(
+    expect(inputErrorMessage(sim, { kind: 'restore-dir', member: name, copy: 'B' })).toBe(
       `${name} is running: crash or stop it first`,
     )
     sim.apply({ kind: 'crash', member: name })
-    expect(inputErrorMessage(sim, { kind: 'put-back', member: name, copy: 'B' })).toBe('there is no copy "B"')
-    sim.apply({ kind: 'put-back', member: name, copy: 'A' })
+    expect(inputErrorMessage(sim, { kind: 'restore-dir', member: name, copy: 'B' })).toBe(
+      'there is no copy "B"',
+    )
+    sim.apply({ kind: 'restore-dir', member: name, copy: 'A' })
     sim.apply({ kind: 'restart', member: name })
     runFor(sim, 3)
     expect(lastExitMessage(sim, name)).toMatch(

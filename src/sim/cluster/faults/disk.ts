@@ -125,7 +125,7 @@ export const diskFaults = {
   },
 
   /** Replaces a stopped member's data dir with an earlier copy or with the output of `snapshot restore`. */
-  'put-back': {
+  'restore-dir': {
     validate(cluster, { member, copy }) {
       const missing = validateMember(cluster, member) ?? validateDown(cluster, member)
       if (missing !== null) return missing

@@ -69,7 +69,7 @@ describe('an invalid input is rejected with an error message', () => {
     [{ kind: 'campaign', member: leaderName }, `${leaderName} leads already`],
     [{ kind: 'heal' }, 'the network is whole'],
     [{ kind: 'cut', from: 'n1', to: 'n1' }, 'n1 has no link to itself'],
-    [{ kind: 'mend', from: 'n1', to: 'n2' }, 'the link from n1 to n2 is not cut'],
+    [{ kind: 'restore-link', from: 'n1', to: 'n2' }, 'the link from n1 to n2 is not cut'],
     [
       {
         kind: 'partition',

@@ -33,7 +33,7 @@ export const networkFaults = {
   /** Removes the partition and restores all cut links. */
   heal: {
     validate({ links }) {
-      return links.groups === null && links.cuts.length === 0 ? { why: 'network-whole' } : null
+      return links.groups === null && links.cuts.length === 0 ? { why: 'not-partitioned' } : null
     },
     apply(cluster) {
       cluster.links.groups = null
@@ -65,7 +65,7 @@ export const networkFaults = {
   },
 
   /** Restores one cut link. A partition stays in effect. */
-  mend: {
+  'restore-link': {
     validate(cluster, { from, to }) {
       const missing = validateLink(cluster, from, to)
       if (missing !== null) return missing
@@ -78,7 +78,7 @@ export const networkFaults = {
         cluster.members.map(({ name }) => name),
         cluster.at,
       )
-      cluster.emit({ kind: 'link-mended', from, to, stillPartitioned: cluster.links.isCut(from, to) })
+      cluster.emit({ kind: 'link-restored', from, to, stillPartitioned: cluster.links.isCut(from, to) })
       dialAllPeers(cluster)
     },
   },

@@ -90,7 +90,7 @@ export const clientCaptions = {
         : p`${b`${clientPart(e.client, 'zh')}收到了改动通知`}：${codePart(formatClientCommand(e.what))}。`
     },
   },
-  'client-again': {
+  'client-retry': {
     en: (e) => {
       const request = codePart(formatClientCommand(e.what))
       if (e.to === null)

@@ -29,11 +29,11 @@ const INVARIANT_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<Lang, stri
     en: 'members at the same revision hold the same data',
     zh: '修订号相同的成员，数据也相同',
   },
-  'watches-tell-all': {
+  'watch-delivery': {
     en: 'a watch tells every change once, in order, and nothing older',
     zh: '监听按顺序告诉每一次改动，不漏，不重复，也不翻旧账',
   },
-  'leases-last': {
+  'lease-ttl': {
     en: 'a lease that is renewed in time stays',
     zh: '按时续期的租约，不会被收走',
   },
@@ -53,7 +53,7 @@ const INVARIANT_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<Lang, stri
     en: 'no change of members takes the majority from a cluster',
     zh: '成员变更不会让集群凑不够过半',
   },
-  'no-process-dies-by-itself': {
+  'no-fatal-exit': {
     en: 'no process dies as long as its disk keeps what it was told',
     zh: '磁盘没丢东西，进程就不会自己停掉',
   },

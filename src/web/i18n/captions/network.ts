@@ -22,7 +22,7 @@ export const networkCaptions = {
       p`${b`The link from ${memberPart(e.from)} to ${memberPart(e.to)} is cut`}, in this direction only.`,
     zh: (e) => p`${b`从 ${memberPart(e.from)} 到 ${memberPart(e.to)} 的链路断了`}，只断这一个方向。`,
   },
-  'link-mended': {
+  'link-restored': {
     en: (e) =>
       e.stillPartitioned
         ? p`${b`The link from ${memberPart(e.from)} to ${memberPart(e.to)} is mended`}, but the partition still lies between them.`

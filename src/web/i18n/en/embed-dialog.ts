@@ -22,7 +22,7 @@ export const embedDialogTexts = {
 
   shows: 'Shows',
   narration: 'Words',
-  tape: 'Time',
+  timeline: 'Time',
   beside: 'Beside the picture',
   nothing: 'nothing',
 
@@ -39,8 +39,8 @@ export const embedDialogTexts = {
 
   colours: 'Colours',
   asSite: 'As the page',
-  paper: 'Light',
-  night: 'Dark',
+  light: 'Light',
+  dark: 'Dark',
   language: 'Language',
 
   keys: 'Buttons',

@@ -1,5 +1,5 @@
 export const panelTexts = {
-  lenses: 'Lenses',
+  panels: 'Panels',
   subject: 'Story',
   guide: 'Guide',
   assignment: 'Task',

@@ -1,9 +1,9 @@
 export const timelineTexts = {
-  tape: 'Time tape',
-  unfoldTape: 'Unfold the time tape',
-  foldTape: 'Fold the time tape into one line',
+  timeline: 'Time timeline',
+  unfoldTimeline: 'Unfold the time timeline',
+  foldTimeline: 'Fold the time timeline into one line',
   hidden: 'hidden until you answer',
-  short: 'Tape',
+  short: 'Timeline',
   deck: 'Playback',
   virtual: 'virtual',
   toStart: 'To the start',
@@ -20,7 +20,7 @@ export const timelineTexts = {
   faster: 'Faster',
   tempo: (p: { factor: string }) => `Tempo ${p.factor}`,
   stepTo: 'One step',
-  'step sentence': 'by sentence',
+  'step caption': 'by sentence',
   'step event': 'by event',
   'step message': 'by message',
 

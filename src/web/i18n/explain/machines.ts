@@ -38,7 +38,7 @@ export const memberAndClientExplanations = {
         if (e.why === 'removed')
           return p`${it} has applied the entry that removed it, so it knows that it is no member any more.`
         switch (classifyFatalError(e.text)) {
-          case 'kept-promise':
+          case 'acked-entries-kept':
             return p`The leader knows that ${it} once had these entries on its disk, and says that they are committed. ${it}’s log no longer has them: its data dir is older than what it had vouched for.`
           case 'empty-dir':
             return p`${it}’s data dir is empty, and the others know a member of this id that has run before, and voted.`
@@ -60,7 +60,7 @@ export const memberAndClientExplanations = {
         const it = memberPart(e.member)
         if (e.why === 'removed') return p`${it} 应用了移除它的那个条目，知道自己不再是成员。`
         switch (classifyFatalError(e.text)) {
-          case 'kept-promise':
+          case 'acked-entries-kept':
             return p`领导者知道 ${it} 的磁盘上有过这些条目，告诉它已经提交。可 ${it} 的日志里没有了：它的数据目录比它确认过的要旧。`
           case 'empty-dir':
             return p`${it} 的数据目录是空的，可其他成员知道，这个 ID 的成员运行过，也投过票。`

@@ -191,7 +191,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, Readonly<Record<Lang, 
     },
     zh: { rule: '时钟只能提建议，最后由日志决定。成员应用那个条目时，在同一个修订号里删掉租约的键。' },
   },
-  'leases-anew': {
+  'leases-refreshed': {
     en: { rule: 'A lease may live longer than was asked for, never shorter.' },
     zh: { rule: '租约可能比要的长，不会更短。' },
   },
@@ -209,7 +209,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, Readonly<Record<Lang, 
       rule: '配额满了，所有成员都不收新值。想解除，先腾地方：压缩历史，逐个整理碎片，最后才执行 etcdctl alarm disarm。',
     },
   },
-  'snapshot-stands': {
+  'snapshot-replaces-log': {
     en: { rule: 'A snapshot stands for every entry up to its own.' },
     zh: { rule: '一份快照，抵得上到它为止的所有条目。' },
   },
@@ -328,7 +328,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, Readonly<Record<Lang, 
       rule: '跟随者要的下一个条目不在领导者的日志里了，就改发整个状态。在它送到、失败，或者跟随者自己补上之前，不发别的。',
     },
   },
-  'kept-promise': {
+  'acked-entries-kept': {
     en: {
       rule: 'What a member has acknowledged stays on its disk. A data dir that was lost or is old must not be used again: remove the member, and add it as a new one.',
     },

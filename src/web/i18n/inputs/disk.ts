@@ -135,7 +135,7 @@ export const diskInputTexts = {
       zh: (i) => p`${b`${memberPart(i.member)} 的数据目录复制了一份`}，叫 ${i.as}。`,
     },
   },
-  'put-back': {
+  'restore-dir': {
     icon: `${DISK_ICON}M0 2V-1.5M-1.5 0L0-1.5L1.5 0`,
     label: { en: (i) => `put back ${i.member} ${i.copy}`, zh: (i) => `${i.member} 换回 ${i.copy}` },
     done: {

@@ -58,7 +58,7 @@ export const networkInputTexts = {
       zh: (i) => p`断开 ${memberPart(i.from)} → ${memberPart(i.to)}`,
     },
   },
-  mend: {
+  'restore-link': {
     icon: LINK_ICON,
     label: { en: () => 'heal', zh: () => '恢复网络' },
     done: {

@@ -11,7 +11,7 @@ export const embedDialogTexts: TranslatedCatalog<typeof en> = {
 
   shows: '显示',
   narration: '解说',
-  tape: '时间轴',
+  timeline: '时间轴',
   beside: '图旁边',
   nothing: '什么都不放',
 
@@ -28,8 +28,8 @@ export const embedDialogTexts: TranslatedCatalog<typeof en> = {
 
   colours: '颜色',
   asSite: '随网页',
-  paper: '浅色',
-  night: '深色',
+  light: '浅色',
+  dark: '深色',
   language: '语言',
 
   keys: '按钮',

@@ -2,7 +2,7 @@ import type { TranslatedCatalog } from '../catalog.ts'
 import type { panelTexts as en } from '../en/panels.ts'
 
 export const panelTexts: TranslatedCatalog<typeof en> = {
-  lenses: '视图',
+  panels: '视图',
   subject: '故事',
   guide: '导览',
   assignment: '题目',

@@ -2,9 +2,9 @@ import type { TranslatedCatalog } from '../catalog.ts'
 import type { timelineTexts as en } from '../en/timeline.ts'
 
 export const timelineTexts: TranslatedCatalog<typeof en> = {
-  tape: '时间轴',
-  unfoldTape: '展开时间轴',
-  foldTape: '把时间轴收成一行',
+  timeline: '时间轴',
+  unfoldTimeline: '展开时间轴',
+  foldTimeline: '把时间轴收成一行',
   hidden: '答了再看',
   short: '时间轴',
   deck: '播放控制',
@@ -23,7 +23,7 @@ export const timelineTexts: TranslatedCatalog<typeof en> = {
   faster: '加快',
   tempo: (p) => `节奏 ${p.factor}`,
   stepTo: '每步',
-  'step sentence': '按句子',
+  'step caption': '按句子',
   'step event': '按事件',
   'step message': '按消息',
 

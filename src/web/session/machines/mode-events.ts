@@ -19,23 +19,23 @@ export type ModeEvent =
   /** The tab was hidden or became visible again. */
   | { readonly type: 'HIDE' | 'SHOW' }
   /** User activity, which resets the idle timer. */
-  | { readonly type: 'SIGN' }
+  | { readonly type: 'ACTIVITY' }
   /** The worker crashed, or a new worker has restored the same moment. */
-  | { readonly type: 'HALT' | 'REVIVE' }
+  | { readonly type: 'HALT' | 'RESTART' }
   /** On a phone, the stage toolbar is opened or closed. */
-  | { readonly type: 'OFFER' | 'FOLD' }
+  | { readonly type: 'OPEN_TOOLS' | 'CLOSE_TOOLS' }
   /** A tool is armed, or updated with the targets picked so far. `DISARM` cancels it. */
   | { readonly type: 'ARM'; readonly tool: ArmedTool }
   | { readonly type: 'DISARM' }
   /** The client form is opened, or was sent or dismissed. */
-  | { readonly type: 'WRITE' | 'WRITTEN' }
+  | { readonly type: 'OPEN_FORM' | 'CLOSE_FORM' }
   /** The list of old branches is opened or closed. */
-  | { readonly type: 'CHOOSE' | 'CHOSEN' }
+  | { readonly type: 'OPEN_BRANCHES' | 'CLOSE_BRANCHES' }
   /**
-   * Content that holds playback, such as a why-card or the help, is opened or closed. Each `READ` needs a matching
+   * Content that holds playback, such as a why-card or the help, is opened or closed. Each `HOLD` needs a matching
    * `LEAVE`.
    */
-  | { readonly type: 'READ' | 'LEAVE' }
+  | { readonly type: 'HOLD' | 'LEAVE' }
   /** A change to the run has started or finished. Each `CHANGE` needs a matching `CHANGED`. */
   | { readonly type: 'CHANGE' | 'CHANGED' }
 

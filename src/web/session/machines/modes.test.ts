@@ -35,11 +35,11 @@ test('playback goes idle after exactly three minutes without user activity', () 
 test('user activity resets the idle timer, and after going idle leaves playback paused', () => {
   const { clock, send, mode, state } = started('PLAY')
   clock.increment(IDLE_AFTER_MS - 1)
-  send('SIGN')
+  send('ACTIVITY')
   clock.increment(IDLE_AFTER_MS - 1)
   expect(mode()).toBe('playing')
   clock.increment(1)
-  send('SIGN')
+  send('ACTIVITY')
   expect(state()).toBe('paused')
 })
 
@@ -66,14 +66,14 @@ test.each([
 test('only a worker restart leaves the halted state', () => {
   const { send, mode } = started('PLAY', 'HALT', 'PLAY', 'SCRUB_START')
   expect(mode()).toBe('halted')
-  send('REVIVE')
+  send('RESTART')
   expect(mode()).toBe('paused')
 })
 
 test.each([
-  ['WRITE', 'WRITTEN'],
-  ['CHOOSE', 'CHOSEN'],
-  ['READ', 'LEAVE'],
+  ['OPEN_FORM', 'CLOSE_FORM'],
+  ['OPEN_BRANCHES', 'CLOSE_BRANCHES'],
+  ['HOLD', 'LEAVE'],
   ['CHANGE', 'CHANGED'],
 ] as const)('playback is suspended from %s to %s', (begins, ends) => {
   const { send, mode, moves: isAdvancing } = started('PLAY', begins)
@@ -83,14 +83,14 @@ test.each([
 })
 
 test('playback resumes only after the last hold is released', () => {
-  const { send, moves: isAdvancing } = started('PLAY', 'READ', 'READ', 'LEAVE')
+  const { send, moves: isAdvancing } = started('PLAY', 'HOLD', 'HOLD', 'LEAVE')
   expect(isAdvancing()).toBe(false)
   send('LEAVE')
   expect(isAdvancing()).toBe(true)
 })
 
 test('an armed tool keeps the targets picked so far and is cleared when disarmed', () => {
-  const { actor } = started('OFFER')
+  const { actor } = started('OPEN_TOOLS')
   actor.send({ type: 'ARM', tool: { kind: 'cut', from: null } })
   actor.send({ type: 'ARM', tool: { kind: 'cut', from: 'n1' } })
   expect(selectArmedTool(actor.getSnapshot())).toEqual({ kind: 'cut', from: 'n1' })

@@ -21,11 +21,11 @@ export const playbackRegion = modesSetup.createStateConfig({
         TOGGLE: 'paused',
         SCRUB_START: 'scrubbingWhilePlaying',
         HIDE: 'hidden',
-        SIGN: { target: 'playing', reenter: true },
+        ACTIVITY: { target: 'playing', reenter: true },
       },
     },
     idle: {
-      on: { SIGN: 'paused', PLAY: 'playing', TOGGLE: 'playing', SCRUB_START: 'scrubbing' },
+      on: { ACTIVITY: 'paused', PLAY: 'playing', TOGGLE: 'playing', SCRUB_START: 'scrubbing' },
     },
     hidden: {
       on: { SHOW: 'playing', PLAY: 'playing', TOGGLE: 'playing', PAUSE: 'paused' },
@@ -36,6 +36,6 @@ export const playbackRegion = modesSetup.createStateConfig({
     scrubbingWhilePlaying: {
       on: { SCRUB_END: 'playing', PAUSE: 'scrubbing' },
     },
-    halted: { on: { REVIVE: 'paused' } },
+    halted: { on: { RESTART: 'paused' } },
   },
 })

@@ -5,8 +5,8 @@ export const toolRegion = modesSetup.createStateConfig({
   initial: 'away',
   on: { ARM: { target: '.armed', actions: 'takeTool' } },
   states: {
-    away: { on: { OFFER: 'offered' } },
-    offered: { on: { FOLD: 'away' } },
+    away: { on: { OPEN_TOOLS: 'offered' } },
+    offered: { on: { CLOSE_TOOLS: 'away' } },
     armed: { tags: 'held', exit: 'dropTool', on: { DISARM: 'away' } },
   },
 })
@@ -15,8 +15,8 @@ export const toolRegion = modesSetup.createStateConfig({
 export const formRegion = modesSetup.createStateConfig({
   initial: 'closed',
   states: {
-    closed: { on: { WRITE: 'writing' } },
-    writing: { tags: 'held', on: { WRITTEN: 'closed' } },
+    closed: { on: { OPEN_FORM: 'writing' } },
+    writing: { tags: 'held', on: { CLOSE_FORM: 'closed' } },
   },
 })
 
@@ -24,8 +24,8 @@ export const formRegion = modesSetup.createStateConfig({
 export const branchListRegion = modesSetup.createStateConfig({
   initial: 'chosen',
   states: {
-    chosen: { on: { CHOOSE: 'choosing' } },
-    choosing: { tags: 'held', on: { CHOSEN: 'chosen' } },
+    chosen: { on: { OPEN_BRANCHES: 'choosing' } },
+    choosing: { tags: 'held', on: { CLOSE_BRANCHES: 'chosen' } },
   },
 })
 
@@ -33,11 +33,11 @@ export const branchListRegion = modesSetup.createStateConfig({
 export const holdRegion = modesSetup.createStateConfig({
   initial: 'watching',
   states: {
-    watching: { on: { READ: { target: 'reading', actions: 'addReader' } } },
+    watching: { on: { HOLD: { target: 'reading', actions: 'addReader' } } },
     reading: {
       tags: 'held',
       on: {
-        READ: { actions: 'addReader' },
+        HOLD: { actions: 'addReader' },
         LEAVE: [
           { guard: 'isLastReader', target: 'watching', actions: 'dropReader' },
           { actions: 'dropReader' },

@@ -52,19 +52,19 @@ export type StoryEvent =
   /** Picks a quiz answer by index. Follow-up questions are numbered after the answers. */
   | { readonly type: 'ANSWER'; readonly answer: number }
   /** The user moved the playhead or changed the cluster, so the caption no longer matches the stage. */
-  | { readonly type: 'STRAY' }
+  | { readonly type: 'DIVERGE' }
   /** `ANOTHER` draws a random quiz question, and `LESSON` returns to the story that offered it. */
   | { readonly type: 'ANOTHER'; readonly seed: number }
   | { readonly type: 'LESSON' }
   /** Replaces the story with its translation into another language. */
-  | { readonly type: 'REWORD'; readonly staged: LoadedStory }
+  | { readonly type: 'TRANSLATE'; readonly staged: LoadedStory }
   /** Exercise events: reveal the next hint, restart, or restart with an adjustable setting changed. */
   | { readonly type: 'HINT' }
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
-  | { readonly type: 'JUDGED'; readonly judged: GoalStatus }
+  | { readonly type: 'GOAL_CHECKED'; readonly judged: GoalStatus }
   /** Ends a drill and reveals the cluster, whether or not the user has solved it. */
-  | { readonly type: 'LIFT'; readonly at: Pos }
+  | { readonly type: 'REVEAL'; readonly at: Pos }
   | { readonly type: 'LEAVE' }
 
 /**
@@ -83,7 +83,7 @@ export interface StoryLoadRequest extends Pick<
 }
 
 /** Type-only placeholder for XState. */
-const TYPES = {} as { context: StoryContext; events: StoryEvent; tags: 'told' | 'tried' }
+const TYPES = {} as { context: StoryContext; events: StoryEvent; tags: 'narrating' | 'attempting' }
 
 /**
  * For this many milliseconds after a caption appears, a Next press is taken as a late attempt to skip the playback
@@ -108,12 +108,12 @@ const NAVIGATION_TRANSITIONS = {
 const ASSIGNMENT_TRANSITIONS = {
   AGAIN: { target: 'arriving', actions: 'begin' },
   SET: { guard: 'isFree', target: 'staging', actions: 'set' },
-  LIFT: { guard: 'isDrill', target: 'lifted', actions: 'lift' },
+  REVEAL: { guard: 'isDrill', target: 'lifted', actions: 'lift' },
 } as const
 
 /**
- * State machine for the user's progress through a story. The `told` tag means the caption matches the displayed moment,
- * and `tried` that the user is working on an assignment.
+ * State machine for the user's progress through a story. The `narrating` tag means the caption matches the displayed moment,
+ * and `attempting` that the user is working on an assignment.
  *
  * `story-player.ts` provides the side effects: `stage` simulates the page, `arrive` seeks to a moment, `walk` plays to
  * one, `watch` reports when the user moves away, `judge` checks the goal, and `play` starts playback.
@@ -144,8 +144,8 @@ export const storyMachine = setup({
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
-    isSolved: ({ event }) => event.type === 'JUDGED' && event.judged.solved !== null,
-    isUnsolved: ({ event }) => event.type === 'JUDGED' && event.judged.solved === null,
+    isSolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.judged.solved !== null,
+    isUnsolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.judged.solved === null,
     isStop: ({ context, event }) => event.type === 'GO' && context.story?.steps[event.step] !== undefined,
     hasStep: ({ context, event }) =>
       event.type === 'GO' &&
@@ -174,11 +174,13 @@ export const storyMachine = setup({
       part > 0 ? { answer, part: part - 1 } : { answer: null },
     ),
     go: assign(({ context, event }) => (event.type === 'GO' ? moveToStep(context, event.step) : {})),
-    reword: assign(({ event }) => (event.type === 'REWORD' ? event.staged : {})),
+    reword: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
-    judged: assign(({ event }) => (event.type === 'JUDGED' ? event.judged : {})),
+    judged: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.judged : {})),
     begin: assign({ ...INITIAL_GOAL_STATUS, revealedAt: null }),
-    lift: assign({ revealedAt: ({ context, event }) => (event.type === 'LIFT' ? event.at : context.solved) }),
+    lift: assign({
+      revealedAt: ({ context, event }) => (event.type === 'REVEAL' ? event.at : context.solved),
+    }),
     set: assign(({ context, event }) => {
       assertEvent(event, 'SET')
       return {
@@ -222,7 +224,7 @@ export const storyMachine = setup({
   on: {
     OPEN: { target: '.staging', actions: 'take' },
     LEAVE: { target: '.closed', actions: 'forget' },
-    REWORD: { actions: 'reword' },
+    TRANSLATE: { actions: 'reword' },
   },
   states: {
     closed: {},
@@ -264,7 +266,7 @@ export const storyMachine = setup({
       },
     },
     here: {
-      tags: 'told',
+      tags: 'narrating',
       entry: 'say',
       exit: 'settle',
       after: { [FRESH_MS]: { guard: 'isFresh', actions: 'settle' } },
@@ -278,7 +280,7 @@ export const storyMachine = setup({
         REPLAY: { guard: 'canReplay', target: 'rewinding' },
         ANSWER: { guard: 'hasAnswer', target: 'coming', actions: 'choose' },
         ANOTHER: { guard: 'hasAnother', target: 'staging', actions: 'askAnother' },
-        STRAY: 'away',
+        DIVERGE: 'away',
       },
     },
     /** Seeking back to where playback of the step or answer starts. */
@@ -318,20 +320,23 @@ export const storyMachine = setup({
     },
     /** The user is working on an assignment. */
     trying: {
-      tags: 'tried',
+      tags: 'attempting',
       invoke: { src: 'judge', input: ({ context }) => toLoadedStory(context) },
       on: {
         ...ASSIGNMENT_TRANSITIONS,
-        JUDGED: [{ guard: 'isSolved', target: 'solved', actions: 'judged' }, { actions: 'judged' }],
+        GOAL_CHECKED: [{ guard: 'isSolved', target: 'solved', actions: 'judged' }, { actions: 'judged' }],
         HINT: { guard: 'hasHint', actions: 'hint' },
       },
     },
     /** The goal has been reached. Undoing the solution returns to `trying`. */
     solved: {
-      tags: 'tried',
+      tags: 'attempting',
       invoke: { src: 'judge', input: ({ context }) => toLoadedStory(context) },
-      after: { [REVEAL_DELAY_MS]: ASSIGNMENT_TRANSITIONS.LIFT },
-      on: { ...ASSIGNMENT_TRANSITIONS, JUDGED: { guard: 'isUnsolved', target: 'trying', actions: 'judged' } },
+      after: { [REVEAL_DELAY_MS]: ASSIGNMENT_TRANSITIONS.REVEAL },
+      on: {
+        ...ASSIGNMENT_TRANSITIONS,
+        GOAL_CHECKED: { guard: 'isUnsolved', target: 'trying', actions: 'judged' },
+      },
     },
     /** The drill has ended and the cluster is revealed, so it can be inspected and replayed. */
     lifted: { on: { AGAIN: ASSIGNMENT_TRANSITIONS.AGAIN } },
@@ -366,7 +371,7 @@ export function isAwaitingQuizAnswer(snapshot: StoryState): boolean {
  * Returns what an unanswered quiz question hides: the panel, or the stage as well. Null if nothing is hidden or the
  * user has left the story.
  */
-export function selectHiddenByQuiz(snapshot: StoryState): 'lens' | 'picture' | null {
+export function selectHiddenByQuiz(snapshot: StoryState): 'panel' | 'picture' | null {
   const stop = getCurrentStep(snapshot.context)
   if (
     stop === null ||
@@ -375,7 +380,7 @@ export function selectHiddenByQuiz(snapshot: StoryState): 'lens' | 'picture' | n
     !isStoryNarrating(snapshot)
   )
     return null
-  return stop.sideView.view === 'only clients' ? 'picture' : stop.sideView.view === 'nothing' ? 'lens' : null
+  return stop.sideView.view === 'only clients' ? 'picture' : stop.sideView.view === 'nothing' ? 'panel' : null
 }
 
 /**

@@ -126,13 +126,13 @@ export type PaceReason =
   | 'fixed'
   | 'paused'
 
-export type ThemeSetting = 'paper' | 'night' | 'auto'
+export type ThemeSetting = 'light' | 'dark' | 'auto'
 export type AppSelection =
   | { readonly kind: 'member'; readonly member: Name }
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'client'; readonly client: Name }
-  | { readonly kind: 'wall' }
+  | { readonly kind: 'partition' }
   | { readonly kind: 'entry'; readonly member: Name; readonly index: number; readonly term: number }
   /** A file in a member's data dir. `offset` selects a record in it, or is null for the whole file. */
   | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: number | null }
@@ -200,11 +200,11 @@ export interface ClientFormFields {
 }
 
 export interface EmbedSettings {
-  readonly parts: readonly (EmbeddablePanelId | 'narration' | 'tape')[]
+  readonly parts: readonly (EmbeddablePanelId | 'narration' | 'timeline')[]
   readonly controls: 'none' | 'play' | 'full'
   readonly lock: 'act' | 'seek' | 'all' | null
   /** Set to draw full member glyphs even in a small inline embed. */
-  readonly signs?: 'all'
+  readonly layers?: 'all'
 }
 
 export type SimulationStatus =
@@ -221,7 +221,7 @@ export type SimulationStatus =
 
 export interface Notice {
   readonly id: number
-  readonly tone: 'refusal' | 'news'
+  readonly tone: 'error' | 'info'
   readonly text: string
   /** The structured error behind an English `text`, used to translate it. Null if `text` is already localized. */
   readonly error: UserError | null

@@ -7,7 +7,7 @@ interface PanelInfo {
 }
 
 /**
- * All panels, in tab order. The keys are also URL values (`lens=keys`). Adding one makes the compiler require its
+ * All panels, in tab order. The keys are also URL values (`panel=keys`). Adding one makes the compiler require its
  * component and its tab label in both languages (`i18n/en/panels.ts` and `zh`).
  */
 const PANELS = {

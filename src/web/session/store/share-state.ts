@@ -126,7 +126,7 @@ export function formatUrlHash(state: ShareState): string {
   add('members', state.members)
   for (const [key, value] of state.settings) add(`set.${key}`, value)
   add('t', state.at === null ? null : formatPos(state.at))
-  add('lens', state.panel)
+  add('panel', state.panel)
   add('select', state.selection === null ? null : formatSelection(state.selection))
   add('speed', state.speed)
   add('play', state.play === null ? null : Number(state.play))
@@ -136,11 +136,11 @@ export function formatUrlHash(state: ShareState): string {
   if (state.embed !== null) {
     add('embed', ['stage', ...state.embed.parts].join('+'))
     if (state.embed.controls !== 'full') add('controls', state.embed.controls)
-    if (state.embed.signs !== undefined) add('signs', state.embed.signs)
+    if (state.embed.layers !== undefined) add('layers', state.embed.layers)
     if (state.embed.lock !== null) add('lock', state.embed.lock === 'all' ? 1 : state.embed.lock)
   }
   if (state.present) add('present', 1)
-  add('again', state.compared === null ? null : formatSettingChange(state.compared))
+  add('compare', state.compared === null ? null : formatSettingChange(state.compared))
   if (state.allow.length > 0) add('allow', state.allow.join(','))
   add('engine', state.engine)
   add('expect', state.expect === null ? null : formatFingerprint(state.expect))
@@ -176,8 +176,8 @@ export function formatSelection(selection: AppSelection): string {
       return `msg:${selection.id}`
     case 'client':
       return `client:${selection.client}`
-    case 'wall':
-      return 'wall'
+    case 'partition':
+      return 'partition'
     case 'entry':
       return `entry:${selection.member}:${selection.index}`
     case 'file':

@@ -137,8 +137,8 @@ export function CopyLinkButton({
   const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
   const [copied, setCopied] = useState(false)
   const copy = async (text: string): Promise<void> => {
-    if (isPrivate) return session.showNotice('refusal', t('private'))
-    if (!(await copyText(text))) return session.showNotice('news', text)
+    if (isPrivate) return session.showNotice('error', t('private'))
+    if (!(await copyText(text))) return session.showNotice('info', text)
     setCopied(true)
     onCopied?.()
     setTimeout(() => setCopied(false), COPIED_MS)

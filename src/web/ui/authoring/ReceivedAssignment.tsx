@@ -129,7 +129,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
       detail={t('thenSolved')}
       note={t('waits')}
     >
-      <PrimaryButton autoFocus hint={t('clockStarts')} onClick={now.hasTag('tried') ? onBegin : null}>
+      <PrimaryButton autoFocus hint={t('clockStarts')} onClick={now.hasTag('attempting') ? onBegin : null}>
         {t('begin')}
       </PrimaryButton>
     </EditorStrip>

@@ -43,7 +43,11 @@ export function RecordHexDump({ card }: { readonly card: WalRecordDetails }) {
           <caption className={controls.srOnly}>{t('fields')}</caption>
           <tbody onMouseLeave={() => setHovered(null)}>
             {fields.map((field, i) => (
-              <tr key={field.from} data-lit={hovered === i || undefined} onMouseEnter={() => setHovered(i)}>
+              <tr
+                key={field.from}
+                data-highlighted={hovered === i || undefined}
+                onMouseEnter={() => setHovered(i)}
+              >
                 <th scope="row" style={{ paddingLeft: field.depth * 12 }}>
                   {field.name === '' ? '?' : field.name}
                 </th>
@@ -89,7 +93,7 @@ function HexSpan({
     <>
       <span
         className={isPlain ? styles.frame : styles.inside}
-        data-lit={isHighlighted || undefined}
+        data-highlighted={isHighlighted || undefined}
         onMouseEnter={onHover}
       >
         {[...shown].map((byte) => byte.toString(16).padStart(2, '0')).join(' ')}

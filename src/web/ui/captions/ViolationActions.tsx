@@ -20,7 +20,7 @@ export function ViolationActions() {
   )
   if (!hasDisabledRules) return null
   const rewind = async (): Promise<void> => {
-    session.showNotice('news', t((await seekToViolationCause(session)) ? 'why.causeHere' : 'why.noCause'))
+    session.showNotice('info', t((await seekToViolationCause(session)) ? 'why.causeHere' : 'why.noCause'))
   }
   return (
     <p className={styles.note}>

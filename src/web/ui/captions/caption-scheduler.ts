@@ -10,11 +10,11 @@ export function captionRank(event: TraceEvent, history: readonly TraceEvent[] = 
   const rank = getCaptionPriority(event)
   if (rank === null) return null
   const isUserWrite = event.kind === 'client-done' && isUserRequest(event.request, history)
-  return CAPTION_PRIORITIES.indexOf(isUserWrite ? 'readers-write' : rank)
+  return CAPTION_PRIORITIES.indexOf(isUserWrite ? 'user-write' : rank)
 }
 
 const REJECTION_RANK = CAPTION_PRIORITIES.indexOf('refusal')
-const USER_WRITE_RANK = CAPTION_PRIORITIES.indexOf('readers-write')
+const USER_WRITE_RANK = CAPTION_PRIORITIES.indexOf('user-write')
 
 /** A commit gets a full caption after this many simulated microseconds without one, or after an election. */
 const COMMIT_IDLE_MICROS = 3_000_000

@@ -103,7 +103,7 @@ export function IncidentDashboard({ drill }: { readonly drill: Drill }) {
             type="button"
             className={controls.button}
             onClick={() =>
-              session.story.send({ type: 'LIFT', at: session.store.getState().moment?.pos ?? alertPos })
+              session.story.send({ type: 'REVEAL', at: session.store.getState().moment?.pos ?? alertPos })
             }
           >
             {t('lift')}
@@ -131,7 +131,7 @@ function ToolSwitcher({ chosen, choose }: { readonly chosen: Tool; readonly choo
           aria-pressed={tool === chosen}
           onClick={() => choose(tool)}
         >
-          {tool === 'logs' ? t('logs') : page(`lens.${tool}`)}
+          {tool === 'logs' ? t('logs') : page(`panel.${tool}`)}
         </button>
       ))}
     </div>

@@ -56,7 +56,7 @@ export function EmbedDialog({
               onChange={(narration) => update({ narration })}
             />
             <LabeledCheckbox
-              label={t('tape')}
+              label={t('timeline')}
               on={embedOptions.timeline}
               onChange={(timeline) => update({ timeline })}
             />
@@ -66,13 +66,13 @@ export function EmbedDialog({
                 className={controls.select}
                 value={embedOptions.panel ?? ''}
                 onChange={({ target }) =>
-                  update({ panel: EMBEDDABLE_PANEL_IDS.find((lens) => lens === target.value) ?? null })
+                  update({ panel: EMBEDDABLE_PANEL_IDS.find((panel) => panel === target.value) ?? null })
                 }
               >
                 <option value="">{t('nothing')}</option>
-                {EMBEDDABLE_PANEL_IDS.map((lens) => (
-                  <option key={lens} value={lens}>
-                    {page(`lens.${lens}`)}
+                {EMBEDDABLE_PANEL_IDS.map((panel) => (
+                  <option key={panel} value={panel}>
+                    {page(`panel.${panel}`)}
                   </option>
                 ))}
               </select>
@@ -116,8 +116,8 @@ export function EmbedDialog({
             label={t('colours')}
             options={[
               [null, t('asSite')],
-              ['paper', t('paper')],
-              ['night', t('night')],
+              ['light', t('light')],
+              ['dark', t('dark')],
             ]}
             value={embedOptions.theme}
             onChange={(theme) => update({ theme })}

@@ -27,7 +27,7 @@ const anyOptions: fc.Arbitrary<EmbedOptions> = fc.record({
   panel: fc.constantFrom(null, ...EMBEDDABLE_PANEL_IDS),
   fixed: fc.boolean(),
   ratio: fc.constantFrom(...EMBED_ASPECT_RATIOS),
-  theme: fc.constantFrom(null, 'paper', 'night'),
+  theme: fc.constantFrom(null, 'light', 'dark'),
   lang: fc.constantFrom(null, 'en', 'zh'),
   controls: fc.constantFrom('none', 'play', 'full'),
   canSeek: fc.boolean(),

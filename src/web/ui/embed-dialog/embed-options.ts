@@ -15,7 +15,7 @@ export interface EmbedOptions {
   readonly fixed: boolean
   readonly ratio: (typeof EMBED_ASPECT_RATIOS)[number]
   /** Color theme, or null to follow the host page. */
-  readonly theme: 'paper' | 'night' | null
+  readonly theme: 'light' | 'dark' | null
   readonly lang: 'en' | 'zh' | null
   readonly controls: 'none' | 'play' | 'full'
   readonly canSeek: boolean
@@ -82,7 +82,7 @@ export function formatEmbedParts({
   timeline,
   panel,
 }: Pick<EmbedOptions, 'narration' | 'timeline' | 'panel'>): string {
-  return ['stage', panel, narration && 'narration', timeline && 'tape'].filter(Boolean).join('+')
+  return ['stage', panel, narration && 'narration', timeline && 'timeline'].filter(Boolean).join('+')
 }
 
 /** Returns the embed's aspect ratio as width divided by height. */

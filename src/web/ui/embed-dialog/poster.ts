@@ -17,7 +17,7 @@ import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
 export const DEFAULT_POSTER_SIZE = posterSize(3 / 2)
 
 /** Resolvers from color tokens to `#rrggbb`, for the light and the dark theme. */
-export type ThemePalettes = Readonly<Record<'paper' | 'night', (token: ColorToken) => string>>
+export type ThemePalettes = Readonly<Record<'light' | 'dark', (token: ColorToken) => string>>
 
 export interface PosterOptions {
   readonly lang: Lang
@@ -78,17 +78,17 @@ export function renderPoster(
 export function marksToThemedSvg(
   marks: readonly Mark[],
   size: StageSize,
-  { paper, night }: ThemePalettes,
+  palettes: ThemePalettes,
   metadata: { readonly title: string; readonly desc: string },
 ): string {
   const colors = new Map<string, string>()
   for (const token of new Set<ColorToken>(['bg0', ...marks.flatMap(tokensOf)]))
-    colors.set(paper(token), night(token))
+    colors.set(palettes.light(token), palettes.dark(token))
   const dark = [...colors].map(
     ([light_, dark_]) => `[fill="${light_}"]{fill:${dark_}}[stroke="${light_}"]{stroke:${dark_}}`,
   )
   const css = `@media(prefers-color-scheme:dark){${dark.join('')}}`
-  return marksToSvg(marks, size, paper, { css, minify: true, metadata })
+  return marksToSvg(marks, size, palettes.light, { css, minify: true, metadata })
 }
 
 function buildAltText({ world }: StillFrame, selected: string | null, lang: Lang): string {

@@ -140,7 +140,7 @@ function hasStoryUrl(now: StoryState): boolean {
 /** Reads color tokens for both themes by briefly switching the document's theme, which is restored before any paint. */
 function pagePalettes(): ThemePalettes {
   const root = document.documentElement
-  const of = (theme: string): ThemePalettes['paper'] => {
+  const of = (theme: string): ThemePalettes['light'] => {
     const colors = createHexColorResolver(root)
     return (token) => {
       const original = root.dataset.theme ?? theme
@@ -150,5 +150,5 @@ function pagePalettes(): ThemePalettes {
       return color
     }
   }
-  return { paper: of('paper'), night: of('night') }
+  return { light: of('light'), dark: of('dark') }
 }

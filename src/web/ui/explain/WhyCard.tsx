@@ -223,7 +223,7 @@ function TallyBar({ count }: { readonly count: VoterTally }) {
         pips={count.pips}
         quorum={count.quorum}
         term={count.term}
-        label={t('lens.votersHold', { acked, stored, quorum: count.quorum })}
+        label={t('panel.votersHold', { acked, stored, quorum: count.quorum })}
       />
     </div>
   )

@@ -51,7 +51,7 @@ export function Handout({ list }: { readonly list: string | null }) {
           {t('close')}
         </button>
       </div>
-      <article className={styles.sheet} data-theme="paper" data-handout="">
+      <article className={styles.sheet} data-theme="light" data-handout="">
         <header>
           <small>{isUserWritten ? tGuide('stranger') : 'etcdscope'}</small>
           <h1>{title}</h1>

@@ -15,7 +15,7 @@ export function buildHighlights(
     entries: highlighted.flatMap((one) => (one.kind === 'entry' ? [one] : [])),
     writes: caption.flatMap((part) => (part.kind === 'write' ? [part] : [])),
     targets: highlighted.flatMap((one) =>
-      one.kind === 'link' || one.kind === 'wall' || one.kind === 'client' || one.kind === 'message'
+      one.kind === 'link' || one.kind === 'partition' || one.kind === 'client' || one.kind === 'message'
         ? [one]
         : [],
     ),

@@ -24,7 +24,7 @@ export function PanelTabs() {
   const covered = useStory(selectHiddenByQuiz) !== null && activeTab !== 'guide'
   const customPanel = use(AuthoringPanelContext)
   const titleOf = (id: typeof activeTab): string =>
-    (id === 'guide' ? customPanel?.title : null) ?? t(`lens.${id}`)
+    (id === 'guide' ? customPanel?.title : null) ?? t(`panel.${id}`)
   const Body = PANEL_COMPONENTS[panel]
   // Hide the Guide tab during a story, because the header already links back to the guide.
   const panelIds =
@@ -35,15 +35,15 @@ export function PanelTabs() {
   return (
     <div className={styles.panels}>
       {ids.length > 1 && (
-        <div className={styles.tabs} role="tablist" aria-label={t('lens.lenses')} onKeyDown={moveTab}>
+        <div className={styles.tabs} role="tablist" aria-label={t('panel.panels')} onKeyDown={moveTab}>
           {ids.map((id) => (
             <button
               key={id}
-              id={`lens-tab-${id}`}
+              id={`panel-tab-${id}`}
               type="button"
               role="tab"
               aria-selected={id === activeTab}
-              aria-controls="lens-body"
+              aria-controls="panel-body"
               tabIndex={id === activeTab ? 0 : -1}
               className={styles.tab}
               onClick={() => selectTab(id)}
@@ -53,9 +53,9 @@ export function PanelTabs() {
           ))}
         </div>
       )}
-      <div className={styles.body} id="lens-body" role="tabpanel" aria-label={titleOf(activeTab)}>
+      <div className={styles.body} id="panel-body" role="tabpanel" aria-label={titleOf(activeTab)}>
         {covered ? (
-          <p className={styles.covered}>{t('lens.covered')}</p>
+          <p className={styles.covered}>{t('panel.covered')}</p>
         ) : activeTab === 'guide' && customPanel !== null ? (
           customPanel.body
         ) : isSubject && subject !== null ? (
@@ -74,6 +74,6 @@ export function PanelTabs() {
     event.preventDefault()
     event.stopPropagation()
     selectTab(next)
-    document.getElementById(`lens-tab-${next}`)?.focus()
+    document.getElementById(`panel-tab-${next}`)?.focus()
   }
 }

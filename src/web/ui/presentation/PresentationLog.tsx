@@ -39,7 +39,7 @@ export function PresentationLog() {
         <tr>
           <td />
           {members.map(({ name }) => (
-            <th key={name} scope="col" data-pale={isMemberDimmed(highlights, name) || undefined}>
+            <th key={name} scope="col" data-dimmed={isMemberDimmed(highlights, name) || undefined}>
               {name}
             </th>
           ))}
@@ -105,7 +105,7 @@ function Entry({
       className={styles.entry}
       style={termColorStyle(term)}
       data-state={state}
-      data-lit={isHighlighted || undefined}
+      data-highlighted={isHighlighted || undefined}
     >
       <b>{term}</b>
       <span>{entry === undefined ? '…' : shortEntryLabel(entry, onlyKey, lang)}</span>

@@ -128,7 +128,12 @@ export function PresentationView({
   const scale = Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height)
   const size = { zoom: scale, width: width / scale, height: height / scale }
   return (
-    <div className={styles.presentation} style={size} data-room="" data-hidden={isHidden || undefined}>
+    <div
+      className={styles.presentation}
+      style={size}
+      data-presentation=""
+      data-hidden={isHidden || undefined}
+    >
       <div className={styles.content}>
         <main className={styles.stage} aria-label={t('room')}>
           <div className={styles.zoomed}>{children}</div>

@@ -55,7 +55,7 @@ export function useCaptionStepper(lang: Lang): CaptionStepper {
       if (moment === null) return
       const from = trail.current.findLast((pos) => comparePos(pos, moment.pos) < 0)
       trail.current = from === undefined ? [] : trail.current.slice(0, trail.current.indexOf(from))
-      void (from === undefined ? session.step(-1, 'sentence') : session.seek(from))
+      void (from === undefined ? session.step(-1, 'caption') : session.seek(from))
     },
   }
 }

@@ -262,7 +262,7 @@ function targetName(target: StageTarget, message: string, partitionName: string)
       return target.client
     case 'message':
       return message
-    case 'wall':
+    case 'partition':
       return partitionName
   }
 }

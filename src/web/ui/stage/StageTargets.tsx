@@ -58,8 +58,8 @@ export function StageTargets(props: TargetsProps) {
           className={styles.target}
           style={boxStyle(boxAround(plan.partitionLabel.at, 44, 44))}
           aria-label={t('stage.wallButton')}
-          aria-pressed={selection?.kind === 'wall'}
-          onClick={() => session.select({ kind: 'wall' })}
+          aria-pressed={selection?.kind === 'partition'}
+          onClick={() => session.select({ kind: 'partition' })}
         />
       )}
       {plan.cards.map((port) => {

@@ -88,7 +88,7 @@ export function installPrintRenderer(): () => void {
     const scene = captureScene()
     if (scene === null) return
     theme = root.dataset.theme
-    root.dataset.theme = 'paper'
+    root.dataset.theme = 'light'
     scene.element.append(sheet)
     sheet.innerHTML = marksToSvg(scene.marks, scene.size, createHexColorResolver(sheet), { minify: true })
     for (const side of ['width', 'height']) sheet.firstElementChild?.setAttribute(side, '100%')

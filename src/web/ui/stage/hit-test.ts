@@ -28,8 +28,8 @@ export function hitTestStage(
     if (d < minDistance) [minDistance, nearest] = [d, { kind: 'message', id: flight.id }]
   }
   if (nearest !== null) return nearest
-  if (plan.layout.partitionLines.some((wall) => distanceToLine(point, wall) < PARTITION_PX))
-    return { kind: 'wall' }
+  if (plan.layout.partitionLines.some((line) => distanceToLine(point, line) < PARTITION_PX))
+    return { kind: 'partition' }
   let link: StageTarget | null = null
   let closest = LINK_PX
   for (const { a, b, line } of plan.links) {

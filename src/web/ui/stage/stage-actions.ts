@@ -49,7 +49,7 @@ export function getStageActions(
           inputs: [{ kind: 'delay', message: target.id, micros: DELAY_MICROS }],
         },
       ]
-    case 'wall':
+    case 'partition':
       return [{ id: 'heal', label: t('stage.heal'), inputs: [{ kind: 'heal' }] }]
     case 'client':
       return []
@@ -138,15 +138,15 @@ function linkActions(a: Name, b: Name, world: World, t: Translator): readonly St
       ? {
           id: `${from}-${to}`,
           label: t('stage.mendThere', { from, to }),
-          inputs: [{ kind: 'mend', from, to }],
+          inputs: [{ kind: 'restore-link', from, to }],
         }
       : { id: `${from}-${to}`, label: t('stage.cutThere', { from, to }), inputs: [{ kind: 'cut', from, to }] }
   const isPartitioned = !cut(a, b) && !isLinkOpen(links, a, b)
   if (isPartitioned) return [{ id: 'heal', label: t('stage.heal'), inputs: [{ kind: 'heal' }] }]
   const anyCut = cut(a, b) || cut(b, a)
   const restoreInputs: readonly Input[] = [
-    ...(cut(a, b) ? [{ kind: 'mend', from: a, to: b } as const] : []),
-    ...(cut(b, a) ? [{ kind: 'mend', from: b, to: a } as const] : []),
+    ...(cut(a, b) ? [{ kind: 'restore-link', from: a, to: b } as const] : []),
+    ...(cut(b, a) ? [{ kind: 'restore-link', from: b, to: a } as const] : []),
   ]
   return [
     anyCut

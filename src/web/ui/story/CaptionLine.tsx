@@ -23,8 +23,8 @@ export function CaptionLine({
     <>
       <p
         className={styles.caption}
-        data-said=""
-        data-pale={isDimmed || undefined}
+        data-caption=""
+        data-dimmed={isDimmed || undefined}
         data-long={overflowScope(lengthOf(plainText ?? ''), short ? MAX_CHARS_WITH_QUIZ : MAX_CHARS)}
         aria-live="polite"
         key={plainText}

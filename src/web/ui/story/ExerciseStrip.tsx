@@ -51,12 +51,12 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
       aria-label={t('exercise')}
       data-exercise={now.value}
       data-folded={isFolded || undefined}
-      data-calm={(isSimple && !hasNotice) || undefined}
+      data-simple={(isSimple && !hasNotice) || undefined}
       data-noticed={hasNotice || undefined}
     >
       <div className={styles.task}>
         <div className={styles.instructions}>
-          <p className={styles.caption} aria-live="polite" data-said="">
+          <p className={styles.caption} aria-live="polite" data-caption="">
             {failed ? (
               t('failed')
             ) : isSolved ? (
@@ -67,7 +67,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
               renderProse(stop?.say)
             )}
           </p>
-          {!failed && !now.hasTag('tried') && <p className={styles.hint}>{t('staging')}</p>}
+          {!failed && !now.hasTag('attempting') && <p className={styles.hint}>{t('staging')}</p>}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
           {now.matches('trying') && (setupDiffers || opened > 0 || stop?.note != null) && (
             <p className={styles.hint} aria-live="polite">
@@ -154,7 +154,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
         style={isAlone ? { gridColumn: '1 / 3', width: 'auto' } : undefined}
         aria-label={t('startAgain')}
         title={t('startAgain')}
-        disabled={!now.hasTag('tried')}
+        disabled={!now.hasTag('attempting')}
         onClick={() => session.story.send({ type: 'AGAIN' })}
       >
         <RotateCcw size={22} aria-hidden="true" />
@@ -189,7 +189,7 @@ function SolutionActions({ at }: { readonly at: Pos }) {
   const session = useSession()
   const copy = (): void => {
     const link = session.link(at)
-    void copyText(link).then((done) => session.showNotice('news', done ? t('solutionCopied') : link))
+    void copyText(link).then((done) => session.showNotice('info', done ? t('solutionCopied') : link))
   }
   return (
     <div className={styles.proof}>

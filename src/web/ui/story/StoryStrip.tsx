@@ -47,7 +47,7 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       className={styles.story}
       aria-label={t('story')}
       data-story={now.value}
-      data-asks={isQuiz || undefined}
+      data-quiz={isQuiz || undefined}
       data-framed={embed !== null || undefined}
     >
       {/* In an embed, Next is not focused automatically, so put it first in tab order. */}

@@ -65,10 +65,10 @@ export function TimelineToggle({ open = false }: { readonly open?: boolean }) {
       className={`${controls.quiet} ${styles.switch}`}
       aria-expanded={open}
       aria-keyshortcuts="t"
-      title={`${t(open ? 'tape.foldTape' : 'tape.unfoldTape')} ( T )`}
+      title={`${t(open ? 'timeline.foldTimeline' : 'timeline.unfoldTimeline')} ( T )`}
       onClick={() => setTimelineOpen(session, !open)}
     >
-      {t('tape.short')} {open ? <ChevronDown size={14} /> : <ChevronUp size={14} />}
+      {t('timeline.short')} {open ? <ChevronDown size={14} /> : <ChevronUp size={14} />}
     </button>
   )
 }
@@ -126,7 +126,7 @@ function Track({ width }: { readonly width: number }) {
         ))}
       </svg>
       <div ref={cover} className={styles.cover} data-hidden={isHidden || undefined} style={{ width }}>
-        {isHidden && t('tape.hidden')}
+        {isHidden && t('timeline.hidden')}
       </div>
       <div ref={head} className={styles.head} />
       <TimeSlider slider={slider} className={styles.slider} onKeyDown={onKeyDown} />

@@ -34,7 +34,7 @@ export function JumpMenu({
       <button
         type="button"
         className={small ? controls.quiet : `${controls.button} ${styles.jump}`}
-        title={small ? t('tape.jump') : undefined}
+        title={small ? t('timeline.jump') : undefined}
         popoverTarget={id}
         disabled={isHidden}
         aria-keyshortcuts="j"
@@ -42,12 +42,12 @@ export function JumpMenu({
           positionPopover(menu.current, event.currentTarget, 'bottom', small ? 'left' : 'right')
         }
       >
-        {!small && <span className={styles.jumpWord}>{t('tape.jump')}</span>}
+        {!small && <span className={styles.jumpWord}>{t('timeline.jump')}</span>}
         <Ellipsis
           className={small ? undefined : styles.jumpDots}
           size={16}
           role="img"
-          aria-label={t('tape.jump')}
+          aria-label={t('timeline.jump')}
         />
       </button>
       <div id={id} ref={menu} popover="auto" className={styles.menu}>
@@ -93,7 +93,7 @@ function RunUntilButtons() {
     currentTarget.closest<HTMLElement>('[popover]')?.hidePopover()
     session.pause()
     const { exit, stderr } = await session.runLine(`wait until ${condition}`, true)
-    if (exit === 1) session.showNotice('refusal', stderr.trim())
+    if (exit === 1) session.showNotice('error', stderr.trim())
   }
   return (
     <div className={styles.goOn} role="group" aria-label={t('jump.goOn')}>

@@ -86,7 +86,7 @@ export const TimelineMarkButtons = memo(function TimelineMarkButtons(props: RowP
     if (next instanceof HTMLElement) next.focus()
   }
   return (
-    <div role="group" aria-label={t('tape.marks')} onKeyDown={handleKeyDown}>
+    <div role="group" aria-label={t('timeline.marks')} onKeyDown={handleKeyDown}>
       {placed.map(({ mark, x, label, count }, i) => {
         const text = timelineMarkLabel(mark, t)
         const wide = label === null ? 0 : timelineLabelWidth(label) + 14
@@ -98,7 +98,11 @@ export const TimelineMarkButtons = memo(function TimelineMarkButtons(props: RowP
             className={styles.mark}
             style={{ left, top, width: Math.max(minSize, minSize / 2 + wide), height: minSize }}
             tabIndex={i === placed.length - 1 ? 0 : -1}
-            aria-label={t('tape.goToMark', { words: text, time: formatSpokenTime(mark.at), more: count - 1 })}
+            aria-label={t('timeline.goToMark', {
+              words: text,
+              time: formatSpokenTime(mark.at),
+              more: count - 1,
+            })}
             onClick={(event) => {
               // After a pointer click, move the focus to the play button. Keyboard users keep it on the row.
               if (event.detail > 0) focusPlayButton()
@@ -153,11 +157,11 @@ function MarkGlyph({ mark }: { readonly mark: TimelinePointMark }) {
 }
 
 export function timelineMarkLabel(mark: TimelinePointMark, t: Translator): string {
-  if (mark.kind === 'elected') return t('tape.elected', { member: mark.member, term: mark.term })
+  if (mark.kind === 'elected') return t('timeline.elected', { member: mark.member, term: mark.term })
   if (mark.kind === 'rules-off') return formatDisabledRules(mark.rules, t)[1] ?? ''
   if (mark.kind === 'news') return notableEventLabel(mark.event, t.lang)
   return mark.kind === 'violation'
-    ? t('tape.broken', { claim: mark.claim })
+    ? t('timeline.broken', { claim: mark.claim })
     : inputTimelineLabel(mark.input, t.lang)
 }
 

@@ -19,11 +19,16 @@ import { TransportButtons } from './TransportButtons.tsx'
 export function PlaybackControls() {
   const t = useT()
   const control = useApp(({ view }) => (view.embed === null ? 'full' : view.embed.controls))
-  const [unit, setUnit] = useState<StepUnit>('sentence')
+  const [unit, setUnit] = useState<StepUnit>('caption')
   const [tempo, setTempo] = useState(2)
   if (control === 'none') return null
   return (
-    <div className={styles.playbackControls} role="group" aria-label={t('tape.deck')} data-control={control}>
+    <div
+      className={styles.playbackControls}
+      role="group"
+      aria-label={t('timeline.deck')}
+      data-control={control}
+    >
       <div className={styles.inner}>
         <SimClock />
         <TransportButtons unit={unit} hasSkipButtons={control === 'full'} />
@@ -36,7 +41,7 @@ export function PlaybackControls() {
               <JumpMenu>
                 <SpeedRow tempo={tempo} choose={setTempo} />
                 <div className={styles.speed}>
-                  <span aria-hidden="true">{t('tape.stepTo')}</span>
+                  <span aria-hidden="true">{t('timeline.stepTo')}</span>
                   <StepUnitSelect unit={unit} choose={setUnit} />
                 </div>
               </JumpMenu>
@@ -60,14 +65,14 @@ function StepUnitSelect({
   return (
     <select
       className={`${controls.select} ${styles.stepBy}`}
-      aria-label={t('tape.stepTo')}
-      title={t('tape.stepTo')}
+      aria-label={t('timeline.stepTo')}
+      title={t('timeline.stepTo')}
       value={unit}
-      onChange={(event) => choose(STEP_UNITS.find((one) => one === event.target.value) ?? 'sentence')}
+      onChange={(event) => choose(STEP_UNITS.find((one) => one === event.target.value) ?? 'caption')}
     >
       {STEP_UNITS.map((one) => (
         <option key={one} value={one}>
-          {t(`tape.step ${one}`)}
+          {t(`timeline.step ${one}`)}
         </option>
       ))}
     </select>
@@ -88,7 +93,7 @@ export function SimClock() {
     if (sizer.current?.textContent.length !== text.length) setText(sizer.current, text)
   })
   return (
-    <div className={styles.clock} role="timer" aria-label={t('tape.virtual')} aria-live="off">
+    <div className={styles.clock} role="timer" aria-label={t('timeline.virtual')} aria-live="off">
       <span className={styles.digits}>
         <span className={styles.sizer} ref={sizer} aria-hidden="true">
           {formatClock(0)}
@@ -97,7 +102,7 @@ export function SimClock() {
           {formatClock(0)}
         </span>
       </span>
-      <span className={styles.caption}>{t('tape.virtual')}</span>
+      <span className={styles.caption}>{t('timeline.virtual')}</span>
     </div>
   )
 }
@@ -114,11 +119,11 @@ export function PaceIndicator() {
   const ended = useApp(({ moment }) => moment !== null && moment.pos.at >= MAX_RUN_MICROS - 100_000)
   const why =
     mode === 'halted'
-      ? 'tape.halted'
+      ? 'timeline.halted'
       : mode === 'idle'
-        ? 'tape.idle'
+        ? 'timeline.idle'
         : ended && mode === 'paused'
-          ? 'tape.ended'
+          ? 'timeline.ended'
           : REASON_KEYS[reason]
   return (
     <div className={styles.pace}>
@@ -145,21 +150,21 @@ const SLOWDOWN_REASONS: ReadonlySet<PaceReason> = new Set([
 ])
 
 const REASON_KEYS = {
-  election: 'tape.reasonElection',
-  refusal: 'tape.reasonRefusal',
-  write: 'tape.reasonWrite',
-  truncation: 'tape.reasonTruncation',
-  'step-down': 'tape.reasonStepDown',
-  handover: 'tape.reasonHandover',
-  snapshot: 'tape.reasonSnapshot',
-  fault: 'tape.reasonFault',
-  replay: 'tape.reasonReplay',
-  calm: 'tape.reasonCalm',
-  leaderless: 'tape.reasonLeaderless',
-  'after-action': 'tape.reasonAfterAction',
-  held: 'tape.reasonHeld',
-  fixed: 'tape.reasonFixed',
-  paused: 'tape.reasonPaused',
+  election: 'timeline.reasonElection',
+  refusal: 'timeline.reasonRefusal',
+  write: 'timeline.reasonWrite',
+  truncation: 'timeline.reasonTruncation',
+  'step-down': 'timeline.reasonStepDown',
+  handover: 'timeline.reasonHandover',
+  snapshot: 'timeline.reasonSnapshot',
+  fault: 'timeline.reasonFault',
+  replay: 'timeline.reasonReplay',
+  calm: 'timeline.reasonCalm',
+  leaderless: 'timeline.reasonLeaderless',
+  'after-action': 'timeline.reasonAfterAction',
+  held: 'timeline.reasonHeld',
+  fixed: 'timeline.reasonFixed',
+  paused: 'timeline.reasonPaused',
 } as const
 
 /** Fixed playback speeds, in simulated seconds per real second, with their labels. */
@@ -192,11 +197,11 @@ function SpeedRow({ tempo, choose }: { readonly tempo: number; readonly choose: 
       <select
         id={id}
         className={controls.select}
-        aria-label={t('tape.speed')}
+        aria-label={t('timeline.speed')}
         value={String(choice)}
         onChange={(event) => session.setSpeed(parseSpeed(event.target.value))}
       >
-        <option value="director">{t('tape.director')}</option>
+        <option value="director">{t('timeline.director')}</option>
         {odd && <option value={String(choice)}>{formatSpeed(choice)}</option>}
         {SPEEDS.map(({ speed, label }) => (
           <option key={speed} value={String(speed)}>
@@ -209,19 +214,19 @@ function SpeedRow({ tempo, choose }: { readonly tempo: number; readonly choose: 
           <button
             type="button"
             className={styles.small}
-            aria-label={t('tape.slower')}
+            aria-label={t('timeline.slower')}
             disabled={tempo === 0}
             onClick={() => change(tempo - 1)}
           >
             −
           </button>
-          <span className={styles.tempoValue} title={t('tape.tempo', { factor: labelOf(tempo) })}>
+          <span className={styles.tempoValue} title={t('timeline.tempo', { factor: labelOf(tempo) })}>
             ×{labelOf(tempo)}
           </span>
           <button
             type="button"
             className={styles.small}
-            aria-label={t('tape.faster')}
+            aria-label={t('timeline.faster')}
             disabled={tempo === TEMPOS.length - 1}
             onClick={() => change(tempo + 1)}
           >

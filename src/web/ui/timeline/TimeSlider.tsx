@@ -27,7 +27,10 @@ export function TimeSlider({
       slider.current?.setAttribute(`aria-${name}`, String(value))
     setAria('valuemax', Math.round(seen / 1000))
     setAria('valuenow', Math.round(at / 1000))
-    setAria('valuetext', t('tape.sliderValue', { time: formatSpokenTime(at), seen: formatSpokenTime(seen) }))
+    setAria(
+      'valuetext',
+      t('timeline.sliderValue', { time: formatSpokenTime(at), seen: formatSpokenTime(seen) }),
+    )
   }, 2)
   return (
     <div
@@ -35,7 +38,7 @@ export function TimeSlider({
       className={className}
       role="slider"
       tabIndex={0}
-      aria-label={t('tape.tape')}
+      aria-label={t('timeline.timeline')}
       aria-orientation="horizontal"
       aria-valuemin={0}
       aria-valuemax={0}

@@ -124,7 +124,7 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
       <svg ref={svgRef} className={styles.drawing} width={width} height={height} aria-hidden="true">
         <defs>
           <pattern
-            id="tape-void"
+            id="timeline-void"
             width="6"
             height="6"
             patternUnits="userSpaceOnUse"
@@ -133,7 +133,7 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
             <path d="M0 0V6" stroke="var(--l1)" strokeWidth="2" />
           </pattern>
           <pattern
-            id="tape-wall"
+            id="timeline-partition"
             width="4.5"
             height="4.5"
             patternUnits="userSpaceOnUse"

@@ -111,7 +111,7 @@ export function TimelineDetail(props: DetailProps) {
           hatchHeight={bottom - top}
         />
         <span ref={unplayedLabel} className={styles.unplayed}>
-          {t('tape.notYet')}
+          {t('timeline.notYet')}
         </span>
       </div>
       <PlayheadLine ref={cursor} top={top} bottom={bottom} />
@@ -218,7 +218,7 @@ const Content = memo(function Content({
   )
 
   function flightLabel(flight: Flight): string {
-    return flight.type === 'MsgVoteResp' ? t('tape.refused') : t('tape.vote', { term: flight.term })
+    return flight.type === 'MsgVoteResp' ? t('timeline.refused') : t('timeline.vote', { term: flight.term })
   }
 })
 
@@ -244,7 +244,7 @@ const StaticContent = memo(function StaticContent({ detail, members, marks, ...a
                   y={lanes.top + (k + 1) * lanes.pitch - 3}
                   width={Math.max(0, x(partition.to) - x(partition.from))}
                   height={6}
-                  fill="url(#tape-wall)"
+                  fill="url(#timeline-partition)"
                 />
               ) : null,
             ),

@@ -43,7 +43,7 @@ export const TimelineOverview = memo(function TimelineOverview({
         <>
           {layout.left >= 40 && (
             <text className={styles.caption} x={x0 - 8} y={speed.top + 12} textAnchor="end">
-              {t('tape.speedAxis')}
+              {t('timeline.speedAxis')}
             </text>
           )}
           <SpeedLine time={time} x={scale} top={speed.top} height={speed.height} end={end} />

@@ -16,7 +16,7 @@ export const TRANSPORT_ICON_PROPS = { size: 16, fill: 'currentColor', 'aria-hidd
  * part.
  */
 export function TransportButtons({
-  unit = 'sentence',
+  unit = 'caption',
   hasSkipButtons = false,
 }: {
   readonly unit?: StepUnit
@@ -37,7 +37,7 @@ export function TransportButtons({
       {hasSkipButtons && (
         <TransportButton
           edge
-          name={t('tape.toStart')}
+          name={t('timeline.toStart')}
           disabled={locked}
           onClick={() => void session.seek(START_POS)}
         >
@@ -45,25 +45,25 @@ export function TransportButtons({
         </TransportButton>
       )}
       <TransportButton
-        name={t('tape.stepBack')}
+        name={t('timeline.stepBack')}
         disabled={locked}
         onClick={() => void session.step(-1, unit)}
       >
         <StepBack {...TRANSPORT_ICON_PROPS} />
       </TransportButton>
       <TransportButton
-        name={t(isPlaying ? 'tape.pause' : 'tape.play')}
+        name={t(isPlaying ? 'timeline.pause' : 'timeline.play')}
         solid
         disabled={isQuestionOpen}
         onClick={() => session.toggle()}
       >
         {isPlaying ? <Pause {...TRANSPORT_ICON_PROPS} /> : <Play {...TRANSPORT_ICON_PROPS} />}
       </TransportButton>
-      <TransportButton name={t('tape.step')} disabled={locked} onClick={() => void session.step(1, unit)}>
+      <TransportButton name={t('timeline.step')} disabled={locked} onClick={() => void session.step(1, unit)}>
         <StepForward {...TRANSPORT_ICON_PROPS} />
       </TransportButton>
       {hasSkipButtons && (
-        <TransportButton edge name={t('tape.toEnd')} disabled={locked} onClick={toEnd}>
+        <TransportButton edge name={t('timeline.toEnd')} disabled={locked} onClick={toEnd}>
           <SkipForward {...TRANSPORT_ICON_PROPS} />
         </TransportButton>
       )}

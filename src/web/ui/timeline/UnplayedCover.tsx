@@ -25,7 +25,7 @@ export function UnplayedCover({
     <div ref={ref} className={styles.cover} style={{ width, height }}>
       <div ref={hatch} className={styles.hatch} style={{ top: hatchTop, height: hatchHeight, width }}>
         <svg width={width} height={hatchHeight} aria-hidden="true">
-          <rect width={width} height={hatchHeight} fill="url(#tape-void)" />
+          <rect width={width} height={hatchHeight} fill="url(#timeline-void)" />
         </svg>
       </div>
     </div>

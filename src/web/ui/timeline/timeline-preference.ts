@@ -4,5 +4,5 @@ import { writeStored } from '../../session/store/browser-storage.ts'
 /** Expands or collapses the timeline at the user's request, and saves the choice for the next visit. */
 export function setTimelineOpen(session: Session, open: boolean): void {
   session.setView({ isTimelineOpen: open })
-  writeStored('tape', open ? 'open' : 'folded')
+  writeStored('timeline', open ? 'open' : 'folded')
 }

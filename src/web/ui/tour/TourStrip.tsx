@@ -41,7 +41,7 @@ export function TourStrip({ children }: { readonly children: ReactNode }) {
     <section
       className={styles.strip}
       aria-label={t('name')}
-      data-opening={step.captionKey}
+      data-tour={step.captionKey}
       data-over={over || undefined}
       aria-busy={isBusy || undefined}
     >

@@ -149,7 +149,7 @@ function CopyButton({ line }: { readonly line: ConsoleLine }) {
   const copy = async (): Promise<void> => {
     const output = line.pieces.map(({ text }) => text).join('')
     if (await copyText(`$ ${line.text}\n${output}`)) setCopied(true)
-    else session.showNotice('refusal', t('notCopied'))
+    else session.showNotice('error', t('notCopied'))
   }
   return (
     <button

@@ -47,7 +47,7 @@ export function ConsolePanel({ note = null }: { readonly note?: ReactNode }) {
   const body = useStickToBottom(`${last?.number ?? ''} ${last?.pieces.length ?? 0} ${last?.exit ?? ''}`)
   const clear = (to: number): void => setCleared((clearedTo = to))
   return (
-    <section className={styles.panel} aria-label={t('lens.console')} onPointerUp={focusPromptOnClick}>
+    <section className={styles.panel} aria-label={t('panel.console')} onPointerUp={focusPromptOnClick}>
       <div className={styles.body} ref={body}>
         {hidden > 0 && <ShowClearedButton n={hidden} show={() => clear(0)} />}
         {consoleView !== null && lines.length === 0 && (

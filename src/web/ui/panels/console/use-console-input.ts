@@ -62,16 +62,16 @@ export function useConsoleInput(
   return useCallback(
     (text: string) => {
       const verb = session.store.getState().view.drill?.covered === true ? findForbiddenDrillVerb(text) : null
-      if (verb !== null) return session.showNotice('refusal', t('outOfReach', { verb }))
+      if (verb !== null) return session.showNotice('error', t('outOfReach', { verb }))
       const restarted = recordingFromSetLines(text, session.recording())
       if (restarted !== null) {
-        if (!restarted.ok) return session.showNotice('refusal', restarted.error)
+        if (!restarted.ok) return session.showNotice('error', restarted.error)
         const message = t('anew', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
-        return void session.startRun(restarted.value).then(() => session.showNotice('news', message))
+        return void session.startRun(restarted.value).then(() => session.showNotice('info', message))
       }
       const type = async (): Promise<void> => {
         const { stderr, exit } = await session.runLine(text, true, true)
-        if (exit !== 0) return stderr === '' ? undefined : session.showNotice('refusal', stderr)
+        if (exit !== 0) return stderr === '' ? undefined : session.showNotice('error', stderr)
         const { run } = session.store.getState()
         const isPlaying = selectPlaybackMode(session.modes.getSnapshot()) === 'playing'
         if (isPlaying && pauseAfterEpoch.current === null) return

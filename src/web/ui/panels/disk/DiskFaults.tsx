@@ -30,8 +30,8 @@ export function DiskFaults({ disk, member }: { readonly disk: DiskFilesView; rea
   /** Runs a lab-script line, and shows its error or the success message. */
   const runLine = async (line: string, successMessage: string | null): Promise<void> => {
     const { stderr, exit } = await session.runLine(line, false)
-    if (exit !== 0 && stderr !== '') session.showNotice('refusal', stderr)
-    else if (exit === 0 && successMessage !== null) session.showNotice('news', successMessage)
+    if (exit !== 0 && stderr !== '') session.showNotice('error', stderr)
+    else if (exit === 0 && successMessage !== null) session.showNotice('info', successMessage)
   }
   return (
     <div className={styles.faults} role="group" aria-label={t('faults')}>
@@ -76,7 +76,7 @@ export function DiskFaults({ disk, member }: { readonly disk: DiskFilesView; rea
           label={t('putBack', { copy })}
           disabled={!down}
           hint={down ? undefined : t('onlyDown')}
-          onPress={() => act({ kind: 'put-back', member: name, copy })}
+          onPress={() => act({ kind: 'restore-dir', member: name, copy })}
         />
       ))}
       {down ? (

@@ -40,9 +40,9 @@ test('default settings are omitted from the URL', () => {
 test.each([
   [{ heartbeatMs: '300' }, { why: 'too-short', min: 1500 }],
   [{ electionMs: '499' }, { why: 'too-short', min: 500 }],
-  [{ workload: '' }, { why: 'not-whole', field: 'workload', min: 0, max: 1000 }],
-  [{ snapshotCount: '0' }, { why: 'not-whole', field: 'snapshotCount', min: 1, max: 1_000_000_000 }],
-  [{ seed: '1.5' }, { why: 'not-whole', field: 'seed', min: 0, max: 999_999_999 }],
+  [{ workload: '' }, { why: 'not-integer', field: 'workload', min: 0, max: 1000 }],
+  [{ snapshotCount: '0' }, { why: 'not-integer', field: 'snapshotCount', min: 1, max: 1_000_000_000 }],
+  [{ seed: '1.5' }, { why: 'not-integer', field: 'seed', min: 0, max: 999_999_999 }],
 ])('rejects %o', (typed, problem) => {
   expect(parseClusterForm({ ...FORM, ...typed })).toEqual({ ok: false, error: problem })
 })

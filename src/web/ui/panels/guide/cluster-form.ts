@@ -22,7 +22,7 @@ export type ClusterForm = Readonly<Record<ClusterFormSetting | 'members' | 'seed
 /** A validation error of the new-cluster form. */
 export type ClusterFormError =
   | {
-      readonly why: 'not-whole'
+      readonly why: 'not-integer'
       readonly field: ClusterFormSetting | 'seed'
       readonly min: number
       readonly max: number
@@ -52,10 +52,10 @@ export function parseClusterForm(form: ClusterForm): Result<Recording, ClusterFo
   for (const field of CLUSTER_FORM_SETTINGS) {
     const next = applySetting(config, field, form[field])
     const [min, max] = settingRange(field)
-    if (!next.ok) return err({ why: 'not-whole', field, min, max })
+    if (!next.ok) return err({ why: 'not-integer', field, min, max })
     config = next.value
   }
-  if (!/^\d{1,9}$/.test(form.seed)) return err({ why: 'not-whole', field: 'seed', min: 0, max: MAX_SEED })
+  if (!/^\d{1,9}$/.test(form.seed)) return err({ why: 'not-integer', field: 'seed', min: 0, max: MAX_SEED })
   // Each value is valid on its own, so the only possible conflict is an election timeout that is too short.
   if (validateConfig(config) !== null) return err({ why: 'too-short', min: 5 * config.heartbeatMs })
   return ok({ version: RECORDING_VERSION, seed: Number(form.seed), config, inputs: [] })

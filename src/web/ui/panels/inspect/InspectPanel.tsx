@@ -41,7 +41,7 @@ export function InspectPanel() {
     <section
       // Keyed by document, so that the next one starts scrolled to the top.
       key={`${current?.id} ${current?.content.kind}`}
-      className={styles.lens}
+      className={styles.panel}
       aria-label={t('inspect')}
       data-over={over || undefined}
       onDragOver={() => setOver(true)}

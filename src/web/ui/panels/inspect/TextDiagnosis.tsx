@@ -18,7 +18,7 @@ import { type VoterMarker, QuorumBar } from '../../kit/QuorumBar.tsx'
 import { InspectHeader } from './InspectHeader.tsx'
 import type { InspectSession } from './inspect-session.ts'
 import { diagnosisTexts } from './inspect-texts.ts'
-import lens from './InspectPanel.module.css'
+import panel from './InspectPanel.module.css'
 import styles from './TextDiagnosis.module.css'
 import { ShellCommands } from './AdviceSection.tsx'
 
@@ -38,10 +38,10 @@ export function TextDiagnosis({
   return (
     <>
       <InspectHeader inspector={inspector} note={t('pasteStays')} />
-      <div className={lens.page} tabIndex={0}>
+      <div className={panel.page} tabIndex={0}>
         {first !== undefined && (
           <article className={styles.cluster}>
-            <h2 className={lens.verdict}>{first}</h2>
+            <h2 className={panel.verdict}>{first}</h2>
             {more.map((sentence) => (
               <p key={sentence}>{sentence}</p>
             ))}
@@ -115,7 +115,7 @@ function ReproduceButton({ reproduction }: { readonly reproduction: ClusterRepro
       <button type="button" className={`${controls.button} ${controls.solid}`} onClick={() => void begin()}>
         <Play size={16} aria-hidden /> {t('rehearse')}
       </button>
-      <div role="status">{startedEpoch === epoch && <p className={lens.rehearsed}>{t('rehearsed')}</p>}</div>
+      <div role="status">{startedEpoch === epoch && <p className={panel.rehearsed}>{t('rehearsed')}</p>}</div>
     </>
   )
 }

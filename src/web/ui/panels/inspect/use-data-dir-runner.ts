@@ -25,7 +25,7 @@ export function useDataDirRunner(inspector: InspectSession, opened: OpenedFilesV
     const options = { member: soloMember, release: null, upgradeTo: null, snapshotFirst: false, ...plan }
     const error = await inspector.replay(options)
     setBusy(false)
-    if (error !== null) inspector.session.showNotice('refusal', t('notReplayed', { reason: error }))
+    if (error !== null) inspector.session.showNotice('error', t('notReplayed', { reason: error }))
   }
   return opened.members.some(({ wal }) => wal !== null)
     ? { busy, soloMember, setSoloMember, run: (plan) => void run(plan) }

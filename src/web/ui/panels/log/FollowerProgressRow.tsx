@@ -18,18 +18,18 @@ export function FollowerProgressRow({
   const why = useWhyCard()
   const maxInflight = useApp(({ run }) => run.recording?.config.maxInflightMsgs ?? 0)
   return (
-    <div className={styles.rows} role="group" aria-label={t('lens.progressOf', { leader: leader.name })}>
+    <div className={styles.rows} role="group" aria-label={t('panel.progressOf', { leader: leader.name })}>
       <div className={styles.head}>
-        {t('lens.match')}
+        {t('panel.match')}
         <br />
-        {t('lens.next')}
+        {t('panel.next')}
       </div>
       {members.map((member) => {
         const peerProgress = leader.progress?.find((progress) => progress.peer === member.name)
         return (
           <div key={member.name} className={styles.cell}>
             {member.name === leader.name ? (
-              <Pair match={member.durable} next={null} state={t('lens.itself')} note="" />
+              <Pair match={member.durable} next={null} state={t('panel.itself')} note="" />
             ) : peerProgress === undefined ? null : (
               <button
                 type="button"
@@ -57,17 +57,17 @@ export function FollowerProgressRow({
    */
   function formatInflight(peerProgress: ProgressView): string {
     const inflightText = peerProgress.inflight > 0 ? `${peerProgress.inflight}/${maxInflight}` : ''
-    return peerProgress.paused ? `${t('lens.progressPaused')} ${inflightText}`.trim() : inflightText
+    return peerProgress.paused ? `${t('panel.progressPaused')} ${inflightText}`.trim() : inflightText
   }
 
   function ariaLabel(peerProgress: ProgressView): string {
     const state = t(STATE[peerProgress.state])
-    const paused = peerProgress.paused ? `, ${t('lens.progressPaused')}` : ''
+    const paused = peerProgress.paused ? `, ${t('panel.progressPaused')}` : ''
     const inflightText =
       peerProgress.inflight > 0
-        ? `, ${t('lens.inflight', { n: peerProgress.inflight, most: maxInflight })}`
+        ? `, ${t('panel.inflight', { n: peerProgress.inflight, most: maxInflight })}`
         : ''
-    return t('lens.progressWhy', {
+    return t('panel.progressWhy', {
       peer: peerProgress.peer,
       match: peerProgress.match,
       next: peerProgress.next,
@@ -77,9 +77,9 @@ export function FollowerProgressRow({
 }
 
 const STATE = {
-  StateProbe: 'lens.stateProbe',
-  StateReplicate: 'lens.stateReplicate',
-  StateSnapshot: 'lens.stateSnapshot',
+  StateProbe: 'panel.stateProbe',
+  StateReplicate: 'panel.stateReplicate',
+  StateSnapshot: 'panel.stateSnapshot',
 } as const
 
 const Pair = memo(function Pair({

@@ -42,7 +42,7 @@ export const LogColumnHeader = memo(function LogColumnHeader({
       type="button"
       className={styles.head}
       data-selected={selected || undefined}
-      data-pale={isDimmed || undefined}
+      data-dimmed={isDimmed || undefined}
       onClick={() => session.select({ kind: 'member', member: member.name })}
       onPointerEnter={() => session.hover({ kind: 'member', member: member.name })}
       onPointerLeave={() => session.hover(null)}
@@ -63,9 +63,9 @@ export const LogColumnHeader = memo(function LogColumnHeader({
 function roleKey(member: MemberView) {
   if (!member.isVoter && !member.isLearner) return 'stage.removed'
   if (member.unstarted) return 'stage.unstarted'
-  if (member.status !== 'running') return member.status === 'down' ? 'lens.down' : 'lens.paused'
-  if (member.isLearner) return 'lens.learner'
-  return member.role === 'pre-candidate' ? 'lens.preCandidate' : (`lens.${member.role}` as const)
+  if (member.status !== 'running') return member.status === 'down' ? 'panel.down' : 'panel.paused'
+  if (member.isLearner) return 'panel.learner'
+  return member.role === 'pre-candidate' ? 'panel.preCandidate' : (`panel.${member.role}` as const)
 }
 
 interface ColumnProps {
@@ -108,7 +108,7 @@ export const LogColumn = memo(function LogColumn({
       role="group"
       aria-label={member.name}
       data-down={member.status === 'down' || undefined}
-      data-pale={isMemberDimmed(highlights, member.name) || undefined}
+      data-dimmed={isMemberDimmed(highlights, member.name) || undefined}
     >
       {rows.map((row) => {
         const index = rowToLogIndex(layout, row)
@@ -117,7 +117,7 @@ export const LogColumn = memo(function LogColumn({
         const written = entries.get(entryKey(index, term), member.name)?.key ?? ''
         return term === 0 ? (
           <span key={index} className={styles.absent} style={{ top: row * LOG_ROW_HEIGHT }}>
-            {index < member.firstIndex && index <= member.last.index ? t('lens.compacted') : '–'}
+            {index < member.firstIndex && index <= member.last.index ? t('panel.compacted') : '–'}
           </span>
         ) : (
           <Cell
@@ -196,7 +196,7 @@ function CollapsedCell({ member, layout, onFold }: Pick<ColumnProps, 'member' | 
       data-done={done}
       onClick={onFold}
     >
-      {gone ? t('lens.compacted') : t('lens.boot', { n: has })}
+      {gone ? t('panel.compacted') : t('panel.boot', { n: has })}
     </button>
   )
 }
@@ -222,7 +222,7 @@ const Cell = memo(function Cell({ member, index, term, top, label, shown, mark, 
       data-state={state}
       data-log-cell={`${member}:${index}`}
       style={{ ...termColorStyle(term), top }}
-      aria-label={t('lens.cell', { member, index, term, label, state: t(`lens.${state}`) })}
+      aria-label={t('panel.cell', { member, index, term, label, state: t(`panel.${state}`) })}
       aria-pressed={mark === 'selected'}
       title={label}
       onClick={() => session.select(mark === 'selected' ? null : entry)}

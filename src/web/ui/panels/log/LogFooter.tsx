@@ -68,7 +68,7 @@ function SelectedEntry({
             pips={pips}
             quorum={quorum}
             term={state.term}
-            label={t('lens.votersHold', {
+            label={t('panel.votersHold', {
               acked: pips.filter((pip) => pip.state === 'acked').length,
               stored: pips.filter((pip) => pip.state === 'stored').length,
               quorum,
@@ -93,10 +93,10 @@ function Legend({ term }: { readonly term: number }) {
               </svg>
             )}
           </span>
-          {t(`lens.${state}`)}
+          {t(`panel.${state}`)}
         </span>
       ))}
-      <span className={styles.legendNote}>{t('lens.hueIsTerm')}</span>
+      <span className={styles.legendNote}>{t('panel.hueIsTerm')}</span>
     </div>
   )
 }

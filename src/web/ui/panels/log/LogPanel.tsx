@@ -30,9 +30,9 @@ export function LogPanel() {
   const world = useWorldWithoutTimers()
   const entries = useApp((state) => state.run.entries)
   return (
-    <section className={styles.panel} aria-label={t('lens.log')}>
+    <section className={styles.panel} aria-label={t('panel.log')}>
       {world === null ? (
-        <p className={styles.empty}>{t('lens.loading')}</p>
+        <p className={styles.empty}>{t('panel.loading')}</p>
       ) : world.members.every((member) => member.last.index === 0) ? (
         <EmptyLog />
       ) : (
@@ -47,9 +47,9 @@ function EmptyLog() {
   const session = useSession()
   return (
     <div className={styles.empty}>
-      <p>{t('lens.empty')}</p>
+      <p>{t('panel.empty')}</p>
       <button type="button" className={controls.button} onClick={() => session.play()}>
-        {t('lens.emptyAction')}
+        {t('panel.emptyAction')}
       </button>
     </div>
   )
@@ -89,7 +89,7 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
         onKeyDown={onKeyDown}
         tabIndex={0}
         role="group"
-        aria-label={t('lens.log')}
+        aria-label={t('panel.log')}
       >
         <div className={styles.table} style={tableStyle(columns, layout.lastIndex)}>
           <div className={styles.headCorner} />
@@ -100,8 +100,8 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
               isDimmed={isMemberDimmed(highlights, member.name)}
             />
           ))}
-          <div className={styles.headHeld} title={t('lens.heldByHint', { quorum: world.cluster.quorum })}>
-            {t('lens.heldBy')}
+          <div className={styles.headHeld} title={t('panel.heldByHint', { quorum: world.cluster.quorum })}>
+            {t('panel.heldBy')}
           </div>
           <div className={styles.body} style={{ height: layout.rows * LOG_ROW_HEIGHT + FLAG_PADDING }}>
             <IndexColumn layout={layout} visible={visible} opened={opened} onFold={fold} />
@@ -129,7 +129,7 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
       </div>
       {!follows && (
         <button type="button" className={`${controls.button} ${styles.newest}`} onClick={scrollToNewest}>
-          {t('lens.newest')} ↓
+          {t('panel.newest')} ↓
         </button>
       )}
       <LogFooter world={world} entries={entries} />

@@ -38,7 +38,7 @@ export function IndexColumn({
               className={styles.foldIndex}
               style={style}
               aria-expanded={false}
-              aria-label={t('lens.bootOpen', { n: layout.collapsed })}
+              aria-label={t('panel.bootOpen', { n: layout.collapsed })}
               onClick={onFold}
             >
               ≤{layout.collapsed}
@@ -52,7 +52,7 @@ export function IndexColumn({
             className={styles.foldIndex}
             style={style}
             aria-expanded
-            aria-label={t('lens.bootClose')}
+            aria-label={t('panel.bootClose')}
             onClick={onFold}
           >
             − 1
@@ -97,7 +97,7 @@ export function ReplicationColumn({ world, layout, visible }: Rows & { readonly 
               held={held}
               voters={voters.length}
               quorum={quorum}
-              label={t('lens.heldOf', { held, voters: voters.length, quorum })}
+              label={t('panel.heldOf', { held, voters: voters.length, quorum })}
             />
           )
         })
@@ -182,7 +182,7 @@ export function CommitLine({
         data-glyph=""
         style={{ top: (logIndexToRow(layout, Math.max(top, layout.collapsed)) + 1) * LOG_ROW_HEIGHT }}
       >
-        {t('lens.commit')}
+        {t('panel.commit')}
       </span>
     </>
   )

@@ -64,9 +64,9 @@ export function MemberRow({ member, world, at, details }: RowProps) {
   function stateText(): string {
     if (removed) return t('stage.removed')
     if (member.unstarted) return t('stage.unstarted')
-    if (member.status !== 'running') return t(`lens.${member.status}`)
-    if (view?.membership === 'learner') return t('lens.learner')
-    return t(member.role === 'pre-candidate' ? 'lens.preCandidate' : `lens.${member.role}`)
+    if (member.status !== 'running') return t(`panel.${member.status}`)
+    if (view?.membership === 'learner') return t('panel.learner')
+    return t(member.role === 'pre-candidate' ? 'panel.preCandidate' : `panel.${member.role}`)
   }
 
   /**

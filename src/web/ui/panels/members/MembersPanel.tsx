@@ -35,7 +35,7 @@ export function MembersPanel() {
     log === null ? null : `${log.member ?? ''} ${lines.at(-1)?.id ?? 0}`,
   )
   return (
-    <section className={styles.panel} aria-label={t('lens.members')} ref={panelRef} onScroll={onScroll}>
+    <section className={styles.panel} aria-label={t('panel.members')} ref={panelRef} onScroll={onScroll}>
       <div className={styles.head} data-log={log !== null || undefined}>
         <PageSwitch log={log !== null} />
         {log !== null && (
@@ -43,7 +43,7 @@ export function MembersPanel() {
         )}
       </div>
       {moment === null ? (
-        <p>{t('lens.loading')}</p>
+        <p>{t('panel.loading')}</p>
       ) : log !== null ? (
         <ServerLog members={members} lines={lines} member={log.member} names={names} />
       ) : (
@@ -75,7 +75,7 @@ function PageSwitch({ log }: { readonly log: boolean }) {
         aria-pressed={!log}
         onClick={() => session.setView({ serverLog: null })}
       >
-        {t('lens.members')}
+        {t('panel.members')}
       </button>
       <button
         type="button"

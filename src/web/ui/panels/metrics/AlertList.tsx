@@ -54,7 +54,7 @@ function AlertRow({
   const { name, severity, since, firesAt } = group
   const isFiring = firesAt <= now
   return (
-    <li data-rings={isFiring || undefined}>
+    <li data-firing={isFiring || undefined}>
       <span>
         <code>{name}</code> {m(severity)}
       </span>

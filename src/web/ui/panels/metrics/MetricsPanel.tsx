@@ -17,7 +17,7 @@ export function MetricsPanel() {
   const seenTo = useApp(({ run }) => run.seenTo)
   const members = useApp(({ moment }) => moment?.world.members)
   const response = usePanelQuery({ about: 'metrics', until: seenTo })
-  if (response === null) return <p className={styles.panel}>{t('lens.loading')}</p>
+  if (response === null) return <p className={styles.panel}>{t('panel.loading')}</p>
   if (typeof response === 'string')
     return (
       <p className={styles.panel} role="alert">
@@ -27,7 +27,7 @@ export function MetricsPanel() {
   const { charts, alerts } = response.view.metrics
   const { at } = response.at
   return (
-    <section className={styles.panel} aria-label={t('lens.metrics')}>
+    <section className={styles.panel} aria-label={t('panel.metrics')}>
       <AlertList alerts={alerts} now={at} formatTime={formatMinutes} />
       <MetricsCharts charts={charts} to={Math.max(at, seenTo)} formatTime={formatMinutes} />
       <AlertRules />
@@ -76,7 +76,7 @@ function SaveButton({ member }: { readonly member: Name }) {
     const response = await session.queryPanel({ about: 'scrape', member })
     if (!response.ok) return session.showError(response.error)
     const { text } = response.value.view
-    if (text === null) return session.showNotice('refusal', m('silent', { member }))
+    if (text === null) return session.showNotice('error', m('silent', { member }))
     const url = URL.createObjectURL(new Blob([text], { type: 'text/plain' }))
     const link = document.createElement('a')
     link.href = url

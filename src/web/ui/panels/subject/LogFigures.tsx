@@ -62,7 +62,7 @@ export function LogsFigure({ world }: FigureProps) {
       className={styles.chip}
       style={termColorStyle(term)}
       data-state={state}
-      data-lit={isHighlighted || undefined}
+      data-highlighted={isHighlighted || undefined}
     >
       <small>{term}</small>
       {entry === undefined ? (
