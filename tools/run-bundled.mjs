@@ -4,6 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
+/** Lets bundled CommonJS packages, such as commander, load Node's built-in modules. */
+export const REQUIRE_SHIM =
+  "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);"
+
 /**
  * Bundles a TypeScript module and calls its `start` export. A bundle starts in half the time of separately loaded
  * modules and simulates 50% faster.
@@ -19,6 +23,7 @@ export async function runBundled(entry) {
       entryPoints: [fileURLToPath(entry)],
       define: { 'import.meta.url': JSON.stringify(entry.href) },
       outfile,
+      banner: { js: REQUIRE_SHIM },
       bundle: true,
       platform: 'node',
       format: 'esm',

@@ -3,6 +3,8 @@ import { chmodSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
+import { REQUIRE_SHIM } from '../run-bundled.mjs'
+
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const TYPES = ['api.d.ts', 'react.d.ts']
 /** The site's path inside the package. Static site generators copy a `static` folder to the site root. */
@@ -64,7 +66,7 @@ export function addCli(folder) {
   buildSync({
     stdin: { contents, resolveDir: root },
     outfile: join(folder, CLI_PATH),
-    banner: { js: '#!/usr/bin/env node' },
+    banner: { js: `#!/usr/bin/env node\n${REQUIRE_SHIM}` },
     bundle: true,
     platform: 'node',
     format: 'esm',
