@@ -91,7 +91,7 @@ test('every lab script verb is documented', () => {
 })
 
 test('the documented URL settings match the supported ones', () => {
-  const [, table = ''] = read('docs/address.md').split('## Settings')
+  const [, table = ''] = read('docs/url.md').split('## Settings')
   const listed = [...table.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name),
   )

@@ -14,7 +14,7 @@ const ROWS = readFileSync(new URL('../../../docs/etcd-fixes.md', import.meta.url
 
 it('the table marks as modeled exactly the bugs in the code, with the same issues and releases', () => {
   const documented = ROWS.flatMap(({ issues, releases, here }) => {
-    const name = /^modelled: `(.*)`$/.exec(here)?.[1]
+    const name = /^modeled: `(.*)`$/.exec(here)?.[1]
     const issue = /^#(\d+)/.exec(issues)?.[1]
     return name === undefined ? [] : [{ name, issue: issue === undefined ? null : Number(issue), releases }]
   })
@@ -30,7 +30,7 @@ it('the table marks as modeled exactly the bugs in the code, with the same issue
 it('every fix in the table has a recognized status', () => {
   expect(ROWS.length).toBeGreaterThan(90)
   const known =
-    /^(open: .+|modelled: (`[a-z\d-]+`|as fixed, in every release)|cannot happen here, because .+)$/
+    /^(open: .+|modeled: (`[a-z\d-]+`|as fixed, in every release)|cannot happen here, because .+)$/
   expect(ROWS.filter(({ here }) => !known.test(here))).toEqual([])
 })
 
