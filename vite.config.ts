@@ -60,8 +60,7 @@ export default defineConfig({
       output: {
         format: 'es',
         entryFileNames: 'assets/page-[hash].js',
-        chunkFileNames: ({ facadeModuleId }) =>
-          `assets/${facadeModuleId?.endsWith('&alone') === true ? 'story' : 'part'}-[name]-[hash].js`,
+        chunkFileNames: ({ facadeModuleId }) => `assets/${chunkName(facadeModuleId ?? '')}-[hash].js`,
         codeSplitting: SINGLE_STARTUP_CHUNK,
       },
     },
@@ -87,6 +86,12 @@ export default defineConfig({
     server: { deps: { external: [NODE_NATIVE_MODULES] } },
   },
 })
+
+/** Names a lazy chunk after its entry module, or a language's chunk after its folder. */
+function chunkName(moduleId: string): string {
+  const lang = /\/i18n\/([^/]+)\/index\.ts$/.exec(moduleId)?.[1]
+  return `${moduleId.endsWith('&alone') ? 'story' : 'part'}-${lang ?? '[name]'}`
+}
 
 /**
  * Returns a CSS module class name such as `row_3f9a`: the class plus a four-character hash of its file. It is shorter

@@ -49,7 +49,7 @@ const MAX_INTEGER = Number.MAX_SAFE_INTEGER
  * `crash leader` records the actual member, by name and never by index.
  *
  * The types, recording parser, lab script syntax, completion and fuzzer all derive from this table. For a new kind, the
- * compiler requires its effect (`engine/sim/faults`) and its label and icon (`i18n/inputs`), and a test requires an
+ * compiler requires its effect (`engine/sim/faults`), its labels and its icon (`web/i18n`), and a test requires an
  * entry in `docs/lab-script.md`.
  */
 export const INPUT_SPECS = {

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
-import { formatLocalizedDuration } from '../i18n/text-part.ts'
+import { formatLocalizedDuration } from '../i18n/format.ts'
 import { useT } from '../i18n/use-t.ts'
 import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'

@@ -1,18 +1,17 @@
 import type { Lang } from '../../base/lang.ts'
-import type { LogPoint } from '../../model/pb/raft-state.ts'
 import { assertNever } from '../../base/assert.ts'
 import type { CaptionValue, CaptionValues } from '../../model/story/caption-value.ts'
 import {
   asCaptionData,
   codePart,
   memberPart,
-  memberListParts,
   numberPart,
   addCjkSpacing,
-  termPart,
   type CaptionData,
   type TextPart,
 } from './text-part.ts'
+import { getLanguage } from './translator.ts'
+import { capitalizeIf } from './phrases.ts'
 
 /**
  * Fills the `{name}` placeholders of a caption template with values from a run. Double asterisks mark bold text and
@@ -54,18 +53,19 @@ export function formatCaptionValue(
   lang: Lang,
   first: boolean,
 ): readonly TextPart[] {
+  const { words, memberListParts, termPart } = getLanguage(lang).phrases
   switch (fact.kind) {
     case 'member':
       return [memberPart(fact.member)]
     case 'members':
-      if (fact.members.length > 0) return memberListParts(fact.members, lang)
-      return [{ kind: 'text', text: lang === 'zh' ? '没有成员' : first ? 'Nobody' : 'nobody', strong: false }]
+      if (fact.members.length > 0) return memberListParts(fact.members)
+      return [{ kind: 'text', text: capitalizeIf(first, words.nobody), strong: false }]
     case 'client':
       return [{ kind: 'text', text: fact.client, strong: false }]
     case 'term':
-      return [termPart(fact.term, lang)]
+      return [termPart(fact.term)]
     case 'point':
-      return [{ ...entryPart(fact), text: pointText(fact, lang) }]
+      return [{ ...entryPart(fact), text: words.entryOfTerm(fact) }]
     case 'end':
       return [{ ...entryPart(fact), text: `${fact.term}·${fact.index}` }]
     case 'write':
@@ -73,7 +73,12 @@ export function formatCaptionValue(
     case 'entry':
       return [entryPart(fact)]
     case 'count':
-      return [{ ...numberPart(fact.count), text: countText(fact.count, lang, first) }]
+      return [
+        {
+          ...numberPart(fact.count),
+          text: capitalizeIf(first, words.numerals[fact.count] ?? String(fact.count)),
+        },
+      ]
     case 'number':
       return [numberPart(fact.text)]
     case 'code':
@@ -83,22 +88,8 @@ export function formatCaptionValue(
   }
 }
 
-function pointText({ term: ofTerm, index }: CaptionData<LogPoint>, lang: Lang): string {
-  return lang === 'zh' ? `任期 ${ofTerm} 的第 ${index} 条` : `entry ${index} of term ${ofTerm}`
-}
-
 function entryPart({ index, term: ofTerm }: { readonly index: number; readonly term: number }): TextPart {
   return { kind: 'entry', index, term: ofTerm, text: String(index), strong: false }
-}
-
-const ENGLISH_NUMERALS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ')
-/** Chinese numerals as used before a measure word, like all counts in the guide: 两台, not 二台. */
-const CHINESE_NUMERALS = '零一两三四五六七八九'
-
-function countText(count: number, lang: Lang, first: boolean): string {
-  const word = lang === 'zh' ? CHINESE_NUMERALS[count] : ENGLISH_NUMERALS[count]
-  if (word === undefined) return String(count)
-  return first ? `${word.charAt(0).toUpperCase()}${word.slice(1)}` : word
 }
 
 /** Returns whether the text that follows `before` starts a new sentence. */

@@ -2,6 +2,7 @@ import type { Lang } from '../../base/lang.ts'
 import { GLOSSARY_TERMS, type TermId } from '../../model/story/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
 import type { TextPart } from './text-part.ts'
+import { getLanguage } from './translator.ts'
 
 export type GlossaryTextPart = TextPart & { readonly about: TermId | null }
 
@@ -16,8 +17,8 @@ export function markGlossaryTerms(
   // Match longer forms first, so that "pre-vote" is not taken for "vote".
   const forms = [...known.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp)
   const any = forms.join('|')
-  // 票 also means "ticket". The lookbehind excludes 张票 and 门票, which are not votes.
-  const pattern = new RegExp(lang === 'en' ? `(?<![\\w-])(${any})(?![\\w-])` : `(?<![张门])(${any})`, 'i')
+  const [before, after] = getLanguage(lang).locale.termBoundaries
+  const pattern = new RegExp(`${before}(${any})${after}`, 'i')
   const seen = new Set<TermId>()
   return parts.flatMap((part): readonly GlossaryTextPart[] =>
     part.kind !== 'text'

@@ -5,6 +5,7 @@ import type { Guide } from '../../model/story/guide.ts'
 import { sourceToPageName, type StorySource } from '../../model/story/source.ts'
 import type { TermId } from '../../model/story/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
+import { getLanguage, loadTranslations } from './translator.ts'
 
 export interface Glossary {
   readonly lang: Lang
@@ -12,8 +13,8 @@ export interface Glossary {
 }
 
 export async function loadGlossary(lang: Lang): Promise<Glossary> {
-  const { glossaryEntries } = await (lang === 'zh' ? import('./zh/glossary.ts') : import('./en/glossary.ts'))
-  return { lang, terms: glossaryEntries }
+  await loadTranslations(lang)
+  return { lang, terms: getLanguage(lang).glossary }
 }
 
 /**

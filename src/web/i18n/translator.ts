@@ -1,18 +1,18 @@
 import type { Lang } from '../../base/lang.ts'
 import { defined } from '../../base/assert.ts'
 import type { MessageCatalog, CatalogTranslator, BilingualCatalog } from './catalog.ts'
-import { en } from './en.ts'
+import { language as english } from './en/index.ts'
+import type { Catalogs, Language } from './language.ts'
 
-type Texts = typeof en
-type AreaName = keyof Texts
+type AreaName = keyof Catalogs
 
 /** Key of a text in the main catalogs, in the form `area.key`. */
-export type TextKey = { [A in AreaName]: `${A}.${keyof Texts[A] & string}` }[AreaName]
+export type TextKey = { [A in AreaName]: `${A}.${keyof Catalogs[A] & string}` }[AreaName]
 
 type TextOf<K> = K extends `${infer A}.${infer B}`
   ? A extends AreaName
-    ? B extends keyof Texts[A]
-      ? Texts[A][B]
+    ? B extends keyof Catalogs[A]
+      ? Catalogs[A][B]
       : never
     : never
   : never
@@ -29,7 +29,12 @@ export interface Translator {
  * `loadTranslations` has loaded it.
  */
 export function getTranslator(lang: Lang): Translator {
-  return defined(LOADED.get(lang), `the texts of ${lang} have been loaded`)
+  return getLoaded(lang).translator
+}
+
+/** Returns all texts and conventions of a language. Throws like `getTranslator`. */
+export function getLanguage(lang: Lang): Language {
+  return getLoaded(lang).language
 }
 
 /** Returns whether a language's catalogs are loaded, so that `getTranslator` will not throw. */
@@ -39,11 +44,19 @@ export function hasTranslations(lang: Lang): boolean {
 
 /** Loads the catalogs of a language, once. Rejects if loading fails, and can then be retried. */
 export async function loadTranslations(lang: Lang): Promise<void> {
-  if (lang === 'zh' && !hasTranslations(lang))
-    LOADED.set(lang, createTranslator((await import('./zh.ts')).zh, lang))
+  if (lang === 'zh' && !hasTranslations(lang)) register(lang, (await import('./zh/index.ts')).language)
 }
 
-const LOADED = new Map<Lang, Translator>([['en', createTranslator(en, 'en')]])
+const LOADED = new Map<Lang, { readonly language: Language; readonly translator: Translator }>()
+register('en', english)
+
+function register(lang: Lang, language: Language): void {
+  LOADED.set(lang, { language, translator: createTranslator(language.catalogs, lang) })
+}
+
+function getLoaded(lang: Lang) {
+  return defined(LOADED.get(lang), `the texts of ${lang} have been loaded`)
+}
 
 function createTranslator(catalogs: Readonly<Record<string, MessageCatalog>>, lang: Lang): Translator {
   const read = (key: string, ...params: readonly unknown[]): string => {

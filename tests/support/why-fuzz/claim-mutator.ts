@@ -1,9 +1,9 @@
 import { LANGS } from '../../../src/web/i18n/catalog.ts'
 import { asCaptionData, partsToPlainText } from '../../../src/web/i18n/text-part.ts'
-import { shortCommitCaption } from '../../../src/web/i18n/captions/replication.ts'
 import { formatEventCaption } from '../../../src/web/i18n/captions/event-caption.ts'
 import { formatWhyCard, formatFact } from '../../../src/web/i18n/explain/format-why-card.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
+import { getLanguage } from '../../../src/web/i18n/translator.ts'
 
 type Path = readonly string[]
 type Data = Readonly<Record<string, unknown>>
@@ -57,7 +57,8 @@ export function tryOrNull<T>(make: () => T): T | null {
 export function renderClaimText(claim: Claim, includesCard: boolean): string {
   return LANGS.flatMap((lang) => {
     const text = 'id' in claim ? formatEventCaption(claim, lang) : formatFact(claim, lang)
-    const again = claim.kind === 'committed' ? shortCommitCaption[lang](asCaptionData(claim)) : null
+    const again =
+      claim.kind === 'committed' ? getLanguage(lang).shortCommitCaption(asCaptionData(claim)) : null
     const card = includesCard
       ? formatWhyCard({ subject: claim, relatedFacts: [], counts: [], rule: 'commit' }, lang)
       : null

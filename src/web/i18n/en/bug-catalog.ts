@@ -1,3 +1,5 @@
+import { pluralize } from './phrases.ts'
+
 /** Texts for the bug catalog, which shows the etcd releases affected by each bug. */
 export const bugCatalogTexts = {
   title: 'Which of etcd’s bugs do you run?',
@@ -12,10 +14,10 @@ export const bugCatalogTexts = {
   upgradeTo: 'An upgrade to',
   mends: (p: { n: number; of: number }) =>
     p.n === p.of
-      ? `mends ${p.of === 1 ? 'it' : 'them all'}.`
+      ? `mends ${pluralize(p.of, 'it', 'them all')}.`
       : p.n === 0
-        ? `does not mend ${p.of === 1 ? 'it' : 'any of them'}.`
-        : `mends ${p.n} of them, and ${p.of - p.n === 1 ? '1 stays' : `${p.of - p.n} stay`}.`,
+        ? `does not mend ${pluralize(p.of, 'it', 'any of them')}.`
+        : `mends ${p.n} of them, and ${pluralize(p.of - p.n, '1 stays', `${p.of - p.n} stay`)}.`,
   byWayOf: (p: { minors: readonly string[] }) => `Go by way of ${p.minors.join(' and ')}.`,
   hit: 'Have I been hit?',
 

@@ -1,4 +1,5 @@
 import type { ReplyStatus } from '../../../model/events/trace.ts'
+import { pluralize } from './phrases.ts'
 
 /** Describes the outcome of a write from the client's point of view. */
 const describeOutcome = (status: ReplyStatus): string =>
@@ -17,7 +18,7 @@ export const compareTexts = {
   preVote: (p: { on: boolean }) => (p.on ? 'pre-vote on' : 'pre-vote off'),
   checkQuorum: (p: { on: boolean }) => (p.on ? 'check-quorum on' : 'check-quorum off'),
   electionMs: (p: { ms: number }) => `election time-out ${p.ms} ms`,
-  members: (p: { n: number }) => (p.n === 1 ? '1 member' : `${p.n} members`),
+  members: (p: { n: number }) => pluralize(p.n, '1 member', `${p.n} members`),
   release: (p: { release: string }) => `etcd ${p.release}`,
   anyRelease: 'any release',
   everyRule: 'every rule on',

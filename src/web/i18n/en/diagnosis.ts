@@ -1,4 +1,5 @@
 import type { KnownErrorId } from '../../../model/diagnose/known-errors.ts'
+import { pluralize } from './phrases.ts'
 
 /** For each known error or alert from etcd, its client or its monitoring: the meaning and the first thing to check. */
 const knownErrorAdvice: Readonly<Record<KnownErrorId, string>> = {
@@ -153,7 +154,7 @@ export const diagnosisTexts = {
   deposed: (p: { name: string }) =>
     `${p.name} still believes that it leads, in an older term: it hangs, or nobody reaches it.`,
   listed: (p: { voters: number; spare: number }) =>
-    `${p.voters} ${p.voters === 1 ? 'member votes' : 'members vote'}, and ${p.spare === 0 ? 'none' : p.spare} may fail.`,
+    `${p.voters} ${pluralize(p.voters, 'member votes', 'members vote')}, and ${p.spare === 0 ? 'none' : p.spare} may fail.`,
   noLeader: (p: { up: number; voters: number }) => `Nobody leads, though ${p.up} of ${p.voters} answer.`,
   noMajority: (p: { up: number; voters: number; quorum: number }) =>
     `No majority: ${p.up} of ${p.voters} answer, and ${p.quorum} are needed.`,
@@ -166,7 +167,7 @@ export const diagnosisTexts = {
   notStarted: 'not started',
   learner: 'learner',
   behind: (p: { n: number }) =>
-    p.n === 0 ? 'up to date' : `${p.n} ${p.n === 1 ? 'entry' : 'entries'} behind`,
+    p.n === 0 ? 'up to date' : `${p.n} ${pluralize(p.n, 'entry', 'entries')} behind`,
   times: (p: { n: number }) => `${p.n} times`,
   watch: 'See how it happens:',
   rehearse: 'Rehearse on this cluster',

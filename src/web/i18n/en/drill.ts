@@ -1,4 +1,4 @@
-import { pluralize } from '../text-part.ts'
+import { pluralize } from './phrases.ts'
 
 export const drillTexts = {
   onCall: 'On call',

@@ -1,4 +1,4 @@
-import { asCaptionData, pluralize, memberListParts, partsToPlainText } from '../text-part.ts'
+import { pluralize, formatList } from './phrases.ts'
 
 /** Facts about the cluster from which the alt text of a stage image is generated. */
 export interface AltTextFacts {
@@ -12,9 +12,6 @@ export interface AltTextFacts {
   readonly sides: readonly (readonly string[])[]
   readonly selected: string | null
 }
-
-const names = (list: readonly string[]): string =>
-  partsToPlainText(memberListParts(asCaptionData(list), 'en'))
 
 export const embedDialogTexts = {
   title: 'Put this into your page',
@@ -69,8 +66,8 @@ export const embedDialogTexts = {
       p.leader === null
         ? `An etcd cluster of ${p.members} without a leader.`
         : `An etcd cluster of ${p.members}: ${p.leader} leads in term ${p.term}${p.alone ? ', and no majority follows it' : ''}.`,
-      p.down.length > 0 && `${names(p.down)} ${pluralize(p.down.length, 'is', 'are')} down.`,
-      p.sides.length > 1 && `A partition separates ${p.sides.map(names).join(' from ')}.`,
+      p.down.length > 0 && `${formatList(p.down)} ${pluralize(p.down.length, 'is', 'are')} down.`,
+      p.sides.length > 1 && `A partition separates ${p.sides.map(formatList).join(' from ')}.`,
       p.selected !== null && `${p.selected} is marked.`,
     ]
       .filter((sentence) => sentence !== false)

@@ -1,10 +1,10 @@
-import { formatList } from '../format-list.ts'
+import { formatList, pluralize } from './phrases.ts'
 
 export const guideTexts = {
   ask: 'What do you want to see?',
   search: 'Search questions, error messages, flags',
   nothing: 'Nothing on that yet. Try other words.',
-  found: (p: { n: number }) => (p.n === 1 ? 'One match' : `${p.n} matches`),
+  found: (p: { n: number }) => pluralize(p.n, 'One match', `${p.n} matches`),
   more: (p: { n: number }) => `${p.n} more`,
   fewer: 'fewer',
   start: 'Start',

@@ -1,9 +1,9 @@
 import { formatExactBytes, humanBytes } from '../../../base/human-bytes.ts'
-import { formatList } from '../format-list.ts'
+import { formatList, pluralize } from './phrases.ts'
 
 const DEFRAG_BLOCKS = 'While a member is defragmented it answers nobody; --cluster takes one after the other.'
 
-const countWithNoun = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`
+const countWithNoun = (n: number, one: string, many: string): string => `${n} ${pluralize(n, one, many)}`
 
 /** Texts for the Inspect panel. etcd's log lines and file names are not translated. */
 export const inspectTexts = {
@@ -40,9 +40,9 @@ export const inspectTexts = {
   memberChoice: 'Member',
 
   startsOn: (p: { opens: readonly string[]; dies: readonly string[]; disks: number }) =>
-    `${formatList(p.opens)} ${p.opens.length === 1 ? 'starts' : 'start'} on ${p.disks === 1 ? 'this disk' : 'these disks'}.${p.dies.length === 0 ? '' : ` ${formatList(p.dies)} would die on ${p.disks === 1 ? 'it' : 'them'}.`}`,
+    `${formatList(p.opens)} ${pluralize(p.opens.length, 'starts', 'start')} on ${pluralize(p.disks, 'this disk', 'these disks')}.${p.dies.length === 0 ? '' : ` ${formatList(p.dies)} would die on ${pluralize(p.disks, 'it', 'them')}.`}`,
   startsNowhere: (p: { disks: number; older: readonly string[] }) =>
-    `${p.older.length === 0 ? 'No etcd starts' : 'Its own release does not start'} on ${p.disks === 1 ? 'this disk' : 'these disks'}.`,
+    `${p.older.length === 0 ? 'No etcd starts' : 'Its own release does not start'} on ${pluralize(p.disks, 'this disk', 'these disks')}.`,
   oneByOne: (p: { next: string }) => `Upgrade one release at a time: ${p.next} is next.`,
   bootsAnew: 'It starts, but as a new cluster: there is no WAL.',
   noLeader: (p: { release: string }) => `${p.release} starts here, but nobody can lead: requests time out.`,
@@ -90,9 +90,11 @@ export const inspectTexts = {
   alone: (p: { here: number }) =>
     p.here === 0
       ? 'Without its voters it answers nobody.'
-      : p.here === 1
-        ? 'This member alone answers nobody.'
-        : `These ${p.here} members alone answer nobody.`,
+      : pluralize(
+          p.here,
+          'This member alone answers nobody.',
+          `These ${p.here} members alone answer nobody.`,
+        ),
   noQuorum: (p: { here: number; voters: number; quorum: number }) =>
     p.here === 0
       ? 'Start them first: only they can elect a leader.'
@@ -111,7 +113,7 @@ export const inspectTexts = {
   someDie: (p: { dirs: readonly string[]; rest: boolean }) =>
     `${formatList(p.dirs)} would die at the start.${p.rest ? ' The others go on.' : ''}`,
   logCut: (p: { dirs: readonly string[] }) =>
-    `Do not start ${formatList(p.dirs)}: ${p.dirs.length === 1 ? 'its log has' : 'their logs have'} lost entries.`,
+    `Do not start ${formatList(p.dirs)}: ${pluralize(p.dirs.length, 'its log has', 'their logs have')} lost entries.`,
   logCutHow:
     'With such a member the others can lose writes that were answered, or die. Let it join anew, on an empty disk:',
   joinAnew: 'Whoever dies can join anew, on an empty disk:',
@@ -133,12 +135,12 @@ export const inspectTexts = {
       ...(p.learners.length === 0
         ? []
         : [
-            `${formatList(p.learners)} ${p.learners.length === 1 ? 'votes, and is' : 'vote, and are'} still called ${p.learners.length === 1 ? 'a learner' : 'learners'} there.`,
+            `${formatList(p.learners)} ${pluralize(p.learners.length, 'votes, and is', 'vote, and are')} still called ${pluralize(p.learners.length, 'a learner', 'learners')} there.`,
           ]),
       ...(p.removed.length === 0
         ? []
         : [
-            `${formatList(p.removed)} ${p.removed.length === 1 ? 'was removed, and still stands' : 'were removed, and still stand'} there.`,
+            `${formatList(p.removed)} ${pluralize(p.removed.length, 'was removed, and still stands', 'were removed, and still stand')} there.`,
           ]),
     ].join(
       ' ',
@@ -200,7 +202,7 @@ export const inspectTexts = {
   replayMissing: (p: { missing: number; quorum: number; leads: boolean }) =>
     p.missing === 0
       ? 'The files become the run that is shown, with their keys, ids and addresses.'
-      : `${p.missing === 1 ? 'One member is' : `${p.missing} members are`} not among the files: down, and still counted for the quorum of ${p.quorum}.${p.leads ? '' : ' Without them nobody is elected.'}`,
+      : `${pluralize(p.missing, 'One member is', `${p.missing} members are`)} not among the files: down, and still counted for the quorum of ${p.quorum}.${p.leads ? '' : ' Without them nobody is elected.'}`,
   replayForced:
     'It drops what it had not committed, removes everybody else from its cluster, and goes on alone with its keys.',
   replayAuth: 'Its auth is on, and stays on: in the console, --user says who asks.',

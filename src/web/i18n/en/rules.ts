@@ -1,4 +1,5 @@
 import type { SafetyRule } from '../../../model/recording/config.ts'
+import { pluralize } from './phrases.ts'
 
 /** Short statement of each safety rule, also shown after "Rule off:". */
 const names = {
@@ -18,6 +19,6 @@ const names = {
 export const safetyRuleTexts = {
   ...names,
   off: (p: { rules: string }) => `Rule off: “${p.rules}”`,
-  severalOff: (p: { n: number }) => (p.n === 1 ? 'A rule is off' : `${p.n} rules are off`),
+  severalOff: (p: { n: number }) => pluralize(p.n, 'A rule is off', `${p.n} rules are off`),
   linkSays: 'Whoever opens the link sees which rule is off.',
 } as const

@@ -1,5 +1,5 @@
 import type { UserError } from '../../../model/recording/user-error.ts'
-import { pluralize } from '../text-part.ts'
+import { pluralize } from './phrases.ts'
 
 export const appShellTexts = {
   taglineShort: 'An etcd cluster in a tab',
@@ -21,7 +21,7 @@ export const appShellTexts = {
   joint: (p: { now: number; old: number }) => `joint: majority of ${p.now} and of ${p.old}`,
   quorum: (p: { n: number }) => `quorum ${p.n}`,
   revision: (p: { n: number }) => `revision ${p.n}`,
-  invariants: (p: { n: number }) => (p.n === 1 ? '1 invariant' : `${p.n} invariants`),
+  invariants: (p: { n: number }) => pluralize(p.n, '1 invariant', `${p.n} invariants`),
   invariantsWatched: (p: { n: number }) => `${p.n} invariants watched`,
   unjudged: 'not judged',
   unjudgedWhy:
@@ -29,7 +29,7 @@ export const appShellTexts = {
   unjudgedTampered:
     'Somebody took from a disk what its member had promised, so only one thing is still checked: whether the members hold the same keys',
   invariantsHold: (p: { n: number }) => `${p.n} invariants are checked at every step, and all of them hold`,
-  broken: (p: { n: number }) => (p.n === 1 ? '1 promise broken' : `${p.n} promises broken`),
+  broken: (p: { n: number }) => pluralize(p.n, '1 promise broken', `${p.n} promises broken`),
 
   lecture: 'Full screen',
   lectureHint: 'For a whole room: large picture, large words ( l )',

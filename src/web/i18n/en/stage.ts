@@ -1,4 +1,4 @@
-import { pluralize } from '../text-part.ts'
+import { pluralize } from './phrases.ts'
 
 export const stageTexts = {
   picture: 'The cluster',
@@ -84,7 +84,7 @@ export const stageTexts = {
   stall: 'Stall',
   goOn: 'Go on',
   noRequests: 'no requests yet',
-  waits: (p: { n: number }) => (p.n === 1 ? 'waits' : `${p.n} wait`),
+  waits: (p: { n: number }) => pluralize(p.n, 'waits', `${p.n} wait`),
   allThatIsKnown: 'All that the client knows',
   listens: (p: { spent: string }) => `listens, ${p.spent} s`,
   waiting: (p: { spent: string; limit: string }) => `waiting ${p.spent}${p.limit && ` / ${p.limit}`} s`,

@@ -1,20 +1,28 @@
-import type { Lang } from '../../../base/lang.ts'
 import type { Claim, ClaimOf } from '../../../model/claims/claim.ts'
 import type { CaptionData, TextPart } from '../text-part.ts'
+import type { ExplainableEventKind } from '../../../model/events/event-specs.ts'
 
 /**
- * Question and answer templates for one kind of claim, per language. The answer uses this run's values; general
+ * Question and answer templates for one kind of claim. The answer uses this run's values; general
  * statements belong to the cited rule.
  */
-export type ExplanationTemplate<K extends Claim['kind']> = Readonly<
-  Record<
-    Lang,
-    {
-      readonly question: (claim: CaptionData<ClaimOf<K>>) => readonly TextPart[]
-      readonly answer: (claim: CaptionData<ClaimOf<K>>) => readonly TextPart[]
-    }
-  >
->
+export type ExplanationTemplate<K extends Claim['kind']> = {
+  readonly question: (claim: CaptionData<ClaimOf<K>>) => readonly TextPart[]
+  readonly answer: (claim: CaptionData<ClaimOf<K>>) => readonly TextPart[]
+}
 
 /** Why-card templates for one topic, keyed by the kind of claim they explain. */
 export type ExplanationTable = { readonly [K in Claim['kind']]?: ExplanationTemplate<K> }
+
+/**
+ * Claim kinds that have an explanation. Follower progress is explained from the current state (`sends`), not from the
+ * last `progress` event.
+ */
+export type ExplainedClaimKind = Exclude<ExplainableEventKind, 'progress'> | 'entry' | 'sends'
+
+export interface RuleText {
+  /** Statement of the rule. It must hold in every run, which `tests/support/claims/rules.ts` verifies. */
+  readonly rule: string
+  /** How etcd differs from the Raft paper on this rule. */
+  readonly etcdDifference?: string
+}

@@ -1,25 +1,20 @@
 import type { Lang } from '../../../base/lang.ts'
-import type { WhyCardData } from '../../../model/claims/why-card.ts'
+import { type WhyCardData, CITED_RULES, type CitedRule } from '../../../model/claims/why-card.ts'
 import type { Claim, StateFact } from '../../../model/claims/claim.ts'
-import type { ExplainableEventKind } from '../../../model/events/event-specs.ts'
-import { asCaptionData, type TextPart, type FactTemplate } from '../text-part.ts'
-import { idleCaption } from '../captions/idle.ts'
-import { entryStatusCaption as entryStands } from '../captions/entry.ts'
-import { electionExplanations } from './elections.ts'
-import * as facts from './facts.ts'
-import { logExplanations } from './logs.ts'
-import { memberAndClientExplanations } from './machines.ts'
-import type { ExplanationTemplate } from './explanation-template.ts'
+import { asCaptionData, type TextPart, type FactTemplate, plainPart } from '../text-part.ts'
+import type { ExplanationTemplate, ExplainedClaimKind } from './explanation-template.ts'
+import { getLanguage } from '../translator.ts'
 
 /** Formats a why-card: its question as the title, and the answer followed by the supporting facts as the text. */
 export function formatWhyCard(
   { subject, relatedFacts }: WhyCardData,
   lang: Lang,
 ): { readonly title: readonly TextPart[]; readonly text: readonly TextPart[] } {
-  const template = EXPLANATIONS[subject.kind as ExplainedClaimKind][lang] as unknown as ExplanationTemplate<
+  const { explanations, locale } = getLanguage(lang)
+  const template = explanations[subject.kind as ExplainedClaimKind] as unknown as ExplanationTemplate<
     Claim['kind']
-  >[Lang]
-  const gap: readonly TextPart[] = lang === 'zh' ? [] : [{ kind: 'text', text: ' ', strong: false }]
+  >
+  const gap = plainPart(locale.space)
   const sentences = [
     template.answer(asCaptionData(subject) as never),
     ...relatedFacts.map((fact) => formatFact(fact, lang)),
@@ -31,41 +26,16 @@ export function formatWhyCard(
 }
 
 export function formatFact(fact: StateFact, lang: Lang): readonly TextPart[] {
-  return (FACT_TEMPLATES[fact.kind] as FactTemplate<StateFact>)[lang](asCaptionData(fact))
+  return (getLanguage(lang).facts[fact.kind] as FactTemplate<StateFact>)(asCaptionData(fact))
 }
 
-/**
- * Claim kinds that have an explanation. Follower progress is explained from the current state (`sends`), not from the
- * last `progress` event.
- */
-type ExplainedClaimKind = Exclude<ExplainableEventKind, 'progress'> | 'entry' | 'sends'
-
-const EXPLANATIONS: { readonly [K in ExplainedClaimKind]: ExplanationTemplate<K> } = {
-  ...electionExplanations,
-  ...logExplanations,
-  ...memberAndClientExplanations,
-}
-
-const FACT_TEMPLATES: {
-  readonly [K in StateFact['kind']]: FactTemplate<Extract<StateFact, { readonly kind: K }>>
-} = {
-  entry: entryStands,
-  calm: idleCaption,
-  sends: { en: (f) => logExplanations.sends.en.answer(f), zh: (f) => logExplanations.sends.zh.answer(f) },
-  /** A tally is drawn as a graphic and has no text. */
-  count: { en: () => [], zh: () => [] },
-  reached: facts.matchIndexFact,
-  'timer-restarted': facts.timerRestartedFact,
-  'left-open': facts.uncommittedEntriesFact,
-  waited: facts.clientWaitFact,
-  running: facts.runningVotersFact,
-  handover: facts.transferProgressFact,
-  'read-waits': facts.readAppliedIndexFact,
-  'loop-stuck': facts.blockedOnDiskFact,
-  replaced: facts.deposedLeaderFact,
-  'own-clock': facts.clockSkewFact,
-  'passed-on': facts.forwardedProposalFact,
-  write: facts.writeStatusFact,
-  'dropped-write': facts.droppedWriteFact,
-  came: facts.writeOutcomeFact,
+/** Formats the sources of a rule, such as `Raft §5.2, thesis §9.6`. */
+export function formatRuleCitation(rule: CitedRule, lang: Lang): string {
+  const { phrases, locale } = getLanguage(lang)
+  const sections = { raft: null, thesis: null, docs: null, ...CITED_RULES[rule] }
+  return (['raft', 'thesis', 'docs'] as const)
+    .flatMap((source) =>
+      sections[source] === null ? [] : `${phrases.words.sources[source]}${sections[source]}`,
+    )
+    .join(locale.comma)
 }

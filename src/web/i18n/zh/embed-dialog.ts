@@ -1,9 +1,6 @@
 import type { TranslatedCatalog } from '../catalog.ts'
 import type { embedDialogTexts as en } from '../en/embed-dialog.ts'
-import { asCaptionData, memberListParts, partsToPlainText } from '../text-part.ts'
-
-const names = (list: readonly string[]): string =>
-  partsToPlainText(memberListParts(asCaptionData(list), 'zh'))
+import { formatList } from './phrases.ts'
 
 export const embedDialogTexts: TranslatedCatalog<typeof en> = {
   title: '放进你的网页',
@@ -58,8 +55,8 @@ export const embedDialogTexts: TranslatedCatalog<typeof en> = {
       p.leader === null
         ? `${p.members} 个成员的 etcd 集群，没有领导者。`
         : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随者不够半数' : ''}。`,
-      p.down.length > 0 && `${names(p.down)} 未运行。`,
-      p.sides.length > 1 && `网络分区把 ${p.sides.map(names).join('同 ')} 隔开。`,
+      p.down.length > 0 && `${formatList(p.down)} 未运行。`,
+      p.sides.length > 1 && `网络分区把 ${p.sides.map(formatList).join('同 ')} 隔开。`,
       p.selected !== null && `图中标出了 ${p.selected}。`,
     ]
       .filter((sentence) => sentence !== false)

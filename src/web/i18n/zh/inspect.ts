@@ -1,9 +1,7 @@
 import { formatExactBytes } from '../../../base/human-bytes.ts'
 import type { TranslatedCatalog } from '../catalog.ts'
 import { inspectTexts as en } from '../en/inspect.ts'
-
-const listOf = (items: readonly string[]): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join('、')} 和 ${items.at(-1)}`
+import { formatList } from './phrases.ts'
 
 const DEFRAG_BLOCKS = '整理碎片的时候，那个成员不响应任何请求；--cluster 会一个一个地来。'
 
@@ -41,7 +39,7 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   memberChoice: '成员',
 
   startsOn: (p) =>
-    `${listOf(p.opens)} 能用${p.disks === 1 ? '这份数据' : '这几份数据'}启动。${p.dies.length === 0 ? '' : `${listOf(p.dies)} 会当场退出。`}`,
+    `${formatList(p.opens)} 能用${p.disks === 1 ? '这份数据' : '这几份数据'}启动。${p.dies.length === 0 ? '' : `${formatList(p.dies)} 会当场退出。`}`,
   startsNowhere: (p) =>
     `${p.older.length === 0 ? '哪个版本的 etcd 都' : '原来的版本'}没法用${p.disks === 1 ? '这份数据' : '这几份数据'}启动。`,
   oneByOne: (p) => `一次只升一个版本：先到 ${p.next}。`,
@@ -94,25 +92,25 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   keptMute: '就这样启动的话，它不会响应任何请求。',
   useDb: (p) => `db 是好的，到修订号 ${p.revision} 的数据都在。用它重新开始。`,
   useAnother: '用别的成员的数据目录，或者恢复一个备份。',
-  someDie: (p) => `${listOf(p.dirs)} 一启动就会退出。${p.rest ? '其他成员照常运行。' : ''}`,
-  logCut: (p) => `先别启动 ${listOf(p.dirs)}：日志丢了条目。`,
+  someDie: (p) => `${formatList(p.dirs)} 一启动就会退出。${p.rest ? '其他成员照常运行。' : ''}`,
+  logCut: (p) => `先别启动 ${formatList(p.dirs)}：日志丢了条目。`,
   logCutHow: '带上这样的成员，其他成员可能丢掉回复过成功的写入，甚至一起退出。让它用空磁盘重新加入：',
   joinAnew: '退出的成员可以用空磁盘重新加入：',
   otherClusters: (p) =>
-    `这些目录分属 ${p.clusters.length} 个集群：${p.clusters.map(({ cluster, dirs }) => `${listOf(dirs)} 属于 ${cluster}`).join('；')}。`,
+    `这些目录分属 ${p.clusters.length} 个集群：${p.clusters.map(({ cluster, dirs }) => `${formatList(dirs)} 属于 ${cluster}`).join('；')}。`,
   otherClustersHow: '它们互不往来。请一个集群一个集群地看。',
-  sameMember: (p) => `${listOf(p.dirs)} 是同一个成员的。`,
+  sameMember: (p) => `${formatList(p.dirs)} 是同一个成员的。`,
   sameMemberHow: '只能启动其中一个：新的那个。',
   wasRemoved: (p) => `${p.dir} 的成员已经被移出集群。`,
   wasRemovedHow: '其他成员不会再让它进来。加一个新成员，用空磁盘启动。',
   votersDiffer: (p) => `${p.dir} 的 db 和日志不是一套。`,
   votersDifferHow: (p) =>
-    `db 里的成员是 ${listOf(p.db)}，日志里是 ${listOf(p.log)}：db 来自别的集群，或者别的时候。把原来的放回去。`,
+    `db 里的成员是 ${formatList(p.db)}，日志里是 ${formatList(p.log)}：db 来自别的集群，或者别的时候。把原来的放回去。`,
   oldMembers: (p) => `先别升级到 3.6：${p.dir} 的 db 里，成员信息是旧的。`,
   oldMembersHow: (p) =>
     `${[
-      ...(p.learners.length === 0 ? [] : [`${listOf(p.learners)} 已经有投票权，db 里却还是学习者。`]),
-      ...(p.removed.length === 0 ? [] : [`${listOf(p.removed)} 已经移除，db 里却还在。`]),
+      ...(p.learners.length === 0 ? [] : [`${formatList(p.learners)} 已经有投票权，db 里却还是学习者。`]),
+      ...(p.removed.length === 0 ? [] : [`${formatList(p.removed)} 已经移除，db 里却还在。`]),
     ].join(
       '',
     )}早期的 3.5 漏写了这一笔。3.5 自己不读这里，3.6 会读。先让所有成员都用最新的 3.5 一起运行，它们会各自改正。`,
@@ -298,6 +296,6 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   quorumAbsent: (p) => `${p.voters} 个投票成员，法定人数 ${p.quorum}，这里的文件不够：看不出哪些已经提交。`,
   hashesDiffer: '两个成员修订号相同，键却不一样。',
   hashesDifferHow: (p) =>
-    `${listOf(p.dirs)} 对不上，有一个坏了。用 endpoint hashkv 看看是谁跟别人不同，移除它，再让它重新加入。`,
+    `${formatList(p.dirs)} 对不上，有一个坏了。用 endpoint hashkv 看看是谁跟别人不同，移除它，再让它重新加入。`,
   sideBySide: '成员对照',
 }

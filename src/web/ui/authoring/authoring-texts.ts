@@ -1,5 +1,5 @@
-import { authoringTexts as en } from './en.ts'
-import { authoringTexts as zh } from './zh.ts'
+import { authoringTexts as en } from '../../i18n/en/authoring.ts'
+import { authoringTexts as zh } from '../../i18n/zh/authoring.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
 export const AUTHORING_TEXTS = { en, zh }

@@ -1,9 +1,9 @@
 import type { Lang } from '../../../base/lang.ts'
 import { asCaptionData, partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
-import { shortCommitCaption } from '../../i18n/captions/replication.ts'
 import { formatEventCaption } from '../../i18n/captions/event-caption.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { captionRank, isRoutineCommit, type RankedEvent } from './caption-scheduler.ts'
+import { getLanguage } from '../../i18n/translator.ts'
 
 export interface EventCaption extends RankedEvent {
   readonly parts: readonly TextPart[]
@@ -71,6 +71,6 @@ function routineCommitParts(
   lang: Lang,
 ): readonly TextPart[] | null {
   return event.kind === 'committed' && isRoutineCommit(event, before)
-    ? shortCommitCaption[lang](asCaptionData(event))
+    ? getLanguage(lang).shortCommitCaption(asCaptionData(event))
     : null
 }

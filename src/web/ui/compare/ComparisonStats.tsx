@@ -1,6 +1,6 @@
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
 import type { compareTexts as en } from '../../i18n/en/compare.ts'
-import { formatLocalizedDuration } from '../../i18n/text-part.ts'
+import { formatLocalizedDuration } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { RunStats, RunMilestone, RunComparisonResult } from '../../../model/claims/run-comparison.ts'

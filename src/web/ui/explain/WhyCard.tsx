@@ -4,8 +4,7 @@ import { findDemoScene } from '../../../model/events/event-display.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useMode, useSession } from '../../session/session-context.tsx'
-import { CITED_RULE_TEXTS, formatRuleCitation } from '../../i18n/explain/rules.ts'
-import { formatWhyCard } from '../../i18n/explain/format-why-card.ts'
+import { formatRuleCitation, formatWhyCard } from '../../i18n/explain/format-why-card.ts'
 import type { WhyQuery } from '../../../model/protocol/view/why.ts'
 import {
   findBugsBreakingRule,
@@ -26,6 +25,7 @@ import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { useWhyCard, type WhyTarget } from '../kit/why-context.tsx'
 import { DecisionCode } from './DecisionCode.tsx'
 import styles from './WhyCard.module.css'
+import { getLanguage } from '../../i18n/translator.ts'
 
 /**
  * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
@@ -130,7 +130,7 @@ function useCloseOnPlay(close: () => void): void {
 
 function Sources({ why }: { readonly why: WhyCardData }) {
   const t = useT()
-  const { rule, etcdDifference } = CITED_RULE_TEXTS[why.rule][t.lang]
+  const { rule, etcdDifference } = getLanguage(t.lang).citedRules[why.rule]
   const errorMessage = etcdErrorMessage(why.subject)
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : findDisabledPrerequisites(why.rule, config)

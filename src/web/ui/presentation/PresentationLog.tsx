@@ -1,5 +1,5 @@
 import type { Lang } from '../../../base/lang.ts'
-import { formatEntryLabel } from '../../i18n/text-part.ts'
+import { formatEntryLabel } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useWorldWithoutTimers, useStory } from '../../session/session-context.tsx'
 import { selectHiddenByQuiz } from '../../session/machines/story-machine.ts'

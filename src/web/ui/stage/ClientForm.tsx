@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useEffect, useId, useMemo, useRef, useState, type ReactNode } from 'react'
 
-import { clientDisplayName } from '../../i18n/text-part.ts'
+import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { ClientView, World } from '../../../model/protocol/view/world.ts'

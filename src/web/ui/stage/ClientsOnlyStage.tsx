@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 
-import { clientDisplayName } from '../../i18n/text-part.ts'
+import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import styles from './ClientsOnlyStage.module.css'

@@ -1,6 +1,6 @@
 import { memo, useState } from 'react'
 
-import { clientDisplayName } from '../../i18n/text-part.ts'
+import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { ArmedTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'

@@ -1,8 +1,9 @@
 import { quorumSize } from '../../../base/quorum.ts'
-import type { Translator } from '../../i18n/translator.ts'
+import { type Translator, getLanguage } from '../../i18n/translator.ts'
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
-import { formatClientCommand, writeOutcomeLabel } from '../../i18n/captions/client.ts'
-import { asCaptionData, clientDisplayName } from '../../i18n/text-part.ts'
+import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
+import { asCaptionData } from '../../i18n/text-part.ts'
+import { clientDisplayName } from '../../i18n/format.ts'
 import type { ClusterView, Flight, MemberView, RequestView } from '../../../model/protocol/view/world.ts'
 import type { SafetyRule } from '../../../model/recording/config.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
@@ -45,7 +46,7 @@ export function sceneTexts(
     noRequests: t('stage.noRequests'),
     waits: (n) => t('stage.waits', { n }),
     request: ({ what, about }) => shortCommandText(what, about),
-    writeOutcome: (came) => writeOutcomeLabel[t.lang](asCaptionData(came)),
+    writeOutcome: (came) => getLanguage(t.lang).writeOutcomeLabel(asCaptionData(came)),
     simpleState: (request) => shortResponseText(t, request),
     layerCallout: (sign, member) => layerLabel(t, sign, member),
     annotation: (sign) => calloutText(t, sign),

@@ -1,5 +1,5 @@
 import type { LogPoint } from '../../../model/pb/raft-state.ts'
-import { formatEntryLabel } from '../../i18n/text-part.ts'
+import { formatEntryLabel } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import type { StoryContext } from '../../session/machines/story-state.ts'

@@ -1,7 +1,7 @@
 import { Check, Circle, RotateCcw } from 'lucide-react'
 import { useState, type ReactNode } from 'react'
 
-import { formatLocalizedDuration } from '../../i18n/text-part.ts'
+import { formatLocalizedDuration } from '../../i18n/format.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { StoryState } from '../../session/machines/story-machine.ts'

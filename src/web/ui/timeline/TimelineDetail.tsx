@@ -1,6 +1,6 @@
 import { memo, useMemo, useRef, type RefObject } from 'react'
 
-import { clientDisplayName } from '../../i18n/text-part.ts'
+import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'

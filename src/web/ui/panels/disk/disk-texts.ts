@@ -1,8 +1,8 @@
 import { format } from 'd3'
 
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import { disk as en } from './en.ts'
-import { disk as zh } from './zh.ts'
+import { disk as en } from '../../../i18n/en/disk.ts'
+import { disk as zh } from '../../../i18n/zh/disk.ts'
 import type { FileView, FileRole } from '../../../../model/protocol/view/disk.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'

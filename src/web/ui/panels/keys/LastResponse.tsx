@@ -1,4 +1,4 @@
-import { formatClientCommand } from '../../../i18n/captions/client.ts'
+import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
 import { useApp, useMode } from '../../../session/session-context.tsx'

@@ -1,6 +1,6 @@
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import { keys as en } from './en.ts'
-import { keys as zh } from './zh.ts'
+import { keys as en } from '../../../i18n/en/keys.ts'
+import { keys as zh } from '../../../i18n/zh/keys.ts'
 
 export const keysTexts = { en, zh }
 

@@ -1,5 +1,5 @@
-import { asCaptionData, formatEntryLabel } from '../../../i18n/text-part.ts'
-import { entryStatusCaption as entryWords } from '../../../i18n/captions/entry.ts'
+import { asCaptionData } from '../../../i18n/text-part.ts'
+import { formatEntryLabel } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import type { World } from '../../../../model/protocol/view/world.ts'
@@ -14,6 +14,7 @@ import { useWhyCard } from '../../kit/why-context.tsx'
 import controls from '../../kit/controls.module.css'
 import styles from './LogPanel.module.css'
 import type { EntryLookup } from './log-layout.ts'
+import { getLanguage } from '../../../i18n/translator.ts'
 
 /** Footer of the log table: the selected entry's status and the voters that have it, or else the legend. */
 export function LogFooter({ world, entries }: { readonly world: World; readonly entries: EntryLookup }) {
@@ -51,7 +52,7 @@ function SelectedEntry({
           </code>
         </p>
         <p>
-          <RichText parts={entryWords[t.lang](asCaptionData(state))} />{' '}
+          <RichText parts={getLanguage(t.lang).facts.entry(asCaptionData(state))} />{' '}
           <button
             type="button"
             className={controls.link}

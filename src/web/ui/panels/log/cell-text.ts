@@ -1,5 +1,5 @@
 import type { Lang } from '../../../../base/lang.ts'
-import { formatEntryLabel } from '../../../i18n/text-part.ts'
+import { formatEntryLabel } from '../../../i18n/format.ts'
 import type { EntryView } from '../../../../model/protocol/view/world.ts'
 
 /** Text of a log cell: the full `label` for the tooltip, and the shortened form that is `shown` in the cell. */

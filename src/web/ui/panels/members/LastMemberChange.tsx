@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 
-import { formatClientCommand } from '../../../i18n/captions/client.ts'
+import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
 import { formatEventCaption } from '../../../i18n/captions/event-caption.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'

@@ -1,5 +1,5 @@
 import { humanBytes } from '../../../../base/human-bytes.ts'
-import { formatLocalizedDuration } from '../../../i18n/text-part.ts'
+import { formatLocalizedDuration } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberStatusView } from '../../../../model/protocol/view/members.ts'

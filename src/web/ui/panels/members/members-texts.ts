@@ -1,4 +1,4 @@
-import { members as en } from './en.ts'
-import { members as zh } from './zh.ts'
+import { members as en } from '../../../i18n/en/members.ts'
+import { members as zh } from '../../../i18n/zh/members.ts'
 
 export const membersTexts = { en, zh }

@@ -1,6 +1,5 @@
 import { useT } from '../../../i18n/use-t.ts'
-import { formatList } from '../../../i18n/format-list.ts'
-import { formatLocalizedDuration } from '../../../i18n/text-part.ts'
+import { formatList, formatLocalizedDuration } from '../../../i18n/format.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { Alert } from '../../../../model/metrics/alerts.ts'
 import { endOfInstant, type SimMicros } from '../../../../model/position.ts'

@@ -1,4 +1,4 @@
-import { metrics as en } from './en.ts'
-import { metrics as zh } from './zh.ts'
+import { metrics as en } from '../../../i18n/en/metrics.ts'
+import { metrics as zh } from '../../../i18n/zh/metrics.ts'
 
 export const metricsTexts = { en, zh }

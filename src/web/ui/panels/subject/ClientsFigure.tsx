@@ -1,4 +1,4 @@
-import { formatClientCommand } from '../../../i18n/captions/client.ts'
+import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type { RequestView, World } from '../../../../model/protocol/view/world.ts'
 import { BACKGROUND_CLIENT } from '../../../../model/input/client-name.ts'

@@ -1,5 +1,5 @@
 import type { Lang } from '../../../../base/lang.ts'
-import { formatEntryLabel } from '../../../i18n/text-part.ts'
+import { formatEntryLabel } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type { EntryView, MemberView } from '../../../../model/protocol/view/world.ts'
 import { isEntryHighlighted } from '../../../scene/highlights.ts'

@@ -1,4 +1,4 @@
-import { formatEntryLabel } from '../../../i18n/text-part.ts'
+import { formatEntryLabel } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import { useApp } from '../../../session/session-context.tsx'

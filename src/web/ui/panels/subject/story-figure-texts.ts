@@ -1,4 +1,4 @@
-import { storyFigure as en } from './en.ts'
-import { storyFigure as zh } from './zh.ts'
+import { storyFigure as en } from '../../../i18n/en/story-figure.ts'
+import { storyFigure as zh } from '../../../i18n/zh/story-figure.ts'
 
 export const storyFigureTexts = { en, zh }

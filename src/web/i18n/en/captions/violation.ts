@@ -1,0 +1,15 @@
+import { b, p, type CaptionData, type TextPart, type EventCaptionTemplate } from '../../text-part.ts'
+import { memberListParts } from '../phrases.ts'
+import { INVARIANT_DESCRIPTIONS } from './invariants.ts'
+
+export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
+  p`${b`A promise is broken:`} ${INVARIANT_DESCRIPTIONS[e.claim] ?? e.claim}${involvedMembers(e.members)}; ${e.detail}.`
+
+/**
+ * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
+ * linearizability.
+ */
+function involvedMembers(names: CaptionData<readonly string[]>): readonly TextPart[] {
+  if (names.length === 0) return []
+  return p` (${memberListParts(names)})`
+}

@@ -1,0 +1,86 @@
+import type { Language } from '../language.ts'
+import { clientCaptions, writeOutcomeLabel } from './captions/client.ts'
+import { diskCaptions } from './captions/disk.ts'
+import { electionCaptions } from './captions/election.ts'
+import { keySpaceCaptions } from './captions/key-space.ts'
+import { replicationCaptions, shortCommitCaption } from './captions/replication.ts'
+import { processCaptions } from './captions/process.ts'
+import { membershipCaptions } from './captions/membership.ts'
+import { networkCaptions } from './captions/network.ts'
+import { violationCaption } from './captions/violation.ts'
+import { voteCaption } from './captions/vote.ts'
+import { INVARIANT_DESCRIPTIONS } from './captions/invariants.ts'
+import { notableEventLabels } from './captions/notable-event.ts'
+import { catalogs } from './catalogs.ts'
+import { idleCaption } from './captions/idle.ts'
+import { entryStatusCaption } from './captions/entry.ts'
+import { electionExplanations } from './explain/elections.ts'
+import * as facts from './explain/facts.ts'
+import { logExplanations } from './explain/logs.ts'
+import { memberAndClientExplanations } from './explain/machines.ts'
+import { CITED_RULE_TEXTS } from './explain/rules.ts'
+import { glossaryEntries } from './glossary.ts'
+import { clientInputTexts } from './inputs/client.ts'
+import { diskInputTexts } from './inputs/disk.ts'
+import { networkInputTexts } from './inputs/network.ts'
+import { processInputTexts } from './inputs/process.ts'
+import { raftInputTexts } from './inputs/raft.ts'
+import { locale } from './locale.ts'
+import { phrases } from './phrases.ts'
+
+export const language: Language = {
+  locale,
+  phrases,
+  catalogs,
+  glossary: glossaryEntries,
+  captions: {
+    ...clientCaptions,
+    ...diskCaptions,
+    ...electionCaptions,
+    ...keySpaceCaptions,
+    ...replicationCaptions,
+    ...membershipCaptions,
+    ...networkCaptions,
+    ...processCaptions,
+    violation: violationCaption,
+    vote: voteCaption,
+  },
+  shortCommitCaption,
+  writeOutcomeLabel,
+  notableEventLabels,
+  invariants: INVARIANT_DESCRIPTIONS,
+  inputs: {
+    ...processInputTexts,
+    ...raftInputTexts,
+    ...networkInputTexts,
+    ...diskInputTexts,
+    ...clientInputTexts,
+  },
+  explanations: {
+    ...electionExplanations,
+    ...logExplanations,
+    ...memberAndClientExplanations,
+  },
+  facts: {
+    entry: entryStatusCaption,
+    calm: idleCaption,
+    sends: logExplanations.sends.answer,
+    /** A tally is drawn as a graphic and has no text. */
+    count: () => [],
+    reached: facts.matchIndexFact,
+    'timer-restarted': facts.timerRestartedFact,
+    'left-open': facts.uncommittedEntriesFact,
+    waited: facts.clientWaitFact,
+    running: facts.runningVotersFact,
+    handover: facts.transferProgressFact,
+    'read-waits': facts.readAppliedIndexFact,
+    'loop-stuck': facts.blockedOnDiskFact,
+    replaced: facts.deposedLeaderFact,
+    'own-clock': facts.clockSkewFact,
+    'passed-on': facts.forwardedProposalFact,
+    write: facts.writeStatusFact,
+    'dropped-write': facts.droppedWriteFact,
+    came: facts.writeOutcomeFact,
+  },
+  citedRules: CITED_RULE_TEXTS,
+}

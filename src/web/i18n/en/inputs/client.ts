@@ -1,0 +1,45 @@
+import { USER_CLIENT } from '../../../../model/input/client-name.ts'
+import { formatRequest } from '../../../../model/input/command-text.ts'
+import type { Name } from '../../../../model/name.ts'
+import { b, codePart, p } from '../../text-part.ts'
+import { clientPart } from '../phrases.ts'
+import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import { ETCDUTL_COMMANDS } from '../../captions/caption-data.ts'
+
+/** Picks the English verb form for a client: "you stall", but "c1 stalls". */
+function conjugate(
+  { client: name }: { readonly client: Name },
+  [yours, its]: readonly [string, string],
+): string {
+  return name === USER_CLIENT ? yours : its
+}
+
+export const clientInputTexts = {
+  client: {
+    label: (i) => codePart(formatRequest(i.request)).text,
+    done: (i) => p`${clientPart(i.client)}: ${codePart(formatRequest(i.request))}`,
+  },
+  stall: {
+    label: (i) => `${i.client} ${i.stalled ? 'stalls' : 'goes on'}`,
+    done: (i) =>
+      p`${clientPart(i.client)} ${conjugate(i, i.stalled ? ['stall', 'stalls'] : ['go on', 'goes on'])}`,
+    caption: (i) =>
+      i.stalled
+        ? p`${b`${clientPart(i.client, true)} ${conjugate(i, ['stall', 'stalls'])}:`} nothing is sent, renewed or heard, and the clock goes on.`
+        : p`${b`${clientPart(i.client, true)} ${conjugate(i, ['go on', 'goes on'])}`} as if no time had passed.`,
+  },
+  interrupt: {
+    label: (i) => `${i.client}: cancel`,
+    done: (i) => p`${clientPart(i.client)}: cancel a request`,
+    caption: (i) =>
+      p`${b`${clientPart(i.client, true)} ${i.client === USER_CLIENT ? 'stop' : 'stops'} waiting:`} the request is cancelled.`,
+  },
+  'restore-files': {
+    label: (i) => `snapshot restore ${i.path}`,
+    done: (i) => p`${clientPart(i.client)}: ${codePart(`snapshot restore ${i.path}`)}`,
+  },
+  'write-db': {
+    label: (i) => `${ETCDUTL_COMMANDS[i.does]} ${i.path}`,
+    done: (i) => p`${clientPart(i.client)}: ${codePart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
+  },
+} satisfies Partial<InputTextsByKind>

@@ -1,0 +1,72 @@
+import { findIsolatedMember } from '../../../../model/input/isolated-member.ts'
+import { b, asCaptionData, memberPart, p, formatPermille } from '../../text-part.ts'
+import { formatLocalizedDuration, memberListParts } from '../phrases.ts'
+import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import { abbreviateSides } from '../../captions/caption-data.ts'
+/** Timeline label shared by the inputs that degrade the network. */
+const NETWORK_LABEL = () => 'network'
+
+export const networkInputTexts = {
+  partition: {
+    label: ({ groups }) => {
+      const alone = findIsolatedMember(groups)
+      return alone === null ? `cut ${abbreviateSides(groups)}` : `isolate ${alone}`
+    },
+    done: ({ groups }) => {
+      const alone = findIsolatedMember(groups)
+      return alone === null
+        ? p`partition ${abbreviateSides(groups)}`
+        : p`${memberPart(asCaptionData(alone))} isolated`
+    },
+  },
+  heal: {
+    label: () => 'heal',
+    done: () => p`network healed`,
+  },
+  cut: {
+    label: (i) => `cut ${i.from}→${i.to}`,
+    done: (i) => p`cut ${memberPart(i.from)} → ${memberPart(i.to)}`,
+  },
+  'restore-link': {
+    label: () => 'heal',
+    done: (i) => p`mended ${memberPart(i.from)} → ${memberPart(i.to)}`,
+  },
+  drop: {
+    label: () => 'drop',
+    done: () => p`a message dropped`,
+  },
+  'drop-next': {
+    label: () => 'drop',
+    done: (i) => p`will drop the next ${i.type}: ${memberListParts([i.from, i.to])}`,
+  },
+  duplicate: {
+    label: () => 'duplicate',
+    done: () => p`a message duplicated`,
+    caption: () => p`${b`A message arrives twice`}. Whoever gets it must make nothing of the second.`,
+  },
+  'duplicate-next': {
+    label: () => 'duplicate',
+    done: (i) => p`will duplicate the next ${i.type}: ${memberListParts([i.from, i.to])}`,
+  },
+  delay: {
+    label: () => 'delay',
+    done: (i) => p`a message delayed ${formatLocalizedDuration(i.micros)}`,
+    caption: (i) => p`${b`A message is delayed`} by ${formatLocalizedDuration(i.micros)}.`,
+  },
+  loss: {
+    label: NETWORK_LABEL,
+    done: (i) => p`loss ${formatPermille(i.permille)}`,
+    caption: (i) => p`${b`The network now loses ${formatPermille(i.permille)}`} of all messages.`,
+  },
+  latency: {
+    label: NETWORK_LABEL,
+    done: (i) =>
+      p`${memberPart(i.from)} – ${memberPart(i.to)} slowed to ${formatLocalizedDuration(i.micros)}`,
+    caption: (i) =>
+      p`${b`The link between ${memberPart(i.from)} and ${memberPart(i.to)} is slow:`} ${formatLocalizedDuration(i.micros)} one way.`,
+  },
+  jitter: {
+    label: NETWORK_LABEL,
+    done: (i) => p`jitter ${formatLocalizedDuration(i.micros)}`,
+  },
+} satisfies Partial<InputTextsByKind>

@@ -1,0 +1,45 @@
+import { b, memberPart, p } from '../../text-part.ts'
+import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+
+export const processInputTexts = {
+  crash: {
+    label: (i) => `crash ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} crashed`,
+  },
+  restart: {
+    label: (i) => `restart ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} ${i.forceNewCluster ? 'made a new cluster' : 'restarted'}`,
+  },
+  start: {
+    label: (i) => `start ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} started`,
+  },
+  launch: {
+    label: (i) => `etcd --name ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} was started by hand`,
+  },
+  stop: {
+    label: (i) => `stop ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} stopped`,
+  },
+  upgrade: {
+    label: (i) => `${i.member} to ${i.release}`,
+    done: (i) => p`${memberPart(i.member)} goes to etcd ${i.release}`,
+  },
+  clock: {
+    label: (i) => `clock ${i.member}`,
+    done: (i) => p`${memberPart(i.member)}’s clock at ${i.percent}%`,
+    caption: (i) =>
+      i.percent === 100
+        ? p`${b`${memberPart(i.member)}’s clock keeps time again`}.`
+        : p`${b`${memberPart(i.member)}’s clock goes ${i.percent > 100 ? 'too fast' : 'too slowly'}:`} at ${i.percent}% of the others’ speed.`,
+  },
+  pause: {
+    label: (i) => `pause ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} paused`,
+  },
+  resume: {
+    label: (i) => `resume ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} resumed`,
+  },
+} satisfies Partial<InputTextsByKind>

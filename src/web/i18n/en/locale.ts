@@ -1,0 +1,13 @@
+import type { Locale } from '../locale.ts'
+
+export const locale: Locale = {
+  // Unlike en-US, en-GB writes lists without a comma before "and".
+  intl: 'en-GB',
+  listSeparator: ', ',
+  comma: ', ',
+  semicolon: '; ',
+  period: '.',
+  space: ' ',
+  readingMsPerChar: 45,
+  termBoundaries: [String.raw`(?<![\w-])`, String.raw`(?![\w-])`],
+}

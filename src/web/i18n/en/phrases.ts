@@ -1,0 +1,56 @@
+import { createPhrases } from '../phrases.ts'
+import { p } from '../text-part.ts'
+import { locale } from './locale.ts'
+
+export const phrases = createPhrases(locale, {
+  you: 'you',
+  your: 'your',
+  possessive: (name) => `${name}’s`,
+  nobody: 'nobody',
+  term: (n) => `term ${n}`,
+  logPoint: (term, index) => p`${term}, index ${index}`,
+  entryOfTerm: (at) => `entry ${at.index} of term ${at.term}`,
+  rangeSeparator: ' to ',
+  numerals: 'none one two three four five six seven eight nine ten eleven twelve'.split(' '),
+  units: { ms: 'ms', s: 's' },
+  sources: { raft: 'Raft ', thesis: 'Raft thesis ', docs: 'etcd documentation: ' },
+  entryLabels: {
+    change: {
+      added: 'add',
+      'learner-added': 'learner',
+      removed: 'remove',
+      promoted: 'promote',
+      updated: 'update',
+    },
+    joint: 'joint',
+    leaveJoint: 'leave joint',
+    attributes: (name) => `${name} attr`,
+    noOp: 'no-op',
+    granted: (id, ttl) => `lease ${id} ${ttl}s`,
+    revoked: (id) => `revoke ${id}`,
+    alarms: 'alarm list',
+    raised: 'alarm',
+    disarmed: 'disarm',
+  },
+})
+
+export const {
+  clientListParts,
+  clientPart,
+  clientPossessive,
+  entryRangeParts,
+  formatEntryLabel,
+  formatList,
+  formatLocalizedDuration,
+  logPointParts,
+  memberListParts,
+  termListParts,
+  termPart,
+} = phrases
+
+const pluralRules = new Intl.PluralRules(locale.intl)
+
+/** Picks the singular or plural form for a count. */
+export function pluralize(n: number, singular: string, plural: string): string {
+  return pluralRules.select(n) === 'one' ? singular : plural
+}

@@ -1,0 +1,166 @@
+import type { EntrySummary } from '../../model/events/trace.ts'
+import { USER_CLIENT } from '../../model/input/client-name.ts'
+import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { Locale } from './locale.ts'
+import {
+  abbreviateLeaseId,
+  entryPart,
+  memberPart,
+  p,
+  partsToPlainText,
+  plainPart,
+  type CaptionData,
+  type CaptionNumber,
+  type CaptionString,
+  type TextPart,
+} from './text-part.ts'
+
+/** Words and short patterns from which `createPhrases` builds the recurring phrases of a language. */
+export interface Vocabulary {
+  /** Name of the user's own client. */
+  readonly you: string
+  readonly your: string
+  readonly possessive: (name: string) => string
+  /** Stands for an empty list of members. */
+  readonly nobody: string
+  readonly term: (n: number) => string
+  /** Separator for a list of terms. If omitted, terms are listed like names. */
+  readonly termSeparator?: string
+  readonly logPoint: (term: TextPart, index: TextPart) => readonly TextPart[]
+  readonly entryOfTerm: (at: LogPoint) => string
+  readonly rangeSeparator: string
+  /** Words for the counts from zero up. Larger counts are written as digits. */
+  readonly numerals: readonly string[]
+  readonly units: { readonly ms: string; readonly s: string }
+  /** Prefixes for a section of each source that a rule can cite. */
+  readonly sources: Readonly<Record<'raft' | 'thesis' | 'docs', string>>
+  readonly entryLabels: EntryLabels
+}
+
+interface EntryLabels extends Readonly<
+  Record<'joint' | 'leaveJoint' | 'noOp' | 'alarms' | 'raised' | 'disarmed', string>
+> {
+  readonly change: Readonly<Record<'added' | 'learner-added' | 'removed' | 'promoted' | 'updated', string>>
+  readonly attributes: (name: string) => string
+  readonly granted: (id: string, ttl: string) => string
+  readonly revoked: (id: string) => string
+}
+
+export type Phrases = ReturnType<typeof createPhrases>
+
+/** Returns the formatters for names, lists, log positions and durations in one language. */
+export function createPhrases(locale: Locale, words: Vocabulary) {
+  const listFormat = new Intl.ListFormat(locale.intl)
+
+  function listParts(items: readonly TextPart[]): readonly TextPart[] {
+    return listFormat.formatToParts(items.map((_, i) => String(i))).flatMap(({ type, value }) =>
+      // The items are Latin names, so a conjunction needs spaces even in a script that has none.
+      type === 'literal' ? plainPart(value.replace(/^\p{L}+$/u, ' $& ')) : (items[Number(value)] ?? []),
+    )
+  }
+
+  /** Returns a client's name, which is "you" for the user. `first` is true at the start of a sentence. */
+  function clientDisplayName(name: string, first = false): string {
+    return name === USER_CLIENT ? capitalizeIf(first, words.you) : name
+  }
+
+  function clientPart(name: CaptionString, first = false): TextPart {
+    return { ...memberPart(name), text: clientDisplayName(name, first) }
+  }
+
+  function termPart(n: CaptionNumber): TextPart {
+    return { kind: 'term', term: n, text: words.term(n), strong: false }
+  }
+
+  return {
+    words,
+    clientDisplayName,
+    clientPart,
+    termPart,
+
+    /** Returns the possessive form of a client's name: `c1’s` or `your`. */
+    clientPossessive: (name: CaptionString): TextPart => ({
+      ...memberPart(name),
+      text: name === USER_CLIENT ? words.your : words.possessive(name),
+    }),
+
+    /** Joins items into a list: `a, b and c`. */
+    formatList: (items: readonly string[]): string =>
+      partsToPlainText(listParts(items.map((text) => ({ kind: 'text', text, strong: false })))),
+    clientListParts: (names: readonly CaptionString[]) => listParts(names.map((name) => clientPart(name))),
+    memberListParts: (names: readonly CaptionString[]) => listParts(names.map(memberPart)),
+
+    /** Formats a list of distinct Raft terms: `term 2 and term 3`. */
+    termListParts: (all: readonly CaptionNumber[]): readonly TextPart[] => {
+      const terms = [...new Set(all)].map(termPart)
+      const separator = words.termSeparator
+      if (separator === undefined) return listParts(terms)
+      return terms.flatMap((term, i) => [...plainPart(i === 0 ? '' : separator), term])
+    },
+
+    /** Formats a log position: `term 3, index 19`. */
+    logPointParts: ({ term, index }: CaptionData<LogPoint>) =>
+      words.logPoint(termPart(term), { ...entryPart(index, term), strong: true }),
+
+    /** Formats a range of indexes: `19` or `19 to 22`. Pass `lastTerm` if the last entry has another term. */
+    entryRangeParts: (
+      from: CaptionNumber,
+      to: CaptionNumber,
+      term: CaptionNumber,
+      lastTerm = term,
+    ): readonly TextPart[] =>
+      from === to
+        ? [entryPart(from, term)]
+        : p`${entryPart(from, term)}${words.rangeSeparator}${entryPart(to, lastTerm)}`,
+
+    formatEntryLabel: (entry: LabeledEntry) => formatEntryLabel(entry, words.entryLabels),
+
+    /** Formats simulated microseconds: `4 ms`, `0.56 s`, `12.5 s`. */
+    formatLocalizedDuration: (micros: number): string =>
+      micros <= 200_000
+        ? `${Math.round(micros / 1000)} ${words.units.ms}`
+        : `${(micros / 1_000_000).toFixed(micros < 10_000_000 ? 2 : 1)} ${words.units.s}`,
+  }
+}
+
+export function capitalizeIf(condition: boolean, word: string): string {
+  return condition ? `${word.charAt(0).toUpperCase()}${word.slice(1)}` : word
+}
+
+export type LabeledEntry = Pick<EntrySummary, 'kind' | 'key' | 'value' | 'subject'>
+
+/** Returns a short label for a log entry: `a=1`, `del b`, `no-op`. etcdctl commands are not translated. */
+function formatEntryLabel(entry: LabeledEntry, words: EntryLabels): string {
+  const changes: Readonly<Record<string, string>> = words.change
+  switch (entry.kind) {
+    case 'put':
+      return `${entry.key}=${entry.value}`
+    case 'delete':
+      return `del ${entry.key}`
+    case 'conf-change':
+      if (entry.value === 'joint-left') return words.leaveJoint
+      return `${entry.value === 'joint' ? words.joint : (changes[entry.value] ?? words.change.added)} ${entry.subject}`
+    case 'attributes':
+      return words.attributes(entry.subject)
+    case 'version':
+      return `v${entry.subject}`
+    case 'no-op':
+      return words.noOp
+    case 'txn':
+      return `txn ${entry.value}`
+    case 'compaction':
+      return `compact ${entry.value}`
+    case 'lease-grant':
+      return words.granted(abbreviateLeaseId(entry.subject), entry.value)
+    case 'lease-revoke':
+      return words.revoked(abbreviateLeaseId(entry.subject))
+    case 'alarm':
+      return entry.value === 'list'
+        ? words.alarms
+        : `${entry.value === 'raised' ? words.raised : words.disarmed} ${entry.subject}`.trimEnd()
+    case 'auth':
+      return entry.value
+    case 'other':
+      return '…'
+  }
+}

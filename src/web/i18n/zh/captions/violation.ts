@@ -1,0 +1,15 @@
+import { b, p, type CaptionData, type TextPart, type EventCaptionTemplate } from '../../text-part.ts'
+import { memberListParts } from '../phrases.ts'
+import { INVARIANT_DESCRIPTIONS } from './invariants.ts'
+
+export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
+  p`${b`有个承诺没守住：`}${INVARIANT_DESCRIPTIONS[e.claim] ?? e.claim}${involvedMembers(e.members)}。`
+
+/**
+ * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
+ * linearizability.
+ */
+function involvedMembers(names: CaptionData<readonly string[]>): readonly TextPart[] {
+  if (names.length === 0) return []
+  return p`（${memberListParts(names)}）`
+}

@@ -1,0 +1,33 @@
+import { formatRequest } from '../../../../model/input/command-text.ts'
+import { b, codePart, p } from '../../text-part.ts'
+import { clientPart } from '../phrases.ts'
+import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import { ETCDUTL_COMMANDS } from '../../captions/caption-data.ts'
+
+export const clientInputTexts = {
+  client: {
+    label: (i) => codePart(formatRequest(i.request)).text,
+    done: (i) => p`${clientPart(i.client)}：${codePart(formatRequest(i.request))}`,
+  },
+  stall: {
+    label: (i) => `${i.client} ${i.stalled ? '卡住' : '继续'}`,
+    done: (i) => p`${clientPart(i.client)}${i.stalled ? '卡住了' : '继续运行'}`,
+    caption: (i) =>
+      i.stalled
+        ? p`${b`${clientPart(i.client)}卡住了：`}不发送、不续约，也收不到回复，时间却照样在走。`
+        : p`${b`${clientPart(i.client)}继续运行`}，好像什么也没发生过。`,
+  },
+  interrupt: {
+    label: (i) => `${i.client}：取消`,
+    done: (i) => p`${clientPart(i.client)}：取消请求`,
+    caption: (i) => p`${b`${clientPart(i.client)}不等了`}：请求已取消。`,
+  },
+  'restore-files': {
+    label: (i) => `snapshot restore ${i.path}`,
+    done: (i) => p`${clientPart(i.client)}：${codePart(`snapshot restore ${i.path}`)}`,
+  },
+  'write-db': {
+    label: (i) => `${ETCDUTL_COMMANDS[i.does]} ${i.path}`,
+    done: (i) => p`${clientPart(i.client)}：${codePart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
+  },
+} satisfies Partial<InputTextsByKind>

@@ -1,0 +1,72 @@
+import { findIsolatedMember } from '../../../../model/input/isolated-member.ts'
+import { b, asCaptionData, memberPart, p, formatPermille } from '../../text-part.ts'
+import { formatLocalizedDuration } from '../phrases.ts'
+import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import { abbreviateSides } from '../../captions/caption-data.ts'
+/** Timeline label shared by the inputs that degrade the network. */
+const NETWORK_LABEL = () => '网络'
+
+export const networkInputTexts = {
+  partition: {
+    label: ({ groups }) => {
+      const alone = findIsolatedMember(groups)
+      return alone === null ? `断 ${abbreviateSides(groups)}` : `隔离 ${alone}`
+    },
+    done: ({ groups }) => {
+      const alone = findIsolatedMember(groups)
+      return alone === null
+        ? p`网络分区 ${abbreviateSides(groups)}`
+        : p`隔离 ${memberPart(asCaptionData(alone))}`
+    },
+  },
+  heal: {
+    label: () => '恢复网络',
+    done: () => p`网络恢复`,
+  },
+  cut: {
+    label: (i) => `断 ${i.from}→${i.to}`,
+    done: (i) => p`断开 ${memberPart(i.from)} → ${memberPart(i.to)}`,
+  },
+  'restore-link': {
+    label: () => '恢复网络',
+    done: (i) => p`接通 ${memberPart(i.from)} → ${memberPart(i.to)}`,
+  },
+  drop: {
+    label: () => '丢弃',
+    done: () => p`丢弃一条消息`,
+  },
+  'drop-next': {
+    label: () => '丢弃',
+    done: (i) => p`会丢弃 ${memberPart(i.from)} 发给 ${memberPart(i.to)} 的下一条 ${i.type}`,
+  },
+  duplicate: {
+    label: () => '重复',
+    done: () => p`一条消息送到两次`,
+    caption: () => p`${b`一条消息会送到两次`}。第二次不能有任何作用。`,
+  },
+  'duplicate-next': {
+    label: () => '重复',
+    done: (i) => p`${memberPart(i.from)} 发给 ${memberPart(i.to)} 的下一条 ${i.type} 会送到两次`,
+  },
+  delay: {
+    label: () => '延迟',
+    done: (i) => p`一条消息晚到 ${formatLocalizedDuration(i.micros)}`,
+    caption: (i) => p`${b`一条消息要晚到`} ${formatLocalizedDuration(i.micros)}。`,
+  },
+  loss: {
+    label: NETWORK_LABEL,
+    done: (i) => p`丢包率 ${formatPermille(i.permille)}`,
+    caption: (i) => p`${b`网络现在会丢 ${formatPermille(i.permille)}`} 的消息。`,
+  },
+  latency: {
+    label: NETWORK_LABEL,
+    done: (i) =>
+      p`${memberPart(i.from)} – ${memberPart(i.to)} 变慢，单程 ${formatLocalizedDuration(i.micros)}`,
+    caption: (i) =>
+      p`${b`${memberPart(i.from)} 和 ${memberPart(i.to)} 之间的链路变慢了：`}单程 ${formatLocalizedDuration(i.micros)}。`,
+  },
+  jitter: {
+    label: NETWORK_LABEL,
+    done: (i) => p`抖动 ${formatLocalizedDuration(i.micros)}`,
+  },
+} satisfies Partial<InputTextsByKind>

@@ -1,0 +1,13 @@
+import type { Locale } from '../locale.ts'
+
+export const locale: Locale = {
+  intl: 'zh-CN',
+  listSeparator: '、',
+  comma: '，',
+  semicolon: '；',
+  period: '。',
+  space: '',
+  readingMsPerChar: 110,
+  // 票 also means "ticket". The lookbehind excludes 张票 and 门票, which are not votes.
+  termBoundaries: ['(?<![张门])', ''],
+}

@@ -1,0 +1,45 @@
+import { createPhrases } from '../phrases.ts'
+import { p } from '../text-part.ts'
+import { locale } from './locale.ts'
+
+export const phrases = createPhrases(locale, {
+  you: '你',
+  your: '你的',
+  possessive: (name) => `${name} 的`,
+  nobody: '没有成员',
+  term: (n) => `任期 ${n}`,
+  termSeparator: '、',
+  logPoint: (term, index) => p`${term}，索引 ${index}`,
+  entryOfTerm: (at) => `任期 ${at.term} 的第 ${at.index} 条`,
+  rangeSeparator: '–',
+  // Counts in the guide come before a measure word: 两台, not 二台.
+  numerals: '零 一 两 三 四 五 六 七 八 九'.split(' '),
+  units: { ms: '毫秒', s: '秒' },
+  sources: { raft: 'Raft 论文 ', thesis: 'Raft 博士论文 ', docs: 'etcd 文档：' },
+  entryLabels: {
+    change: { added: '加入', 'learner-added': '学习者', removed: '移除', promoted: '提升', updated: '更新' },
+    joint: '联合',
+    leaveJoint: '离开联合',
+    attributes: (name) => `${name} 属性`,
+    noOp: '空条目',
+    granted: (id, ttl) => `租约 ${id} ${ttl} 秒`,
+    revoked: (id) => `撤销 ${id}`,
+    alarms: '查看告警',
+    raised: '告警',
+    disarmed: '解除告警',
+  },
+})
+
+export const {
+  clientListParts,
+  clientPart,
+  clientPossessive,
+  entryRangeParts,
+  formatEntryLabel,
+  formatList,
+  formatLocalizedDuration,
+  logPointParts,
+  memberListParts,
+  termListParts,
+  termPart,
+} = phrases
