@@ -37,7 +37,7 @@ function idle(members: number): BenchResult {
 function busy(members: number, workload: number): BenchResult {
   const config = { ...defaultConfig(members), workload }
   return {
-    name: `${members} members, ${workload} puts a virtual second`,
+    name: `${members} members, ${workload} puts per simulated second`,
     value: measureSpeedup(config, 60),
     unit: 'virtual s / s',
   }

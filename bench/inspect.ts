@@ -77,7 +77,7 @@ function db(): BenchResult[] {
   const megabytes = source.size / 1e6
   return [
     {
-      name: `inspect a db of ${Math.round(megabytes)} MB: memory beside it`,
+      name: `inspect a db of ${Math.round(megabytes)} MB: extra memory`,
       value: (most - baseline) / 1e6,
       unit: 'MB',
       most: 256,

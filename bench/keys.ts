@@ -26,7 +26,7 @@ export function run(): Promise<BenchResult[]> {
     { name: 'puts applied to a key space', value: 100_000 / seconds, unit: '/ s' },
     { name: `range of ${KEYS} keys at an old revision`, value: (old / 20) * 1000, unit: 'ms' },
     { name: 'compaction of 100,000 revisions', value: large * 1000, unit: 'ms' },
-    { name: 'its growth from 50,000, twice is n', value: large / small, unit: 'times' },
+    { name: 'growth from 50,000 keys (2 is linear)', value: large / small, unit: 'times' },
     { name: 'memory of 10,000 revisions', value: measureStoreKb(10_000), unit: 'kB' },
   ])
 }

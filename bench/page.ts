@@ -53,7 +53,7 @@ export async function run(): Promise<BenchResult[]> {
     const crowd = await measureBusyCluster(page, cdp, site.url)
     return [
       { name: 'page, first visit: first paint', value: start.paint, unit: 'ms', most: 400 },
-      { name: 'page, first visit: a word can be written', value: start.ready, unit: 'ms', most: 1000 },
+      { name: 'page, first visit: until the user can write', value: start.ready, unit: 'ms', most: 1000 },
       {
         name: 'page, first visit at 6x CPU throttle: first picture',
         value: slow.paint,

@@ -129,7 +129,7 @@ test('a flipped byte, a torn tail, garbage, a truncated archive and 50 MB of zer
   await expect(inspectPanel(page).getByText('The last write is torn at offset 5472')).toBeVisible()
 
   await drop(page, 'db', new Uint8Array(9000).fill(7))
-  await expect(card).toContainText('db is not a db of etcd: invalid database')
+  await expect(card).toContainText('db is not an etcd db: invalid database')
 
   const archive = readFileSync(`${FIXTURES}a-single.tar.gz`)
   await drop(page, 'cut.tar.gz', archive.subarray(0, 20_000))

@@ -206,7 +206,7 @@ export function sampleAssignmentPage(): string {
   const { script } = defined(offer.ok ? offer.value.result : null, 'it makes a task')
   const words = {
     title: 'Three are gone',
-    assignment: 'Get writes answered, and every member up to date.',
+    assignment: 'Make writes succeed, and bring every member up to date.',
     description: DESCRIPTION,
   }
   return formatAssignmentPage(script, { ...words, lang: 'en', includesSolution: true, stats: null })

@@ -13,4 +13,4 @@ if (!Number.isInteger(port) || port < 0 || port > 65_535) {
 const root = fileURLToPath(new URL('..', import.meta.url))
 await build({ root, logLevel: 'warn' })
 const { url } = await serve({ root: fileURLToPath(new URL('../dist', import.meta.url)), port })
-console.log(`etcdscope is at ${url}`)
+console.log(`etcdscope is running at ${url}`)

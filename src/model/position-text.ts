@@ -32,7 +32,7 @@ export function parseMicros(text: string): Result<SimMicros> {
   const micros =
     Number(whole) * scale + (digits > 0 ? Number(fraction.slice(0, digits).padEnd(digits, '0')) : 0)
   if (unit === 'm' && fraction !== '') return err(`"${text}" is not a time: write whole minutes`)
-  return Number.isSafeInteger(micros) ? ok(micros) : err(`"${text}" is too long a time`)
+  return Number.isSafeInteger(micros) ? ok(micros) : err(`"${text}" is too long a duration`)
 }
 
 /** Parses a position such as `12.480017s+3`; the inverse of `formatPos`. */
@@ -42,6 +42,6 @@ export function parsePos(text: string): Result<Pos> {
   if (!time.ok) return time
   if (plus < 0) return ok(endOfInstant(time.value))
   const seq = text.slice(plus + 1)
-  if (!/^\d{1,9}$/.test(seq)) return err(`"${text}" is not a moment: after the + comes a whole number`)
+  if (!/^\d{1,9}$/.test(seq)) return err(`"${text}" is not a position: the + must be followed by a whole number`)
   return ok({ at: time.value, seq: Number(seq) })
 }

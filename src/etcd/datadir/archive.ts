@@ -29,7 +29,7 @@ export function extractArchive(path: string, source: ByteSource): Result<readonl
   const head = source.read(0, 512)
   const other = UNSUPPORTED_FORMATS.find(({ magic }) => magic.every((byte, i) => head[i] === byte))
   if (other !== undefined)
-    return err(`what ${other.name} packed is not read here: unpack it, and open what is in it`)
+    return err(`what ${other.name} packed cannot be read here: unpack it and open its contents`)
   if (head[0] === 0x1f && head[1] === 0x8b) return extractGzip(path, source)
   if (head[0] === 0x50 && head[1] === 0x4b && (head[2] === 3 || head[2] === 5)) return extractZip(source)
   if (String.fromCharCode(...head.subarray(257, 262)) === 'ustar') return extractTar(source)

@@ -15,7 +15,7 @@ import { walSegmentUsedBytes } from './used-bytes.ts'
 import { detectRelease } from './verdict.ts'
 
 const MAX_MEMBERS = 9
-const TOO_LARGE = 'these files are too large to be played: at most 128 MB, without the zeros behind a WAL'
+const TOO_LARGE = 'these files are too large to simulate: the limit is 128 MB, not counting WAL padding'
 
 /**
  * Builds a cluster config that simulates the given data directories. Members keep their real IDs, names and URLs,
@@ -29,17 +29,17 @@ export function configFromDataDirs(
 ): Result<ClusterConfig> {
   const dirs = members.filter(({ wal }) => wal.segments.length > 0)
   const [first] = dirs
-  if (first === undefined) return err('only data dirs with a WAL can be played: there is none here')
+  if (first === undefined) return err('a data dir needs a WAL to be simulated, and there is none here')
   const clusters = new Set(dirs.flatMap(({ wal }) => wal.metadata?.clusterId ?? []))
-  if (clusters.size > 1) return err('these data dirs are of different clusters: choose those of one')
+  if (clusters.size > 1) return err('these data dirs belong to different clusters: choose those of one cluster')
   const known = findKnownMembers(dirs)
   const owners = dirs.map((dir) => findDirOwner(dir, known.members))
   if (new Set(owners.map(({ id }) => id)).size < dirs.length)
-    return err('two of these data dirs are of the same member: choose one of them')
+    return err('two of these data dirs belong to the same member: choose one of them')
   const nonMembers = owners.filter(({ id }) => !known.members.some((member) => member.id === id))
   const all = [...known.members, ...nonMembers]
   if (all.length > MAX_MEMBERS)
-    return err(`the lab plays clusters of at most ${MAX_MEMBERS} members, this one has ${all.length}`)
+    return err(`the simulator supports clusters of at most ${MAX_MEMBERS} members, this one has ${all.length}`)
   const names = assignMemberNames(all)
   const files = dirs.map(listFilesToCopy)
   const sizes = files.flat().reduce((sum, { size }) => sum + size, 0)
@@ -54,7 +54,7 @@ export function configFromDataDirs(
   })
   const chosen = alone === null ? undefined : members[alone]
   const forcedIndex = chosen === undefined ? -1 : dirs.indexOf(chosen)
-  if (chosen !== undefined && forcedIndex < 0) return err('that member has no WAL to make a new cluster of')
+  if (chosen !== undefined && forcedIndex < 0) return err('that member has no WAL to start a new cluster from')
   const text = printDataDirs({
     clusterId: [...clusters][0] ?? ID_NONE,
     confChangeIndex: known.to,

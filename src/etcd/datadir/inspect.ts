@@ -76,7 +76,7 @@ export function inspectDataDirs(
 
 function describeBackupProblem({ state, file, restoreError, bytes, declaredBytes }: Backup): string | null {
   return state === 'cut'
-    ? `${file} was cut short: it has ${bytes} bytes, and its db alone ${declaredBytes}`
+    ? `${file} is truncated: it has ${bytes} bytes, and its db alone ${declaredBytes}`
     : restoreError
 }
 
@@ -144,6 +144,6 @@ function formatProblem(problem: BootProblem): string {
     case 'no-wal':
       return 'there is no WAL: etcd starts a new cluster, with ids that follow from its flags'
     case 'db-kept':
-      return `the db is kept, and entries up to ${problem.index} of the log are taken for applied: writes before that time out and are lost; 3.6 and newer answer nobody before it`
+      return `the db is kept, and entries up to ${problem.index} of the log count as applied: until then writes time out and are lost, and 3.6 and newer serve no requests`
   }
 }

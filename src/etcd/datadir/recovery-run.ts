@@ -39,7 +39,7 @@ function buildRestoredConfig({ members }: OpenedDataDirs, { read }: RestoreSourc
     toConfiguredMember(member, member.name, i),
   )
   if (bytes.size * initialCluster.length > MAX_DATA_DIRS_BYTES)
-    return err('this backup is too large to be played')
+    return err('this backup is too large to simulate')
   const founders = membersFromInitialCluster(initialCluster, config.token)
   const backup = bytes.read(0, bytes.size)
   const dirMembers: DataDirMember[] = []

@@ -16,7 +16,7 @@ export function validateStandaloneFiles(members: readonly ParsedMember[]): strin
 function validateMemberFiles({ dir, wal, snaps, db }: ParsedMember): string | null {
   for (const name of dir.wal.keys()) {
     if (!wal.segments.some((segment) => segment.name === name))
-      return `${name} is not named as a WAL segment: 0000000000000000-0000000000000000.wal, for its number and its first index`
+      return `${name} is not named like a WAL segment: 0000000000000000-0000000000000000.wal, for its number and its first index`
   }
   const [problem] = [wal.corrupt, wal.torn].filter((one) => one !== null)
   const first = wal.files[0]
@@ -27,12 +27,12 @@ function validateMemberFiles({ dir, wal, snaps, db }: ParsedMember): string | nu
   }
   for (const name of dir.snap.keys()) {
     if (name.endsWith('.snap') && !isSnapFileName(name))
-      return `${name} is not named as a snapshot: 0000000000000001-0000000000000001.snap, for its term and its index`
+      return `${name} is not named like a snapshot: 0000000000000001-0000000000000001.snap, for its term and its index`
   }
   const unreadable = snaps.find(({ snapshot }) => snapshot === null)
   if (unreadable !== undefined) return `${unreadable.name} cannot be read: ${unreadable.error ?? ''}`
   const file = dir.snap.get('db')
-  if (db !== null && !db.ok) return `${fileName(file?.path ?? 'db')} is not a db of etcd: ${db.error}`
+  if (db !== null && !db.ok) return `${fileName(file?.path ?? 'db')} is not an etcd db: ${db.error}`
   return file?.source.size === 0 ? `${fileName(file.path)} is empty` : null
 }
 

@@ -16,7 +16,7 @@ import type { Name } from '../input/input.ts'
 /** Maximum total size of all imported files, excluding the zero padding at the end of WAL segments. */
 export const MAX_DATA_DIRS_BYTES = 128 * 1024 * 1024
 
-const DAMAGED_MESSAGE = 'the data dirs that it begins with are damaged, or larger than 128 MB'
+const DAMAGED_MESSAGE = 'its data dirs are damaged, or larger than 128 MB'
 
 /** Parses and validates the output of `printDataDirs` for the given member names, using bounded memory. */
 export function parseDataDirs(text: string, names: readonly Name[]): Result<DataDirs> {
@@ -55,7 +55,7 @@ export function validateDataDirs(config: ClusterConfig): string | null {
   const names = config.initialCluster.map(({ name }) => name)
   const dirs = parseDataDirs(config.dataDirs, names)
   if (dirs.ok) cacheDataDirs(config, dirs.value)
-  return dirs.ok ? null : `This recording is refused: ${dirs.error}.`
+  return dirs.ok ? null : `This recording is invalid: ${dirs.error}.`
 }
 
 function readDirs(fields: WireReader): DataDirs {

@@ -9,7 +9,7 @@ import { MAX_DATA_DIRS_BYTES } from './parse-data-dirs.ts'
 /** Maximum length of the encoded string. Recording files are read only up to 16 MB. */
 const MAX_ENCODED_LENGTH = 12 * 1024 * 1024
 const TOO_LARGE =
-  'these files are too large to be played: at most 128 MB, or 12 MB when they are packed, without the zeros behind a WAL'
+  'these files are too large to simulate: the limit is 128 MB, or 12 MB compressed, not counting WAL padding'
 
 /** Encodes data dirs for `ClusterConfig.dataDirs`. Returns an error if they are too large. */
 export function printDataDirs(dirs: DataDirs): Result<string> {

@@ -294,7 +294,7 @@ export const targetsField: InputField<readonly Name[]> = {
 /** Field for per-server flags, such as `--snapshot-count 5`. */
 export const serverFlagsField: InputField<ServerFlags> = {
   example: '--snapshot-count 5',
-  note: 'or another flag for one server alone',
+  note: 'or another per-server flag',
   schema: record(
     pipe(string(), check(isServerFlag, 'is not known to this version')),
     s.string(256),

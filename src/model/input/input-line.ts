@@ -33,7 +33,7 @@ export function parseInputLine(verb: string, args: readonly string[]): Result<In
     if (input !== null && !isSelfLink(input)) return ok(input)
   }
   const notes = new Set(forms.flatMap(({ kind }) => notesOf(kind)))
-  return err(['write it: ' + forms.map(example).join(', or '), ...notes].join(', '))
+  return err(['usage: ' + forms.map(example).join(', or '), ...notes].join(', '))
 }
 
 /** Formats an input as a lab script line, or returns null if lab script cannot express it. */

@@ -188,16 +188,16 @@ test.each([
   ['restore n2', 'restore n1 from backup.db'],
   ['restore n2 from', 'restore n1 from backup.db'],
   ['etcd --name n2 | cat', '"|" has no meaning in an etcd line'],
-  ['start n2 --force', 'write it: start n2 --force-new-cluster, or start n2 --release 3.7'],
-  ['heal n2', 'write it: heal'],
+  ['start n2 --force', 'usage: start n2 --force-new-cluster, or start n2 --release 3.7'],
+  ['heal n2', 'usage: heal'],
   ['disk-full n2 on', 'disk-full n2'],
   ['flip-byte n2 wal', 'flip-byte n2 wal 4100'],
   ['flip-byte n2 ../x 1', 'flip-byte n2 wal 4100'],
   ['bit-rot n2 keys', 'bit-rot n2 db'],
   ['copy-dir n2 A', 'copy-dir n2 as A'],
   ['restore-dir n2', 'restore-dir n2 A'],
-  ['crash', 'write it: crash n2'],
-  ['crash n1 n2', 'write it: crash n2'],
+  ['crash', 'usage: crash n2'],
+  ['crash n1 n2', 'usage: crash n2'],
   ['crash $n1', 'etcdctl lines only'],
   ['crash n1 &', 'etcdctl lines only'],
   ['wait', 'wait 2s'],
@@ -213,9 +213,9 @@ test.each([
   ['etcdctl put "k v', 'a " is not closed'],
   ['etcdctl put k v & get k', '"&" stands at the end'],
   ['etcdctl get a | wc', 'a pipe'],
-  ['echo a | wc', "write it: echo '…' | etcdctl"],
+  ['echo a | wc', "usage: echo '…' | etcdctl"],
   ['as n1 etcdctl get a', 'with c1 to c9'],
-  ['as c2 get a', 'write it: as c2 etcdctl'],
+  ['as c2 get a', 'usage: as c2 etcdctl'],
   ['interrupt n1', 'interrupt c2'],
 ])('rejects %s', (text, expectedError) => {
   expect(actionOf(text)).toContain(expectedError)
@@ -224,7 +224,7 @@ test.each([
 test('a script error gives the number of the first invalid line', () => {
   expect(parseLabScript('# one\nwait 1s\n\ncrash\ndance\n')).toEqual({
     ok: false,
-    error: 'line 4: write it: crash n2',
+    error: 'line 4: usage: crash n2',
   })
   const lines = parseLabScript('# one\r\nwait 1s\r\n\r\nheal\r\n')
   expect(lines.ok && lines.value.map(({ lineNumber, text }) => [lineNumber, text])).toEqual([
@@ -244,7 +244,7 @@ test('a line that starts with an etcdctl variable is recognized as lab script', 
   ])
   expect(parseLabLine('ETCDCTL_API=3 put a 1', 1)).toEqual({
     ok: false,
-    error: 'a variable belongs to the command behind it: ETCDCTL_ to etcdctl, ETCD_ to etcd',
+    error: 'a variable must match its command: ETCDCTL_ for etcdctl, ETCD_ for etcd',
   })
 })
 

@@ -70,7 +70,7 @@ const VERBS: Readonly<Record<string, (args: readonly string[]) => Parsed>> = {
   set: (args) =>
     args.length === 1 && /=|^etcd-defaults$/.test(args[0] ?? '')
       ? ok({ kind: 'set', assignment: args[0] ?? '' })
-      : err('write it: set key=value'),
+      : err('usage: set key=value'),
 }
 
 /** Matches a shell-style environment variable assignment for etcdctl or the etcd server. */
@@ -119,15 +119,15 @@ function parseAction(tokens: readonly LabToken[]): Parsed {
   const verb = FORMER_VERBS.get(word) ?? word
   if (beginsCommand(verb)) return parseCommand(tokens, null)
   if (verb === 'printf' || verb === 'echo') return parsePipe(verb, tokens)
-  if (verb === null) return err('a line begins with a verb')
+  if (verb === null) return err('a line must start with a verb')
   if (!LAB_VERBS.includes(verb)) {
     return err(`there is no verb "${verb}": the verbs are etcdctl, ${LAB_VERBS.join(', ')}`)
   }
   const args: string[] = []
   for (const token of tokens.slice(1)) {
     const arg = token.kind === 'word' ? literalText(token.word) : token.text
-    if (arg === null) return err(`"$" stands for a member's id in etcdctl lines only`)
-    if (arg === '&') return err('"&" belongs to etcdctl lines only')
+    if (arg === null) return err(`"$" is allowed only in etcdctl lines, for a member ID`)
+    if (arg === '&') return err('"&" is allowed only in etcdctl lines')
     args.push(arg)
   }
   const parse = Object.hasOwn(VERBS, verb) ? VERBS[verb] : undefined
@@ -156,7 +156,7 @@ function parseCommand(tokens: readonly LabToken[], stdin: LabWord | null): Parse
       return etcdctl(tokens.slice(i + 1), { tool, client, flags: toolFlags, stdin })
     if (word === 'as') {
       client = wordAt(tokens, ++i)
-      if (client === null || !isClientName(client)) return err('write it: as c2 etcdctl …, with c1 to c9')
+      if (client === null || !isClientName(client)) return err('usage: as c2 etcdctl …, with c1 to c9')
     } else if (name !== '') {
       if (ctl === undefined) variables.set(name, value)
       else if (name !== 'API') flags.push([`--${name.toLowerCase().replaceAll('_', '-')}=${value}`])
@@ -164,8 +164,8 @@ function parseCommand(tokens: readonly LabToken[], stdin: LabWord | null): Parse
   }
   return err(
     client === null
-      ? 'a variable belongs to the command behind it: ETCDCTL_ to etcdctl, ETCD_ to etcd'
-      : `write it: as ${client} etcdctl …`,
+      ? 'a variable must match its command: ETCDCTL_ for etcdctl, ETCD_ for etcd'
+      : `usage: as ${client} etcdctl …`,
   )
 }
 
@@ -213,7 +213,7 @@ function etcdctl(
       return err(
         token.text === '|'
           ? 'a pipe takes only printf or echo: quote any other "|"'
-          : '"&" stands at the end of a line only',
+          : '"&" is allowed only at the end of a line',
       )
     }
     argv.push(token.word)
@@ -228,7 +228,7 @@ function parsePipe(verb: 'printf' | 'echo', tokens: readonly LabToken[]): Parsed
     .slice(1, Math.max(1, bar))
     .flatMap((token) => (token.kind === 'word' ? [token.word] : []))
   if (bar < 0 || !beginsCommand(wordAt(tokens, bar + 1)) || (verb === 'printf' && words.length !== 1)) {
-    return err(`write it: ${verb} '…' | etcdctl …`)
+    return err(`usage: ${verb} '…' | etcdctl …`)
   }
   const input = verb === 'printf' ? (words[0] ?? []).map(expandEscapes) : [...joined(words), '\n']
   return parseCommand(tokens.slice(bar + 1), withLease(input))
@@ -260,7 +260,7 @@ function joined(words: readonly LabWord[]): LabWord[number][] {
 
 function wait(args: readonly string[]): Parsed {
   if (args[0] !== 'until') {
-    const micros = args.length === 1 ? duration(args[0]) : err('write it: wait 2s, or wait until leader')
+    const micros = args.length === 1 ? duration(args[0]) : err('usage: wait 2s, or wait until leader')
     return micros.ok ? ok({ kind: 'wait', micros: micros.value }) : micros
   }
   const what = args.length === 2 ? args[1] : undefined
@@ -273,14 +273,14 @@ function restore(args: readonly string[]): Parsed {
   const [, bump = '0'] = /^--bump-revision=(\d{1,15})$/.exec(more[0] ?? '') ?? []
   return from === 'from' && path !== '' && more.length === (bump === '0' ? 0 : 1)
     ? ok({ kind: 'restore', client: null, member, path, bump: Number(bump) })
-    : err('write it: restore n1 from backup.db')
+    : err('usage: restore n1 from backup.db')
 }
 
 function interrupt(args: readonly string[]): Parsed {
   const [client = null] = args
   return args.length < 2 && (client === null || isClientName(client))
     ? ok({ kind: 'interrupt', client })
-    : err('write it: interrupt, or interrupt c2 for the lines of one client')
+    : err('usage: interrupt, or interrupt c2 for the lines of one client')
 }
 
 function duration(text: string | undefined): Result<SimMicros> {

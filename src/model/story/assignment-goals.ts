@@ -10,19 +10,19 @@ export interface AssignmentGoal {
 }
 
 const COMMON_GOALS: readonly (readonly [condition: string, en: string, zh: string])[] = [
-  ['writes are answered', 'Get writes answered again.', '让写入重新成功。'],
+  ['writes are answered', 'Make writes succeed again.', '让写入重新成功。'],
   [
     'writes are answered and everybody is up to date',
-    'Get writes answered, and every member up to date.',
+    'Make writes succeed, and bring every member up to date.',
     '让写入成功，并让每个成员都跟上。',
   ],
-  ['somebody leads', 'Get the cluster a leader again.', '让集群重新选出领导者。'],
+  ['somebody leads', 'Get a leader elected again.', '让集群重新选出领导者。'],
 ]
 
 /** Returns the goals offered to an assignment's author, in display order. */
 export function listAssignmentGoals(members: readonly Name[]): readonly AssignmentGoal[] {
   const rare = [
-    ['everybody is up to date', 'Get every member up to date.', '让每个成员都跟上。'] as const,
+    ['everybody is up to date', 'Bring every member up to date.', '让每个成员都跟上。'] as const,
     ...members
       .filter((name) => /^n\d{1,2}$/.test(name))
       .flatMap((name) => [

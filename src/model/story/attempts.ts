@@ -123,9 +123,9 @@ export function secondsTaken({ at, begins }: Grade): number | null {
 }
 
 const INVALID_REASONS: Readonly<Record<string, string>> = {
-  start: 'it does not begin as the task does',
+  start: 'it does not start from the assignment’s setup',
   cover: 'it needs more than a terminal',
-  after: 'what others do was left out',
+  after: 'the scripted events are missing',
 }
 
 /** Returns why a submission is invalid or could not be graded, or '' if it counts. */

@@ -40,12 +40,12 @@ const NO_RESPONSE_STATUSES: readonly RequestAtMoment['status'][] = ['timeout', '
 
 function describeOutcome(context: EvalContext, [command = '']: SlotValues): string {
   const outcome = outcomeOf(context, command)
-  if (outcome === null) return `nobody has asked "${command}"`
-  if (outcome.status === 'waiting') return 'it still waits'
+  if (outcome === null) return `no client has sent "${command}"`
+  if (outcome.status === 'waiting') return 'it is still pending'
   if (NO_RESPONSE_STATUSES.includes(outcome.status)) return 'it got no answer'
   const output = outcome.value ?? outcome.text.trim()
   if (outcome.status === 'error') return `it fails with "${output}"`
-  return output === '' ? 'it is answered, and says nothing' : `it is answered: ${output.slice(0, 80)}`
+  return output === '' ? 'it succeeded with no output' : `it is answered: ${output.slice(0, 80)}`
 }
 
 /** Returns whether a command's output contains `words`, as a whole word or as an exact phrase. */
@@ -59,28 +59,28 @@ function outputContains({ value, text, watchOutput }: CommandOutcome, words: str
 const COMMANDS: readonly ClusterCondition[] = [
   {
     pattern: 'TEXT is answered',
-    means: 'it was done',
+    means: 'The request succeeded',
     zh: '“TEXT”成功',
     example: '"put color red" is answered',
     test: (context, [command]) => outcomeOf(context, command)?.status === 'ok',
   },
   {
     pattern: 'TEXT waits',
-    means: 'no answer yet',
+    means: 'No response has arrived yet',
     zh: '“TEXT”还在等待',
     example: '"put color red" waits',
     test: (context, [command]) => outcomeOf(context, command)?.status === 'waiting',
   },
   {
     pattern: 'TEXT got no answer',
-    means: 'the client has given up',
+    means: 'The client timed out',
     zh: '“TEXT”没有响应',
     example: '"put color red" got no answer',
     test: (context, [command]) => NO_RESPONSE_STATUSES.includes(outcomeOf(context, command)?.status ?? 'ok'),
   },
   {
     pattern: 'TEXT fails with TEXT',
-    means: 'it was refused in these words',
+    means: 'It failed with this error text',
     zh: '“TEXT”被拒绝：“TEXT”',
     example: '"put color red" fails with "space exceeded"',
     test: (context, [command, words = '']) => {
@@ -90,7 +90,7 @@ const COMMANDS: readonly ClusterCondition[] = [
   },
   {
     pattern: 'TEXT says nothing',
-    means: 'it was answered, and there is nothing',
+    means: 'The result was empty',
     zh: '“TEXT”的结果是空的',
     example: '"get color" says nothing',
     test: (context, [command]) => {
@@ -101,7 +101,7 @@ const COMMANDS: readonly ClusterCondition[] = [
   },
   ...(['WORD', 'TEXT'] as const).map((what): ClusterCondition => ({
     pattern: `TEXT says ${what}`,
-    means: 'this was printed; by a watch, too',
+    means: 'The output contains this text, including watch output',
     zh: `“TEXT”的结果里有 ${what}`,
     example: what === 'WORD' ? '"get color" says red' : '"watch color" says "has been compacted"',
     test: (context, [command, words = '']) => {
@@ -196,21 +196,21 @@ function isTied(m: RunMoment): boolean {
 const REST: readonly ClusterCondition[] = [
   {
     pattern: 'nothing is on its way',
-    means: 'no message but heartbeats',
+    means: 'Only heartbeats are in flight',
     zh: '网络里没有消息',
     example: 'nothing is on its way',
     test: ({ moment }) => moment.inFlight.length === 0,
   },
   {
     pattern: 'heartbeats go out',
-    means: 'one is on its way',
+    means: 'A heartbeat is in flight',
     zh: '心跳在路上',
     example: 'heartbeats go out',
     test: ({ moment }) => moment.heartbeatInFlight,
   },
   {
     pattern: 'the vote is tied',
-    means: 'all who run have answered, and nobody has won',
+    means: 'All running members responded, and no candidate won',
     zh: '票数相同，无人当选',
     example: 'the vote is tied',
     test: ({ moment }) => isTied(moment),
@@ -219,28 +219,28 @@ const REST: readonly ClusterCondition[] = [
   },
   {
     pattern: 'writes are answered',
-    means: 'the newest write was done, whoever sent it',
+    means: 'The latest write from any client succeeded',
     zh: '写入能成功',
     example: 'writes are answered',
     test: ({ moment }) => areWritesSucceeding(moment),
   },
   {
     pattern: 'the app is answered',
-    means: 'the last ten writes of the workload were',
+    means: 'The last ten workload writes succeeded',
     zh: '应用的写入都成功',
     example: 'the app is answered',
     test: ({ moment }) => appIsAnswered(moment, Infinity),
   },
   {
     pattern: 'the app is answered quickly',
-    means: 'each of them within 150 ms',
+    means: 'Each of them took at most 150 ms',
     zh: '应用的写入都很快成功',
     example: 'the app is answered quickly',
     test: ({ moment }) => appIsAnswered(moment, SLOW_WRITE_MICROS),
   },
   {
     pattern: 'a promise is broken',
-    means: 'one of the checkers of the rules says so',
+    means: 'An invariant is violated',
     zh: '有承诺被打破',
     example: 'a promise is broken',
     test: ({ moment }) => moment.violations.length > 0,

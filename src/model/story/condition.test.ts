@@ -29,11 +29,11 @@ test.each([
 })
 
 test.each([
-  ['n2 is leading', 'no condition reads "n2 is leading". Do you mean "n2 leads"?'],
-  ['n2 laeds', 'no condition reads "n2 laeds". Do you mean "n2 leads"?'],
+  ['n2 is leading', 'there is no condition "n2 is leading". Did you mean "n2 leads"?'],
+  ['n2 laeds', 'there is no condition "n2 laeds". Did you mean "n2 leads"?'],
   ['3 has color=red on disks', 'Do you mean "3 have color=red on disk"?'],
-  ['terms of n3 > 2', 'there is no {terms of n3}. Do you mean {term of n3}?'],
-  ['n1 leads and', 'a condition is missing beside "and" or "or"'],
+  ['terms of n3 > 2', 'there is no {terms of n3}. Did you mean {term of n3}?'],
+  ['n1 leads and', 'a condition is missing next to "and" or "or"'],
   ['"get color says red', 'a " is not closed'],
 ])('rejects %s with a hint', (text, expectedError) => {
   expect(() => parseCondition(text)).toThrow(ConditionSyntaxError)

@@ -40,7 +40,7 @@ const MAX_CONDITION_LENGTH = 500
 /** Parses a story condition, with `and`, `or` and `not`. Throws `ConditionSyntaxError` if it is invalid. */
 export function parseCondition(text: string): StoryCondition {
   if (text.length > MAX_CONDITION_LENGTH)
-    throw new ConditionSyntaxError(`a condition has ${MAX_CONDITION_LENGTH} letters at most: make two of it`)
+    throw new ConditionSyntaxError(`a condition has ${MAX_CONDITION_LENGTH} characters at most: split it in two`)
   const words = splitConditionWords(text)
   if (words === null) throw new ConditionSyntaxError('a " is not closed')
   if (words.length === 0) throw new ConditionSyntaxError('a condition is missing, like this one: n2 leads')
@@ -86,7 +86,7 @@ function anyOf(parts: readonly StoryCondition[]): StoryCondition {
 
 function parseOne(words: readonly string[]): StoryCondition {
   const text = words.join(' ')
-  if (words.length === 0) throw new ConditionSyntaxError('a condition is missing beside "and" or "or"')
+  if (words.length === 0) throw new ConditionSyntaxError('a condition is missing next to "and" or "or"')
   if (words[0] === 'not') {
     const { zh, test, highlights } = parseOne(words.slice(1))
     const negated = words.slice(1).join(' ')
@@ -115,7 +115,7 @@ function parseClusterCondition(words: readonly string[]): StoryCondition | null 
       text: words.join(' '),
       zh: spaceCjk(fillPattern(row.zh, slots)),
       test: (context) => row.test(context, slots),
-      describeActual: (context) => row.describeActual?.(context, slots) ?? 'nothing of the kind happened',
+      describeActual: (context) => row.describeActual?.(context, slots) ?? 'no such event happened',
       past: null,
       highlights: (context) => row.highlights?.(context, slots) ?? [],
     }
@@ -214,7 +214,7 @@ export function parseMetric(words: readonly string[]): ParsedMetric {
     words,
     STORY_METRICS.map((row) => ({ words: row.pattern, example: row.example })),
   )
-  throw new ConditionSyntaxError(`there is no {${text}}.${near === null ? '' : ` Do you mean {${near}}?`}`)
+  throw new ConditionSyntaxError(`there is no {${text}}.${near === null ? '' : ` Did you mean {${near}}?`}`)
 }
 
 /** Parses a metric that lists or counts members, such as `who leads` or `how many have color=red on disk`. */
@@ -303,9 +303,9 @@ function throwUnknownCondition(words: readonly string[]): never {
       : PREDICATES.map(({ singular, plural, example }) => ({ words: isMany ? plural : singular, example }))
   const near = nearest(subject?.rest ?? words, rows)
   const suggestion =
-    near === null ? '' : ` Do you mean "${subjectText === '' ? '' : `${subjectText} `}${near}"?`
+    near === null ? '' : ` Did you mean "${subjectText === '' ? '' : `${subjectText} `}${near}"?`
   throw new ConditionSyntaxError(
-    `no condition reads "${text}".${suggestion === '' ? ' Conditions are like these: n2 leads · 3 have color=red on disk · "put color red" is answered' : suggestion}`,
+    `there is no condition "${text}".${suggestion === '' ? ' Examples: n2 leads · 3 have color=red on disk · "put color red" is answered' : suggestion}`,
   )
 }
 

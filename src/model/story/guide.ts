@@ -99,7 +99,7 @@ export function findPage(guide: Guide, source: StorySource): Result<FoundPage> {
 export function decodeLinkedStory(source: StorySource): Result<FoundPage> {
   const text = decodeLinkText(source.id, MAX_LINKED_STORY_BYTES)
   return text === null
-    ? err('this link holds no story: it was cut short, or its text is longer than a story may be')
+    ? err('this link contains no story: it is truncated, or its text is too long')
     : ok({ source, text })
 }
 
@@ -117,6 +117,6 @@ function unknownPageMessage({ cards }: Guide, { kind, id }: StorySource): string
     .filter((other) => other.kind === kind)
     .map((other) => ({ id: other.id, score: phraseSimilarity([id], other.id) }))
     .sort((a, b) => b.score - a.score)
-  const suggestion = near !== undefined && near.score >= 0.4 ? `. Do you mean "${near.id}"?` : ''
+  const suggestion = near !== undefined && near.score >= 0.4 ? `. Did you mean "${near.id}"?` : ''
   return `there is no ${kind} "${id.slice(0, 40)}"${suggestion}`
 }

@@ -220,7 +220,7 @@ class Outliner {
       if (action.kind === 'set' && !begins)
         throw new StorySyntaxError(
           one.line,
-          '"set" stands where a run begins: in its first block, under an answer, or behind "lab again"',
+          '"set" is allowed only at the start of a run: in its first block, under an answer, or after "lab again"',
         )
       if (action.kind === 'seed' && this.seed !== null)
         throw new StorySyntaxError(one.line, 'a page has one seed, for all of its runs')
@@ -244,7 +244,7 @@ class Outliner {
       this.flushStep(at, false)
       const places = this.captions.at(-1)?.placeholders
       if (places === undefined)
-        throw new StorySyntaxError(line, 'hints stand behind the paragraph that sets the task')
+        throw new StorySyntaxError(line, 'hints must follow the paragraph that states the task')
       this.hints.push(...items.map((item) => this.read(item.prose, item.line, places)))
       return
     }
@@ -254,13 +254,13 @@ class Outliner {
     const { step } = at
     if (!isQuestion && (step === null || at.role !== 'told')) return
     if (step === null || at.role !== 'told')
-      throw new StorySyntaxError(line, 'a question stands behind a block and the paragraph that asks it')
+      throw new StorySyntaxError(line, 'answers must follow a block and the paragraph that asks the question')
     if (isQuestion && !items.some(({ right }) => right === true))
-      throw new StorySyntaxError(line, 'no answer is right: mark one - [x]')
+      throw new StorySyntaxError(line, 'no answer is marked correct: mark one with - [x]')
     if (isQuestion && step.answers.length > 0)
       throw new StorySyntaxError(
         line,
-        'a stop has one question: write a block and a paragraph before this one',
+        'a step can have only one question: write a block and a paragraph before this one',
       )
     const here = [...at.items]
     if (isQuestion) this.routeToQuestion = here
@@ -285,7 +285,7 @@ class Outliner {
     if (hasBlock && captions.length === 0)
       throw new StorySyntaxError(
         line,
-        'nothing is said of this run: write an indented paragraph behind its block',
+        'this run has no caption: write an indented paragraph after its block',
       )
     this.shown = shown
     this.routeToQuestion = routeToQuestion
@@ -326,7 +326,7 @@ class Outliner {
     if (this.captions.length === MAX_CAPTIONS)
       throw new StorySyntaxError(
         first.line,
-        `a story has ${MAX_CAPTIONS} stops and answers at most: make two of it`,
+        `a story has ${MAX_CAPTIONS} steps and answers at most: split it in two`,
       )
     const placeholders = new Map<string, PlaceholderEvaluator>()
     for (const { prose, line } of paragraphs) this.places(prose, line, placeholders)

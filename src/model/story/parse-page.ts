@@ -27,7 +27,7 @@ export function parseStoryPage(text: string): Result<StoryPage, StoryErrorInfo> 
   } catch (error) {
     if (error instanceof StorySyntaxError) return err(error.info)
     if (error instanceof RangeError)
-      return err({ line: 1, text: 'too much stands inside each other in this page' })
+      return err({ line: 1, text: 'this page is nested too deeply' })
     throw error
   }
 }
@@ -36,13 +36,13 @@ function pageOf(source: string): StoryPage {
   if (source.length > MAX_PAGE_LENGTH)
     throw new StorySyntaxError(
       1,
-      `a story has ${MAX_PAGE_LENGTH} letters at most, and this one has ${source.length}`,
+      `a story has ${MAX_PAGE_LENGTH} characters at most, and this one has ${source.length}`,
     )
   const text = source.replaceAll(/\r\n?/g, '\n').replace(/^\uFEFF/, '')
   const { head, lines } = parseFrontMatter(text)
   const deep = text.split('\n').findIndex((line) => TOO_DEEP.test(line) && /[ \t>]/.test(line.slice(0, 80)))
   if (deep >= 0)
-    throw new StorySyntaxError(deep + 1, 'this stands too deep in lists or quotes: indent it less')
+    throw new StorySyntaxError(deep + 1, 'this is nested too deeply in lists or quotes: indent it less')
   const body = text.split('\n').slice(lines).join('\n')
   const [title, ...blocks] = blocksOf(new Lexer({ gfm: true }).lex(body), lines + 1)
   if (title?.kind !== 'heading' || title.depth !== 1 || title.prose.length === 0)
@@ -64,7 +64,7 @@ export function parseFrontMatter(text: string): { readonly head: FrontMatter; re
   const lines = text.split('\n')
   if (lines[0]?.trimEnd() !== '---') return { head: {}, lines: 0 }
   const end = lines.findIndex((line, i) => i > 0 && line.trimEnd() === '---')
-  if (end < 0) throw new StorySyntaxError(1, 'the lines at the head have no end: a second --- is missing')
+  if (end < 0) throw new StorySyntaxError(1, 'the front matter is not closed: a second --- is missing')
   const head: Record<string, readonly string[]> = {}
   for (const [i, line] of lines.slice(1, end).entries()) {
     if (line.trim() === '') continue
@@ -72,7 +72,7 @@ export function parseFrontMatter(text: string): { readonly head: FrontMatter; re
     if (!FRONT_MATTER_KEYS.some((known) => known === key))
       throw new StorySyntaxError(
         i + 2,
-        `the head knows ${FRONT_MATTER_KEYS.join(', ')}, like this: search: [lost leader, failover]`,
+        `the front matter accepts ${FRONT_MATTER_KEYS.join(', ')}, like this: search: [lost leader, failover]`,
       )
     head[key] = value
       .replaceAll(/^\[|\]\s*$/g, '')
@@ -155,7 +155,7 @@ function codeOf({ raw, lang = '', text }: Tokens.Code, line: number): StoryBlock
   const isClosed = lines.length > 1 && lines.at(-1)?.trim().startsWith(fence) === true
   const swallowed = name === 'lab' && lines.slice(1, -1).some((one) => one.trim().startsWith(fence))
   if (!isClosed || swallowed)
-    throw new StorySyntaxError(line, `this block has no end: a line with ${fence} is missing`)
+    throw new StorySyntaxError(line, `this block is not closed: a line with ${fence} is missing`)
   return name === 'lab' ? labOf(lines.slice(1, -1), marks.join(' '), line) : { kind: 'code', line, text }
 }
 

@@ -62,7 +62,7 @@ function highlightVoteResponse(
 export const PREDICATES: readonly Predicate[] = [
   {
     singular: 'leads',
-    means: 'it takes itself for the leader: there may be two',
+    means: 'It considers itself the leader, even if stale',
     plural: 'lead',
     past: 'led',
     zh: '是领导者',
@@ -71,7 +71,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'follows MEMBER',
-    means: 'it runs, and knows that one as its leader',
+    means: 'It is running and recognizes that leader',
     plural: 'follow MEMBER',
     past: 'followed MEMBER',
     zh: '跟随 MEMBER',
@@ -85,7 +85,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'asks for votes',
-    means: 'it stands for election, or first asks whether it would win',
+    means: 'It is a candidate or pre-candidate',
     plural: 'ask for votes',
     past: 'asked for votes',
     zh: '参选',
@@ -117,7 +117,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'refuses an older log',
-    means: 'the candidate’s log is behind its own',
+    means: 'The candidate’s log is behind its own',
     plural: 'refuse an older log',
     past: 'refused an older log',
     zh: '拒绝日志较旧的候选者',
@@ -139,7 +139,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'refuses MEMBER',
-    means: 'for whatever reason',
+    means: 'It rejected the vote for any reason',
     plural: 'refuse MEMBER',
     past: 'refused MEMBER',
     zh: '不投票给 MEMBER',
@@ -160,7 +160,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'is up',
-    means: 'it runs, and takes requests',
+    means: 'It is running and serving requests',
     plural: 'are up',
     past: 'was up',
     zh: '在工作',
@@ -169,7 +169,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'is down',
-    means: 'it has no process',
+    means: 'Its process is not running',
     plural: 'are down',
     past: 'was down',
     zh: '已宕机',
@@ -178,7 +178,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'stops with TEXT',
-    means: 'it ended by itself, and these were among its last words',
+    means: 'It exited with an error that contains this text',
     plural: 'stop with TEXT',
     past: 'stopped with TEXT',
     zh: '自己停止，并报告“TEXT”',
@@ -206,7 +206,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'is a voter',
-    means: 'by the newest list of members',
+    means: 'The latest member list says so',
     plural: 'are voters',
     past: 'was a voter',
     zh: '是投票成员',
@@ -231,7 +231,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'is up to date',
-    means: 'it runs, and has all that the leader has',
+    means: 'It is running and has caught up with the leader',
     plural: 'are up to date',
     past: 'was up to date',
     zh: '已跟上',
@@ -247,7 +247,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'gets a snapshot',
-    means: 'it has taken one over from the leader',
+    means: 'It installed a snapshot from the leader',
     plural: 'get a snapshot',
     past: 'got a snapshot',
     zh: '收到快照',
@@ -270,7 +270,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'has WRITE on disk',
-    means: 'it would survive a power cut',
+    means: 'The write would survive a power cut',
     plural: 'have WRITE on disk',
     past: 'had WRITE on disk',
     zh: '的磁盘上有 WRITE',
@@ -283,7 +283,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'has WRITE committed',
-    means: 'it knows that the write is committed',
+    means: 'It knows that the write is committed',
     plural: 'have WRITE committed',
     past: 'had WRITE committed',
     zh: '知道 WRITE 已提交',
@@ -298,7 +298,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'has confirmed WRITE',
-    means: 'the leader knows that it is on its disk; the leader’s own counts',
+    means: 'The leader knows that it persisted the write; the leader counts too',
     plural: 'have confirmed WRITE',
     past: 'had confirmed WRITE',
     zh: '已确认 WRITE',
@@ -313,7 +313,7 @@ export const PREDICATES: readonly Predicate[] = [
   },
   {
     singular: 'has WRITE',
-    means: 'a read from its own keys would say so',
+    means: 'A local read would return this',
     plural: 'have WRITE',
     past: 'had WRITE',
     zh: '有 WRITE',

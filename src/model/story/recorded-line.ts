@@ -59,13 +59,13 @@ function inputOf(text: string): Result<Input> {
   const { action } = line.value
   return action.kind === 'input'
     ? ok(action.input)
-    : err('"at" takes one thing that is done at once, like this: at 2.5s crash n2')
+    : err('"at" takes one immediate action, like this: at 2.5s crash n2')
 }
 
 function jsonOf(text: string): Result<unknown> {
   try {
     return ok(JSON.parse(text) as unknown)
   } catch {
-    return err('what stands in braces behind "at" is no JSON')
+    return err('the text in braces after "at" is not valid JSON')
   }
 }

@@ -75,7 +75,7 @@ function actionOf(text: string, line: number): StoryAction {
     if (SETTING_KEYS.some((key) => key === rest)) return { kind: 'free', setting: rest }
     throw new StorySyntaxError(
       line,
-      `"${rest}" is no setting that could be free: write it like this: free preVote`,
+      `"${rest}" is not a setting that can be free. Example: free preVote`,
     )
   }
   if (verb === 'show') {
@@ -88,13 +88,13 @@ function actionOf(text: string, line: number): StoryAction {
     if (highlight !== null) return { kind: 'light', highlight }
     throw new StorySyntaxError(
       line,
-      `"${rest}" cannot be lit: write timers, quorum or log, and members behind it`,
+      `"${rest}" cannot be highlighted: write timers, quorum or log, followed by members`,
     )
   }
   if (verb === 'after') {
     const after = parseMicros(words[0] ?? '')
     const later = words.slice(1).join(' ')
-    if (!after.ok) throw new StorySyntaxError(line, 'write it: after 6m restart n2')
+    if (!after.ok) throw new StorySyntaxError(line, 'usage: after 6m restart n2')
     return { kind: 'later', after: after.value, line: labLine(later, line) }
   }
   return { kind: 'lab', line: labLine(text, line) }

@@ -46,7 +46,7 @@ export function clusterSetupLines({
   )
   return other === undefined
     ? ok([`set seed=${seed}`, ...lines])
-    : err(`no page can say how this cluster began (${other[0]}): make a new cluster, and do it there`)
+    : err(`a story cannot describe the setup of this cluster (${other[0]}): make a new cluster, and do it there`)
 }
 
 export function inputsToLines(inputs: readonly RecordedInput[]): readonly string[] {

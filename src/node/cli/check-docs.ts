@@ -62,11 +62,11 @@ export function checkDocsCommand(args: ParsedArgs, io: CommandIo): number {
     io.out(wrong.map(formatFinding).join(''))
     if (count('differs') > 0)
       io.out(
-        'What DIFFERS may only suppose keys or members that no block makes: data-before can make them.\n',
+        'A block that DIFFERS may just assume keys or members that no block creates: add them with data-before.\n',
       )
     if (count('unchecked') > 0)
       io.out(
-        'Not compared is a command without a printed answer, with a pipe, or of a kind that was never held against a real etcd: --json names them.\n',
+        'Commands are not compared if they have no printed output, use a pipe, or were never verified against a real etcd: --json lists them.\n',
       )
     io.out(
       `${pages} pages, ${findings.length} commands: ${count('same')} as printed, ${count('outdated')} outdated, ${count('differs')} differ, ${count('unchecked')} not compared\n`,

@@ -125,10 +125,10 @@ test.each([
   ['', 'it has no history of registers or keys'],
   ['hello\n', 'it has no history of registers or keys'],
   ['{"process": 1}', 'entry 1 has no :type and :f of an operation'],
-  ['[1 2]', 'entry 1 is no operation'],
+  ['[1 2]', 'entry 1 is not an operation'],
   ['"\\q"', 'it has no history of registers or keys'],
   ['["\\q"]', 'it is not EDN'],
-  [log('0 :ok :read 1'), 'entry 1 answers process 0, which had not asked'],
+  [log('0 :ok :read 1'), 'entry 1 answers process 0, which has no pending call'],
   [log('0 :invoke :txn nil'), 'entry 1: :txn is none of :read, :write, :cas, :get, :put and :append'],
 ])('an invalid file produces a one-line error: %j', async (text, message) => {
   expect(await check(text)).toEqual({ out: '', err: `etcdscope: FILE: ${message}\n`, exit: 2 })

@@ -37,7 +37,7 @@ function formatReason(result: LinearizabilityResult): string {
   const { smallest } = result
   const key = smallest[0]?.key ?? ''
   const of = key === '' ? '' : ` of ${key}`
-  return `No order explains what these clients were told${of}:\n\n${drawHistory(smallest)}`
+  return `No linearization explains these operations${of}:\n\n${drawHistory(smallest)}`
 }
 
 const MAX_DIAGRAM_WIDTH = 60

@@ -38,5 +38,5 @@ function findMemberIndex(members: readonly ParsedMember[], name: string): Result
   const index = members.findIndex((member) => findMemberName(member) === name || member.dir.name === name)
   if (index >= 0) return ok(index)
   const names = members.map((member) => findMemberName(member) ?? member.dir.name)
-  return err(`there is no data dir of "${name}": they are of ${names.join(', ')}`)
+  return err(`there is no data dir of "${name}": the members are ${names.join(', ')}`)
 }

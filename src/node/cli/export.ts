@@ -73,7 +73,7 @@ function selectMembers(sim: Simulation, name: string): Result<readonly SimMember
 }
 
 function writeMember(member: SimMember, dir: string): Result<ExportedMember> {
-  if (existsSync(join(dir, 'member'))) return err(`${dir} holds a data dir already`)
+  if (existsSync(join(dir, 'member'))) return err(`${dir} already contains a data dir`)
   const files = dataDirFiles(member)
   try {
     for (const { path, bytes } of files) {

@@ -33,7 +33,7 @@ export function findCommand(args: ParsedArgs, io: CommandIo): number {
   if (args.flags.has('json')) io.out(`${JSON.stringify(rows)}\n`)
   else for (const { id, kind, title } of rows) io.out(`${`${kind} ${id}`.padEnd(36)} ${title}\n`)
   if (rows.length > 0) return 0
-  io.err(`etcdscope: ${guideTexts.nothing} What a real etcd printed, \`inspect --text\` may read.\n`)
+  io.err(`etcdscope: ${guideTexts.nothing} For output of a real etcd, try \`inspect --text\`.\n`)
   return 1
 }
 

@@ -45,7 +45,7 @@ export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<num
     lines.filter((line) => line !== '').map((line) => gradeSubmissionLine(line, gradeRun)),
   )
   const solutions = graded.map(toGradeRow)
-  if (solutions.length === 0) return usageError(io, 'grade needs links, or --file with one a line')
+  if (solutions.length === 0) return usageError(io, 'grade needs links, or --file with one link per line')
   const { flags } = args
   if (flags.has('json')) io.out(`${JSON.stringify({ solutions })}\n`)
   else if (flags.has('csv')) io.out(formatGradesCsv(graded))

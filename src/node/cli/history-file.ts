@@ -69,7 +69,7 @@ function parseEdnEntries(text: string): Result<readonly (HistoryEntry | null)[]>
 
 function parseEdnEntry(form: unknown): Result<HistoryEntry | null> {
   const map = typeof form === 'object' && form !== null && 'val' in form ? form.val : form
-  if (typeof map !== 'object' || map === null) return err('is no operation')
+  if (typeof map !== 'object' || map === null) return err('is not an operation')
   const { process, type, f, key, value } = map as Readonly<Record<string, unknown>>
   if (!TYPES.includes(type) || typeof f !== 'string') return err('has no :type and :f of an operation')
   return ok(
@@ -114,7 +114,7 @@ function pairEntries(entries: readonly (HistoryEntry | null)[]): Result<readonly
     const index = open.get(process)
     const begun = index === undefined ? undefined : exchanges[index]
     if (index === undefined || begun === undefined)
-      return err(`entry ${i + 1} answers process ${process}, which had not asked`)
+      return err(`entry ${i + 1} answers process ${process}, which has no pending call`)
     open.delete(process)
     if (type !== 'info') exchanges[index] = { ...begun, response: entry, end: i + 1 }
   }

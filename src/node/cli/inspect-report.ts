@@ -37,7 +37,7 @@ export function formatInspectReport(opened: OpenedFilesView, space: SpaceUsageVi
     ...advice.map((one) => adviceLines(one, head)),
     backup === null && findWarningNeedingPlan(verdict?.warnings ?? []) === undefined
       ? []
-      : ['inspect --plan prints every command of the way back, machine by machine, and plays it first.'],
+      : ['inspect --plan simulates the recovery, and prints its commands for each machine.'],
     verdict === null ? [] : releaseLines(verdict, t),
     space === null ? [] : spaceLines(space, t),
   ]

@@ -144,7 +144,7 @@ export function recordingToUrlParams(recording: Recording, at: Pos): readonly st
  * of the run.
  */
 function resolvePosition(text: string | null, ends: ReadonlyMap<number, Pos>, end: Pos | null): Result<Pos> {
-  if (text === null) return end === null ? err('say --at which moment') : ok(end)
+  if (text === null) return end === null ? err('--at is required') : ok(end)
   const line = /^after line (\d{1,6})$/.exec(text.trim())
   if (line === null) return parsePos(text)
   const pos = ends.get(Number(line[1]))

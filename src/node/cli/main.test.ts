@@ -79,7 +79,7 @@ test('run reports a member that exited with a fatal error, and its last log line
   const line = expect.stringContaining('already been bootstrapped') as string
   expect((await report('run', '--script', script)).died).toMatchObject([{ member: 'n1', line }])
   expect((await etcdscope('run', '--script', script)).out).toMatch(
-    /n1 ended by itself at .+: member \w+ has already been bootstrapped/,
+    /n1 exited with a fatal error at .+: member \w+ has already been bootstrapped/,
   )
 })
 

@@ -96,7 +96,7 @@ export function formatRunReport(report: RunReport): string {
     return `> ${line}${code}\n${indent(stdout)}${indent(stderr)}`
   })
   const died = report.died.map(
-    ({ member, at: when, line }) => `${member} ended by itself at ${when}: ${line}\n`,
+    ({ member, at: when, line }) => `${member} exited with a fatal error at ${when}: ${line}\n`,
   )
   const violationLines = report.violations.map(
     ({ claim, at: when, rule }) =>

@@ -96,7 +96,7 @@ export function executeRunPlan(
 
 /** Builds a run plan (recording, script and end position) from the arguments of `run`. */
 export function parseRunPlan(args: ParsedArgs): Result<RunPlan> {
-  if (args.positional.length > 1) return err('one recording or link is enough')
+  if (args.positional.length > 1) return err('give only one recording or link')
   const scriptPath = getFlag(args, 'script')
   const text = scriptPath === null ? ok(null) : readTextFile(scriptPath)
   if (!text.ok) return text
@@ -139,7 +139,7 @@ function sourceFromArgument(args: ParsedArgs, given: string): Result<RecordingSo
     (name) => args.flags.has(name),
   )
   if (conflictingFlag !== undefined)
-    return err(`a recording brings its own seed and settings: leave --${conflictingFlag} out`)
+    return err(`a recording has its own seed and settings: leave --${conflictingFlag} out`)
   return loadRecordingSource(given)
 }
 
@@ -186,7 +186,7 @@ function configFromFlags(args: ParsedArgs, members: number | null): Result<Clust
   const dirs = readDataDirs(paths, alone)
   if (members === null)
     return dirs.ok && release.value !== null ? ok(withRelease(dirs.value, release.value)) : dirs
-  return err('data dirs bring their own members: leave --members out')
+  return err('data dirs have their own members: leave --members out')
 }
 
 function saveRecording(path: string, recording: Recording): Result<null> {

@@ -75,7 +75,7 @@ function formatCheck(
   })
   const state = fault === null ? 'ok' : 'BROKEN'
   const errorLine = fault === null ? '' : `  ${formatStoryError(fault)}\n`
-  return `${state.padEnd(6)} ${file}  ${title}\n${lines.join('')}${errorLine}${proves && fault === null && has.decidingLine ? '  ✓ it breaks without each line that decides\n' : ''}`
+  return `${state.padEnd(6)} ${file}  ${title}\n${lines.join('')}${errorLine}${proves && fault === null && has.decidingLine ? '  ✓ it fails without any one of its deciding lines\n' : ''}`
 }
 
 function checkToJson(

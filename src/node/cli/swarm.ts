@@ -61,7 +61,7 @@ export async function swarmCommand(args: ParsedArgs, io: CommandIo): Promise<num
         })
       : runSeeds(seeds, plan.value, json ? null : io)
   if (report === null) {
-    io.err('etcdscope: a job of the swarm failed\n')
+    io.err('etcdscope: a fuzzing job failed\n')
     return 1
   }
   io.out(json ? `${JSON.stringify(report)}\n` : formatSwarmReport(report, forwardedFlags(args)))
@@ -157,12 +157,12 @@ function readConfigFile(path: string | null): Result<ClusterConfig | null> {
   if (path === null) return ok(null)
   const json = readJsonFile(path)
   if (!json.ok) return json
-  if (typeof json.value !== 'object' || json.value === null) return err(`${path} is not a record`)
+  if (typeof json.value !== 'object' || json.value === null) return err(`${path} is not a JSON object`)
   const { members = 3, ...settings } = json.value as { members?: unknown } & Record<string, unknown>
   if (typeof members !== 'number' || !Number.isInteger(members) || members < 1 || members > 9) {
     return err(`${path}: members is a whole number from 1 to 9`)
   }
-  if ('dataDirs' in settings) return err(`${path}: a swarm begins with empty disks, not with dataDirs`)
+  if ('dataDirs' in settings) return err(`${path}: fuzzing starts with empty disks, not with dataDirs`)
   const release = parseRelease(typeof settings.release === 'string' ? settings.release : DEFAULT_RELEASE)
   if (!release.ok) return err(`${path}: ${release.error}`)
   const config = parseConfig({ ...defaultConfig(members, release.value), ...settings })
@@ -207,7 +207,7 @@ function formatViolation(
     ...(script === null
       ? []
       : [
-          `In few lines, for etcdscope run --seed ${seed} --script FILE:`,
+          `Minimized script, for etcdscope run --seed ${seed} --script FILE:`,
           script.trimEnd().replace(/^/gm, '  '),
         ]),
     `On the page: ${link}`,

@@ -27,17 +27,17 @@ export interface FuzzBias {
 
 /** Description of each Raft rule and the invariant it protects. Printed by `--off list`. */
 export const RULE_DESCRIPTIONS: Readonly<Record<SafetyRule, string>> = {
-  'stale-log-vote-check': 'a member votes only for a log as complete as its own: leader completeness',
-  'persist-vote': 'a vote is on disk before it is answered: election safety',
+  'stale-log-vote-check': 'a member votes only for a log at least as up-to-date as its own: leader completeness',
+  'persist-vote': 'a vote is persisted before the response is sent: election safety',
   'fsync-before-answer': 'an entry is on disk before it is acknowledged: durability of acknowledged writes',
   'commit-own-term': 'a leader counts replicas only for entries of its own term: state-machine safety',
   'log-matching-check': 'an append must match the entry before it: log matching',
-  'majority-quorum': 'elections and commits need more than half: election safety',
-  'read-index-confirmation': 'a leader asks a quorum before it answers a read: linearizability',
-  'no-op': 'a new leader appends an entry of its own: what a majority stores is committed soon',
-  'pre-vote': 'a member asks whether it could win before it raises its term: a heard leader stays',
-  'check-quorum': 'a leader that no majority answers steps down: nobody waits for it in vain',
-  'strict-reconfig-check': 'members change only while enough are connected: a cluster keeps its majority',
+  'majority-quorum': 'elections and commits need a majority: election safety',
+  'read-index-confirmation': 'a leader confirms its leadership with a quorum before it serves a read: linearizability',
+  'no-op': 'a new leader appends a no-op: entries stored on a majority are committed promptly',
+  'pre-vote': 'a member wins a pre-vote before it increments its term: a healthy leader is not disrupted',
+  'check-quorum': 'a leader without a majority steps down: clients do not wait on an isolated leader',
+  'strict-reconfig-check': 'membership changes need enough connected members: the cluster keeps its quorum',
 }
 
 const NO_BIAS: FuzzBias = {
@@ -96,7 +96,7 @@ const BIASES: Readonly<Record<SafetyRule, Partial<FuzzBias>>> = {
   },
   'commit-own-term': {
     description:
-      'three members without check-quorum, one entry a message, nothing that only delays; the moves of Figure 8',
+      'three members without check-quorum, one entry per message, no pure delays; the scenario of Figure 8',
     config: { ...THREE_MEMBERS, maxSizePerMsg: 1 },
     weights: QUIET,
     attack: figureEightAttack,
@@ -116,13 +116,13 @@ const BIASES: Readonly<Record<SafetyRule, Partial<FuzzBias>>> = {
   },
   'no-op': {
     description:
-      'few writes; a leader that dies when a majority has stored its entry and nobody knows, then quiet',
+      'few writes; a leader that crashes just after a majority has stored its entry, then no traffic',
     config: { workload: 0 },
     weights: { ...CHAOS_WEIGHTS, put: 6 },
     attack: silentMajorityAttack,
   },
   'pre-vote': {
-    description: 'pre-vote and check-quorum promised; more cuts and partitions',
+    description: 'pre-vote and check-quorum expected; more cuts and partitions',
     config: { preVote: true, checkQuorum: true, lossPermille: 0 },
     weights: { ...CHAOS_WEIGHTS, partition: 8, cut: 8 },
   },
@@ -132,7 +132,7 @@ const BIASES: Readonly<Record<SafetyRule, Partial<FuzzBias>>> = {
     weights: { ...CHAOS_WEIGHTS, partition: 8, 'slow-disk': 0 },
   },
   'strict-reconfig-check': {
-    description: 'the strict check promised; members are added and removed while some are down',
+    description: 'the strict check expected; members are added and removed while some are down',
     config: { strictReconfigCheck: true },
     weights: MEMBERS_CHANGE,
   },

@@ -49,7 +49,7 @@ export class ClientHistory {
       responses.sort((a, b) => a.id - b.id).at(-1),
       'a violation involves a completed operation',
     )
-    const detail = `no order explains ${smallest.map(({ client, what }) => `${client}: ${what}`).join('; ')}`
+    const detail = `no linearization explains ${smallest.map(({ client, what }) => `${client}: ${what}`).join('; ')}`
     return createViolation(HISTORY_INVARIANT, last, { members: [], detail })
   }
 }

@@ -290,11 +290,11 @@ function describeDivergence(sim: Simulation): string {
     if (server.applied !== applied) return `${name} applied ${server.applied}, the leader ${applied}`
     if (server.kv.rev !== kv.rev) return `${name} is at revision ${server.kv.rev}, the leader at ${kv.rev}`
     if (server.kv.compactRev !== kv.compactRev)
-      return `${name} has another compaction revision than the leader`
+      return `${name} has a different compaction revision than the leader`
     // Stores are not equal byte for byte: each member compacts at its own pace, and a restart empties its hash cache.
     // This hash covers every row that can still be read.
-    if (server.kv.hashKv() !== hash) return `${name} has other keys than the leader`
-    if (membersText(server.membership) !== members) return `${name} has other members than the leader`
+    if (server.kv.hashKv() !== hash) return `${name} has different keys than the leader`
+    if (membersText(server.membership) !== members) return `${name} has different members than the leader`
   }
   const { committed } = leader.server.node.status()
   return committed === applied ? '' : 'the leader has not applied all that is committed'

@@ -82,7 +82,7 @@ export function findRestoreMismatch(sim: Simulation): string {
   }
   return kv.range(encodeUtf8(POST_BACKUP_KEY), null).count === 0
     ? ''
-    : 'what came after the backup is still there'
+    : 'writes made after the backup are still present'
 }
 
 const ALL = new Uint8Array(1)

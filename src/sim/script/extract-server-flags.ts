@@ -77,7 +77,7 @@ function validateListenUrls(flags: FlagValues, release: Release): ServerFlagsRes
       continue
     return {
       does: 'refused',
-      why: `--${listenFlag} needs the ports of --${advertiseFlag}: nobody finds the member at others`,
+      why: `--${listenFlag} needs the ports of --${advertiseFlag}: the member is unreachable on other ports`,
     }
   }
   return null

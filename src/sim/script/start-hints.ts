@@ -11,7 +11,7 @@ const HINTS: readonly (readonly [is: RegExp, hint: string])[] = [
   ],
   [
     /address already in use/,
-    'A server runs there already: another one needs a --data-dir and addresses of its own.',
+    'A server is already running there. A second one needs its own --data-dir and addresses.',
   ],
 ]
 

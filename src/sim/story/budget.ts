@@ -68,12 +68,12 @@ export class WorkBudget {
     this.last.traced = sim.trace.length
     if (this.steps > this.limits.steps)
       this.exceed(
-        'this takes more work than a story may: fewer members, fewer writes a second or less time will do',
+        'this story takes too much work to simulate: use fewer members, fewer writes per second or less time',
       )
     if (this.steps < this.lastDiskCheck + DISK_CHECK_INTERVAL) return
     this.lastDiskCheck = this.steps
     if (totalDiskBytes(sim) > this.limits.bytes)
-      this.exceed('this writes more to the disks than a story may: fewer or smaller values will do')
+      this.exceed('this story writes too much data: use fewer or smaller values')
   }
 
   private exceed(why: string): never {

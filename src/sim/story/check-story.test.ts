@@ -67,7 +67,7 @@ test.each([
   [
     'a block without an end',
     [['color red\n```', 'color red']],
-    'line 3: this block has no end: a line with ``` is missing',
+    'line 3: this block is not closed: a line with ``` is missing',
   ],
   [
     'an unknown block marker',
@@ -79,27 +79,27 @@ test.each([
     [['\n```lab\nwait until the leader', '\nAnd?\n\n- [x] Yes\n\n```lab\nwait until the leader']],
     /a stop has one question/,
   ],
-  ['no right answer', [['[x]', '[ ]']], 'line 20: no answer is right: mark one - [x]'],
+  ['no right answer', [['[x]', '[ ]']], 'line 20: no answer is marked correct: mark one with - [x]'],
   [
     'an unknown condition',
     [['somebody leads', 'n2 is leading']],
-    'line 24: no condition reads "n2 is leading". Do you mean "n2 leads"?',
+    'line 24: there is no condition "n2 is leading". Did you mean "n2 leads"?',
   ],
   [
     'an unknown placeholder',
     [['{leader} leads.', '{laeder} leads.']],
-    'line 27: there is no {laeder}. Do you mean {leader}?',
+    'line 27: there is no {laeder}. Did you mean {leader}?',
   ],
   [
     'set too late',
     [['crash n1 ', 'set members=5\ncrash n1 ']],
-    'line 13: "set" stands where a run begins: in its first block, under an answer, or behind "lab again"',
+    'line 13: "set" is allowed only at the start of a run: in its first block, under an answer, or after "lab again"',
   ],
   ['an invalid line', [['crash n1 ', 'restart n2\ncrash n1 ']], 'line 13: n2 is running already'],
   [
     'a wait that is already true',
     [['the leader has color=red', 'n1 is down']],
-    'line 31: "n1 is down" has been true since line 13: nothing happened that this line waits for',
+    'line 31: "n1 is down" has been true since line 13: there is nothing for this line to wait for',
   ],
   [
     'never true',
@@ -107,7 +107,7 @@ test.each([
       ['crash n1 ', 'partition n1 | n2 | n3\ncrash n1 '],
       ['the leader has color=red', 'somebody leads'],
     ],
-    'line 25: a minute went by, and nobody led',
+    'line 25: a minute passed, and nobody led',
   ],
   [
     'a false check',
@@ -117,7 +117,7 @@ test.each([
   [
     'a line that decides nothing',
     [['put color red', 'put color red # decides\nheal # decides']],
-    'line 8: this line decides nothing: the story is as true without it',
+    'line 8: this line has no effect: the story also holds without it',
   ],
   [
     'too much work',
@@ -138,7 +138,7 @@ test('an exercise needs a goal that is initially false and a solution that reach
     checkStory(exercise(goal, solution), { seed: 1 }).fault?.text
   expect(fault('n2 leads', 'transfer n2')).toBeUndefined()
   expect(fault('n2 leads', 'transfer n3')).toBe('the solution does not reach "n2 leads"')
-  expect(fault('n1 leads', 'transfer n2')).toBe('"n1 leads" is true before anybody has done anything')
+  expect(fault('n1 leads', 'transfer n2')).toBe('"n1 leads" is already true at the start')
 })
 
 const PREAMBLE = '# A stranger\n\n~~~lab\nwait until everybody is up\n~~~\n\n'

@@ -72,7 +72,7 @@ export function gradeRun(text: string, recording: Recording, until: Pos): Result
       closest,
     })
   } catch (error) {
-    if (error instanceof BudgetExceededError) return err('this run is too long to be judged')
+    if (error instanceof BudgetExceededError) return err('this run is too long to grade')
     throw error
   }
 }

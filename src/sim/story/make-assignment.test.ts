@@ -160,9 +160,9 @@ test('each caption opens at the position where it was written, whatever values t
 })
 
 test.each([
-  ['at 2s\nat 1s', 'this moment is over: the run is at 2.000s'],
+  ['at 2s\nat 1s', 'this moment has passed: the run is at 2.000s'],
   ['at 1s crash n9', 'it.member is "n9", which is not a member of the run (n1, n2, n3)'],
-  ['at 1s {"kind":', 'what stands in braces behind "at" is no JSON'],
+  ['at 1s {"kind":', 'the text in braces after "at" is not valid JSON'],
   ['at 61m', 'no run is longer than an hour'],
   ['set seed=-1', 'a seed is a whole number, like this: set seed=12'],
 ])('an invalid recorded line is rejected: %s', (lines, text) => {

@@ -187,7 +187,7 @@ class RoutePlayer {
       if (goal?.action.kind === 'goal' && goal.action.condition.test(this.now))
         throw new StorySyntaxError(
           goal.line,
-          `${quoted(goal.action.condition.text)} is true before anybody has done anything`,
+          `${quoted(goal.action.condition.text)} is already true at the start`,
         )
       this.goals.update(this.now)
       this.scheduled = scheduledActions(this.outline).map(({ after, line }) => ({
@@ -225,7 +225,7 @@ class RoutePlayer {
 
   private waitForAlert(): void {
     if (this.alert === null || runUntilAlert(this.sim, this.alert, () => this.afterStep()) !== null) return
-    throw new StorySyntaxError(1, `the alert ${this.alert} does not ring`)
+    throw new StorySyntaxError(1, `the alert ${this.alert} does not fire`)
   }
 
   private line(step: RouteItem & { readonly kind: 'line' }, i: number): void {
@@ -260,7 +260,7 @@ class RoutePlayer {
   private recorded({ pos, rawInput }: RecordedLine, { text, line }: ParsedStoryLine): void {
     const { sim, runner, named } = this
     if (pos.at < sim.pos.at)
-      throw new StorySyntaxError(line, `this moment is over: the run is at ${formatSimTime(sim.pos.at)}`)
+      throw new StorySyntaxError(line, `this moment has passed: the run is at ${formatSimTime(sim.pos.at)}`)
     runner.runTo(pos)
     const done = { text, line, printed: '', from: sim.pos }
     if (rawInput === null) return void this.lines.push({ ...done, to: sim.pos })
@@ -279,7 +279,7 @@ class RoutePlayer {
     if (condition.test(this.now) && this.watched?.wasFalse !== true)
       throw new StorySyntaxError(
         line,
-        `${quoted(text)} has been true ${this.trueSince(condition)}: nothing happened that this line waits for`,
+        `${quoted(text)} has been true ${this.trueSince(condition)}: there is nothing for this line to wait for`,
       )
     if (
       !this.runner.runUntil(() => condition.test(this.now), this.sim.pos.at + WAIT_TIMEOUT) &&
@@ -288,8 +288,8 @@ class RoutePlayer {
       throw new StorySyntaxError(
         line,
         past === null
-          ? `a minute went by, and ${quoted(text)} was never true: ${condition.describeActual(this.now)}`
-          : `a minute went by, and ${past}`,
+          ? `a minute passed, and ${quoted(text)} was never true: ${condition.describeActual(this.now)}`
+          : `a minute passed, and ${past}`,
       )
     this.checks.push(text)
   }
@@ -334,7 +334,7 @@ class RoutePlayer {
     const values = Object.fromEntries([...caption.placeholders].map(([text, read]) => [text, read(this.now)]))
     const empty = Object.keys(values).find((text) => values[text] === null)
     if (empty !== undefined && i >= this.route.from)
-      throw new StorySyntaxError(caption.line, `{${empty}} says nothing here: the run has none yet`)
+      throw new StorySyntaxError(caption.line, `{${empty}} has no value at this point of the run`)
     const { pos } = this.sim
     const highlights = stepHighlights(this.now, caption)
     const expiresAt = this.validity === null ? null : (this.validity.expiresAt ?? pos)
@@ -405,7 +405,7 @@ class RoutePlayer {
       if (!action.condition.test(now))
         throw new StorySyntaxError(
           line,
-          `${quoted(text)} is not true in the run beside: ${action.condition.describeActual(now)}`,
+          `${quoted(text)} is not true in the side-by-side run: ${action.condition.describeActual(now)}`,
         )
       this.checks.push(`beside: ${text}`)
     }

@@ -99,7 +99,7 @@ export function playOutline(
       if (budget.isExceeded || used > 1) break
     }
   }
-  return err(first ?? { fault: { line: 1, text: 'nothing is told' }, captions: [] })
+  return err(first ?? { fault: { line: 1, text: 'the story has no caption' }, captions: [] })
 }
 
 function toPlayedCaption(
@@ -166,7 +166,7 @@ export function pageAlert({ alert }: StoryPage): AlertName | null {
   if (rule === undefined)
     throw new StorySyntaxError(
       1,
-      `no alert is called ${alert}: there are ${[...new Set(ALERT_RULES.map(({ name }) => name))].join(', ')}`,
+      `there is no alert ${alert}: the alerts are ${[...new Set(ALERT_RULES.map(({ name }) => name))].join(', ')}`,
     )
   return rule.name
 }
@@ -192,7 +192,7 @@ function buildAssignment(
   if (!run.captions.has(steps.at(-1)?.caption ?? -1))
     throw new StorySyntaxError(
       goals[0]?.line ?? 1,
-      'the task is missing: write it in a paragraph behind this block',
+      'the task is missing: write it in a paragraph after this block',
     )
   const solution = routes.find(({ role }) => role === 'solution')
   return {
@@ -226,7 +226,7 @@ function verifyStory(outline: StoryOutline, alert: AlertName | null, options: Pl
       .filter(({ items }) => items.some((step) => step.kind === 'line' && step.line === skipLine))
       .some((route) => fails(() => playRoute(outline, route, alert, { ...options, skipLine })))
     if (!isNeeded)
-      throw new StorySyntaxError(skipLine, 'this line decides nothing: the story is as true without it')
+      throw new StorySyntaxError(skipLine, 'this line has no effect: the story also holds without it')
   }
 }
 

@@ -52,7 +52,7 @@ export class TypedLines {
     const inputs: Input[] = []
     const terminal = new Terminal(sim, (input) => {
       inputs.push(input)
-      return 'it is only listened to'
+      return 'the console only observes'
     })
     terminal.type(text, USER_CLIENT, false)
     const { endedAt = null, exit = 0, pieces = [] } = terminal.line(0) ?? {}

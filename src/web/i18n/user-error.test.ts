@@ -75,7 +75,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'seek-locked': { why: 'seek-locked' },
   'no-worker': { why: 'no-worker' },
   'worker-stopped': { why: 'worker-stopped', claim: 'out of memory' },
-  'bad-recording': { why: 'bad-recording', problem: 'This recording is refused: recording.seed is missing.' },
+  'bad-recording': { why: 'bad-recording', problem: 'This recording is invalid: recording.seed is missing.' },
   'replay-mismatch': {
     why: 'replay-mismatch',
     engine: '0.0.9',

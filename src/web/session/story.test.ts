@@ -194,7 +194,7 @@ test('a playlist opens its first story, and a mistyped name gets a suggestion', 
   expect(session.link()).toBe('https://example.org/#playlist=five-minutes&scene=two-copies')
   session.story.send({ type: 'OPEN', source: { kind: 'scene', id: 'two-laeders' } })
   const { context } = await waitFor(session.story, (state) => state.matches('failed'), { timeout: 30_000 })
-  expect(context.problem).toBe('there is no scene "two-laeders". Do you mean "two-leaders"?')
+  expect(context.problem).toBe('there is no scene "two-laeders". Did you mean "two-leaders"?')
 })
 
 test('a user-written page with a goal is an assignment with scripted actions, and its link holds the attempt', async () => {
@@ -294,5 +294,5 @@ test('an invalid page reports the line of the error', async () => {
     source: { kind: 'story', id: encodeLinkText(PAGE.replace('{leader}', '{laeder}')) },
   })
   const { context } = await waitFor(session.story, (state) => state.matches('failed'), { timeout: 30_000 })
-  expect(context.problem).toContain('line 34: there is no {laeder}. Do you mean {leader}?')
+  expect(context.problem).toContain('line 34: there is no {laeder}. Did you mean {leader}?')
 })

@@ -8,7 +8,7 @@ import type { Player } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { deepEqual } from '../../base/deep-equal.ts'
 
-const NOT_IN_RUN = 'this run does not go on with it'
+const NOT_IN_RUN = 'the line does not continue in this run'
 
 /**
  * A terminal on its own copy of the simulation, for one period of the run in which the terminal is active. It first

@@ -339,7 +339,7 @@ test('typing later lines never changes the output of earlier ones', async () => 
       at += rng.pick([0, 0.05, 0.3, 2, 6])
     }
     const output = JSON.stringify((await page.console(seconds(at + 20))).lines)
-    expect({ seed, isKept: !output.includes('this run does not go on with it') }).toEqual({
+    expect({ seed, isKept: !output.includes('the line does not continue in this run') }).toEqual({
       seed,
       isKept: true,
     })

@@ -48,7 +48,7 @@ function playRequestedStory(request: StoryQuery): Result<GuideView> {
   const played = playStory(request.text, request)
   if (!played.ok) return err(formatStoryError(played.error))
   return played.value.steps.length === 0
-    ? err('line 1: nothing is said: write a paragraph behind a block that begins with ```lab')
+    ? err('line 1: the story has no caption: write a paragraph after a block that begins with ```lab')
     : ok({ about: 'story', story: played.value })
 }
 

@@ -16,7 +16,7 @@ export function handleInspectRequest(request: InspectQuery): Result<InspectView>
     return inspector.open(request.files.map(({ path, blob }) => ({ path, source: blobSource(blob as Blob) })))
   } catch (error) {
     if (!(error instanceof DOMException)) throw error
-    return err(`A file cannot be read any more (${error.name}): choose it again.`)
+    return err(`A file can no longer be read (${error.name}): choose it again.`)
   }
 }
 

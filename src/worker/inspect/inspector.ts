@@ -129,6 +129,6 @@ function trialRun(
     return ok(upgradeTo === null ? [] : rollingUpgrade(sim, upgradeTo, snapshotFirst))
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error
-    return err(`the simulation cannot go on from there (${error.message})`)
+    return err(`the simulation cannot continue from there (${error.message})`)
   }
 }

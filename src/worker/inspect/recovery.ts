@@ -25,7 +25,7 @@ export function planAndTestRecovery(opened: OpenedDataDirs): RecoveryView | null
     return { plan, trial: simulatePlan(config.value, plan) }
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error
-    return { plan, trial: { problem: `the simulation cannot go on from there (${error.message})` } }
+    return { plan, trial: { problem: `the simulation cannot continue from there (${error.message})` } }
   }
 }
 

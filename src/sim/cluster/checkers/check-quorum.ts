@@ -32,7 +32,7 @@ const TOLERANCE_TICKS = 5
  */
 export const checkQuorumChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'a leader that no majority answers stops leading within two election time-outs',
+  claim: 'a leader without responses from a majority steps down within two election timeouts',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }

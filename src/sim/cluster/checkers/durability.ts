@@ -14,7 +14,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const durabilityChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'a write that was acknowledged is never lost',
+  claim: 'an acknowledged write is never lost',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), NO_ENTRY),
 }

@@ -23,7 +23,7 @@ function checker(leaders: Set<Name>): Checker<ObservedKind> {
           else leaders.delete(event.member)
         } else if (event.kind === 'crashed' || event.kind === 'stopped') leaders.delete(event.member)
         else if (event.kind === 'truncated' && leaders.has(event.member)) {
-          const detail = `${event.member} leads and struck entries ${event.from} to ${event.last} from its own log`
+          const detail = `${event.member} is the leader and truncated entries ${event.from} to ${event.last} from its own log`
           found.push(
             createViolation(NAME, event, {
               members: [event.member],

@@ -93,7 +93,7 @@ function checker(
           for (const lease of early) {
             if (server === null || server.api.lessor.all.some(({ id }) => idToHex(id) === lease)) continue
             early.delete(lease)
-            const detail = `lease ${lease} was revoked, though its client had been told that it lasts`
+            const detail = `lease ${lease} was revoked before the TTL that its client was given`
             found.push(
               createViolation(NAME, event, {
                 members: [event.member],

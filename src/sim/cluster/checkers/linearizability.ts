@@ -13,7 +13,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const linearizabilityChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'what a client is told is never older than what any client was told before it asked',
+  claim: 'a response is never older than any response that was received before its request',
   eventKinds: EVENT_KINDS,
   create: () => checker(0, new Map()),
 }
@@ -39,7 +39,7 @@ function checker(before: number, began: Map<number, number>): Checker<ObservedKi
         // A delete that matches no keys does not increase the revision, so it is treated like a read.
         const tooOld = event.what.verb === 'put' ? revision <= minRevision : revision < minRevision
         if (tooOld) {
-          const detail = `${event.what.verb} ${event.what.key} was answered at revision ${revision}, though revision ${minRevision} had been told before it began`
+          const detail = `${event.what.verb} ${event.what.key} was answered at revision ${revision}, though revision ${minRevision} was returned before it started`
           found.push(createViolation(NAME, event, { members: [], detail }))
         }
         highestRevision = Math.max(highestRevision, revision)

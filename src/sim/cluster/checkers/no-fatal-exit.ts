@@ -16,7 +16,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const noFatalExitChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'no process dies by itself as long as its disk keeps what it was told',
+  claim: 'no process exits with a fatal error while its disk is reliable',
   eventKinds: EVENT_KINDS,
   create: checker,
 }

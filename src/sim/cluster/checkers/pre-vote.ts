@@ -23,7 +23,7 @@ const STEADY_TIMEOUTS = 3
  */
 export const preVoteChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'no member raises its term while a majority of the others hears a leader',
+  claim: 'no member raises its term while a majority of the others hears from a leader',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), new Map()),
 }
@@ -81,7 +81,7 @@ function checker(
           if ((resumedAt.get(event.member) ?? 0) > steadySince) continue
           const leader = findStableLeader(event.member, event.at, steadySince, contacts, sim)
           if (leader === null) continue
-          const detail = `${event.member} stands for term ${event.term}, though a majority has heard ${leader} all the time`
+          const detail = `${event.member} campaigns for term ${event.term}, although a majority kept hearing from ${leader}`
           found.push(
             createViolation(NAME, event, { members: [event.member, leader], term: event.term, detail }),
           )

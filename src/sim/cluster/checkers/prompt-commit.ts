@@ -21,7 +21,7 @@ const MAX_DELAY_FRACTION = 1 / 20
 export const promptCommitChecker: CheckerDefinition = {
   name: NAME,
   claim:
-    'what a majority stores is committed within two election time-outs of an election, without a new write',
+    'what a majority stores is committed within two election timeouts of an election, without a new write',
   eventKinds: EVENT_KINDS,
   create: () => checker(null, 0),
 }
@@ -59,7 +59,7 @@ function checker(start: Election | null, disturbed: SimMicros): Checker<Observed
         const index = healthy ? highestUncommittedIndex(election, voters, sim) : 0
         if (index > 0) {
           const { leader, term } = election
-          const detail = `entry ${index} is on a majority's disks, ${leader} has led term ${term} for two election time-outs, and has not committed it`
+          const detail = `entry ${index} is on a majority's disks, ${leader} has led term ${term} for two election timeouts, and has not committed it`
           found.push(createViolation(NAME, event, { members: [leader], index, term, detail }))
         }
         if (healthy) election = null

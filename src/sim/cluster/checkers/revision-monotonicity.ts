@@ -10,7 +10,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const revisionMonotonicityChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'a member applies entries in order, and its revision never falls',
+  claim: 'a member applies entries in order, and its revision never decreases',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }

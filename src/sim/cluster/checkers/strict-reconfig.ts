@@ -17,7 +17,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const strictReconfigChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'no accepted change of the members takes the majority from a cluster that had it',
+  claim: 'an accepted membership change never makes a cluster lose its quorum',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }
@@ -115,5 +115,5 @@ function describeQuorumLoss(
   const has = after.filter((id) => one.reached.includes(id) || now.includes(id)).length
   const [need, needs] = [quorumSize(one.voters.length), quorumSize(after.length)]
   if (had < need || has >= needs) return null
-  return `${one.by} reached ${had} of ${one.voters.length} voters, and took on a change after which it reaches ${has} of ${after.length}, where ${needs} are needed`
+  return `${one.by} reached ${had} of ${one.voters.length} voters, and accepted a change after which it reaches ${has} of ${after.length}, where ${needs} are needed`
 }

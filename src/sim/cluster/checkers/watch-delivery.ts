@@ -19,7 +19,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const watchDeliveryChecker: CheckerDefinition = {
   name: NAME,
-  claim: 'a watch tells every change once, in order, and none from before it began',
+  claim: 'a watch delivers every change once, in order, and none from before its start revision',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), 0),
 }
@@ -109,13 +109,13 @@ function findViolation({ events }: WatchResponse, watch: WatchState, changes: Ch
     const at = kv.modRevision
     const key = keyText(kv.key)
     const sameRevision = at === next - 1 && keys.size > 0 && !keys.has(key)
-    if (at < next && !sameRevision) return `was told of revision ${at}, though he had come to ${next - 1}`
+    if (at < next && !sameRevision) return `received revision ${at}, although it had already reached ${next - 1}`
     if (!sameRevision) keys.clear()
     keys.add(key)
     for (; next < at; next++) {
       const missed = changes.get(next)?.find((one) => matchesWatch(watch, one))
       if (missed !== undefined)
-        return `was told of revision ${at}, and never that ${missed.key} changed at ${next}`
+        return `received revision ${at}, but missed that ${missed.key} changed at ${next}`
     }
     next = at + 1
   }
