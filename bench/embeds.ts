@@ -69,7 +69,12 @@ export async function run(): Promise<BenchResult[]> {
     const late = await browser.newPage({ viewport: { width: 720, height: 900 } })
     const shift = await measureLayoutShift(late, docs.url, () => late.getByRole('button').first().waitFor())
     return [
-      { name: 'three embeds: layout shift with a late script', value: shift * 1000, unit: '/ 1000', most: 20 },
+      {
+        name: 'three embeds: layout shift with a late script',
+        value: shift * 1000,
+        unit: '/ 1000',
+        most: 20,
+      },
       { name: 'three embeds: first view', value: first, unit: 'kB gz' },
       { name: 'three embeds: all of them played', value: played, unit: 'kB gz' },
       { name: 'three embeds: all played at the next visit', value: again, unit: 'kB gz' },

@@ -13,5 +13,7 @@ export function run(): Promise<BenchResult[]> {
   for (const { run: submitted } of links.map(parseSubmission))
     if (submitted.ok) gradeAttempt(text, submitted.value)
   const value = (performance.now() - began) / 1000
-  return Promise.resolve([{ name: `${STUDENTS} submissions for a five-member assignment, graded`, value, unit: 's' }])
+  return Promise.resolve([
+    { name: `${STUDENTS} submissions for a five-member assignment, graded`, value, unit: 's' },
+  ])
 }

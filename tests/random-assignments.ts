@@ -64,7 +64,7 @@ export function randomAssignment(seed: number): RandomAssignment | null {
   const words = {
     lang: 'en',
     title: 'Who took the leader away?',
-    assignment: 'Mend it.',
+    assignment: 'Fix it.',
     description: DESCRIPTION,
   } as const
   const [id = '', idWithoutSolution = ''] = [true, false].map((includesSolution) =>

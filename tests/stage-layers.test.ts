@@ -6,7 +6,7 @@ import { FULL_DETAIL, LAYERS, type Layer } from '../src/model/protocol/view/laye
 import { inflateBox, overlapArea } from '../src/web/scene/geometry.ts'
 import type { Mark } from '../src/web/scene/mark.ts'
 import { findVisibleGlyphDetails } from '../src/web/scene/annotations.ts'
-import { isLeaderCutOff } from '../src/web/scene/stage-scene.ts'
+import { isLeaderCutOff } from '../src/web/scene/stage-annotations.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
 import { estimateTextWidth } from '../src/web/scene/text-width.ts'
 import { entryKey, EntryStore } from '../src/web/session/store/entry-store.ts'

@@ -51,6 +51,51 @@ test('no comment defers work or suppresses a lint or type error', () => {
   expect(code.filter((file) => word.some((banned) => read(file).includes(banned)))).toEqual([])
 })
 
+/** The most recognizable words of the project's former private dialect, and what to write instead. */
+const DIALECT: Readonly<Record<string, string>> = {
+  whoever: 'the caller, the user, any member that',
+  anew: 'again',
+  'mend(s|ed|ing)?': 'fix, repair, restore',
+  shall: 'should, must',
+  'lens(es)?': 'panel',
+  'tapes?': 'timeline',
+  'lecture hall': 'presentation mode',
+  rubbish: 'garbage',
+  'time-outs?': 'timeout',
+}
+
+/** Lines that must keep such a word: former names that outside scripts use, a token that fuzz seeds depend on, and search keywords. */
+const DIALECT_EXCEPTIONS =
+  /\['mend', |--lens, |=== 'tape'|token : 'anew'|^src\/model\/search\/(tokenize|synonyms)\.ts/
+
+/** Returns each use of a dialect word in a text, also inside a camelCase name, with its replacement. */
+function findDialect(text: string): readonly string[] {
+  const words = text.replace(/([a-z])([A-Z])/g, '$1 $2').replaceAll('_', ' ')
+  return Object.entries(DIALECT).flatMap(([pattern, instead]) => {
+    const found = new RegExp(`\\b${pattern}\\b`, 'i').exec(words)
+    return found === null ? [] : [`"${found[0]}" (write: ${instead})`]
+  })
+}
+
+test('the dialect check finds words in prose and in names, but not inside other words', () => {
+  expect(['Whoever acts', 'useLensAnswer', 'TAPE_HEIGHT'].map((text) => findDialect(text).length)).toEqual([
+    1, 1, 1,
+  ])
+  expect(findDialect('recommended a shallow taper')).toEqual([])
+})
+
+test('code and documentation do not use the old dialect', () => {
+  const docs = files.filter(
+    (file) => file.endsWith('.md') && !/^(guide|tests\/fixtures)\/|^CHANGELOG/.test(file),
+  )
+  const uses = [...code, ...docs]
+    .filter((file) => file !== 'tests/tidy.test.ts')
+    .flatMap((file) => [file, ...read(file).split('\n')].map((line, i) => ({ where: `${file}:${i}`, line })))
+    .filter(({ where, line }) => !DIALECT_EXCEPTIONS.test(where + line))
+    .flatMap(({ where, line }) => findDialect(line).map((use) => `${where}: ${use}`))
+  expect(uses).toEqual([])
+})
+
 test('no file has a vague name such as utils or helpers', () => {
   const vague = /^(utils?|helpers?|common|types|misc|index)\.tsx?$/
   const lists = /^src\/(web\/ui\/panels|sim\/cluster\/(faults|checkers))\/index\.ts$/
@@ -72,8 +117,8 @@ test('every folder of the engine has a README', () => {
 })
 
 test.each([
-  ['src/sim/cluster/faults', /satisfies Partial<Faults>/],
-  ['src/sim/cluster/checkers', /: CheckerKind = /],
+  ['src/sim/cluster/faults', /satisfies Partial<InputHandlers>/],
+  ['src/sim/cluster/checkers', /: CheckerDefinition = /],
 ])('every definition in %s is listed in its index.ts', (folder, one) => {
   const list = read(`${folder}/index.ts`)
   const entries = source

@@ -42,6 +42,7 @@ export function parsePos(text: string): Result<Pos> {
   if (!time.ok) return time
   if (plus < 0) return ok(endOfInstant(time.value))
   const seq = text.slice(plus + 1)
-  if (!/^\d{1,9}$/.test(seq)) return err(`"${text}" is not a position: the + must be followed by a whole number`)
+  if (!/^\d{1,9}$/.test(seq))
+    return err(`"${text}" is not a position: the + must be followed by a whole number`)
   return ok({ at: time.value, seq: Number(seq) })
 }

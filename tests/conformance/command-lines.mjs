@@ -1,7 +1,7 @@
 /**
  * Generates random etcdctl and etcdutl command lines, both valid and invalid. Each generator builds a session case
  * (`tests/support/etcdctl-transcript/etcdctl-case.ts`) from an RNG and the session state
- * `{ endpoints, peers, leases, members, isAsked }`.
+ * `{ endpoints, peers, leases, members, isAuthEnabled }`.
  */
 const KEYS = ['a', 'ab', 'b', 'c', 'app/x', 'app/y', 'ключ', 'l1\nl2', 'q"q']
 const VALUES = ['1', '2', 'red', '', 'значение', 'l1\nl2\n', 'two words', '\\x', '<&>', 'x'.repeat(300)]
@@ -393,7 +393,7 @@ export function randomCommand(rng, now) {
   const [, draw] = GENERATORS[rng.pick(WEIGHTED_KINDS)]
   const line = { tool: 'etcdctl', endpoints: now.endpoints.slice(0, 1), ...draw(rng, now) }
   // With authentication enabled, most commands pass credentials.
-  const hasCredentials = now.isAsked ? rng.chance(7, 8) : rng.chance(1, 20)
+  const hasCredentials = now.isAuthEnabled ? rng.chance(7, 8) : rng.chance(1, 20)
   if (line.tool !== 'etcdctl' || !hasCredentials) return line
   return { ...line, args: [`--user=${rng.pick(['root:rt', ...CREDENTIALS])}`, ...line.args] }
 }

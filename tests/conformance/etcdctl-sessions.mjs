@@ -48,7 +48,10 @@ export async function compareSession(build, scratch, count, seed) {
   }
   let report = ''
   const print = (text) => void (report += text)
-  return { exit: etcdctlTranscript([session], { out: print, err: print }), report }
+  return {
+    exit: etcdctlTranscript({ positional: [session], flags: new Map() }, { out: print, err: print }),
+    report,
+  }
 }
 
 /** @returns {Promise<import('../support/etcdctl-transcript/etcdctl-case.ts').EtcdctlCase[]>} */
@@ -70,7 +73,7 @@ async function record(cluster, rng, count) {
   )
   /** @type {string[]} */
   const leases = []
-  const now = { endpoints, peers, members, leases, isAsked: false }
+  const now = { endpoints, peers, members, leases, isAuthEnabled: false }
   const ids = {}
   const cases = []
   for (let caseNumber = 1; caseNumber <= count; caseNumber++) {
@@ -89,7 +92,8 @@ async function record(cluster, rng, count) {
       exit === 'interrupted'
         ? await runUntilInterrupted(cluster, argv, during)
         : await run(cluster, argv, stdin)
-    if (/^Authentication (En|Dis)abled/.test(output.stdout)) now.isAsked = output.stdout.includes('Enabled')
+    if (/^Authentication (En|Dis)abled/.test(output.stdout))
+      now.isAuthEnabled = output.stdout.includes('Enabled')
     const granted = grants ? grantedId(output.stdout) : null
     const name = `lease${Object.keys(ids).length + 1}`
     if (granted !== null) {

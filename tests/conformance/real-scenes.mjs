@@ -16,7 +16,9 @@ const NAMES = [...cards.values()]
 
 /** Inputs that `RealCluster` supports in the middle of a story. */
 const SUPPORTED_INPUTS =
-  'crash stop start restart pause resume wipe copy-dir restore-dir partition heal cut mend latency'.split(' ')
+  'crash stop start restart pause resume wipe copy-dir restore-dir partition heal cut restore-link latency'.split(
+    ' ',
+  )
 
 /** Returns the guide's scenes that can run on real clusters of `releases`, as `{ release, scene }`. */
 export function playableScenes(

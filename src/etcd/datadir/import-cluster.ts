@@ -31,7 +31,8 @@ export function configFromDataDirs(
   const [first] = dirs
   if (first === undefined) return err('a data dir needs a WAL to be simulated, and there is none here')
   const clusters = new Set(dirs.flatMap(({ wal }) => wal.metadata?.clusterId ?? []))
-  if (clusters.size > 1) return err('these data dirs belong to different clusters: choose those of one cluster')
+  if (clusters.size > 1)
+    return err('these data dirs belong to different clusters: choose those of one cluster')
   const known = findKnownMembers(dirs)
   const owners = dirs.map((dir) => findDirOwner(dir, known.members))
   if (new Set(owners.map(({ id }) => id)).size < dirs.length)
@@ -39,7 +40,9 @@ export function configFromDataDirs(
   const nonMembers = owners.filter(({ id }) => !known.members.some((member) => member.id === id))
   const all = [...known.members, ...nonMembers]
   if (all.length > MAX_MEMBERS)
-    return err(`the simulator supports clusters of at most ${MAX_MEMBERS} members, this one has ${all.length}`)
+    return err(
+      `the simulator supports clusters of at most ${MAX_MEMBERS} members, this one has ${all.length}`,
+    )
   const names = assignMemberNames(all)
   const files = dirs.map(listFilesToCopy)
   const sizes = files.flat().reduce((sum, { size }) => sum + size, 0)
@@ -54,7 +57,8 @@ export function configFromDataDirs(
   })
   const chosen = alone === null ? undefined : members[alone]
   const forcedIndex = chosen === undefined ? -1 : dirs.indexOf(chosen)
-  if (chosen !== undefined && forcedIndex < 0) return err('that member has no WAL to start a new cluster from')
+  if (chosen !== undefined && forcedIndex < 0)
+    return err('that member has no WAL to start a new cluster from')
   const text = printDataDirs({
     clusterId: [...clusters][0] ?? ID_NONE,
     confChangeIndex: known.to,

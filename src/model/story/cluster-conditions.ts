@@ -239,10 +239,10 @@ const REST: readonly ClusterCondition[] = [
     test: ({ moment }) => appIsAnswered(moment, SLOW_WRITE_MICROS),
   },
   {
-    pattern: 'a promise is broken',
+    pattern: 'an invariant is violated',
     means: 'An invariant is violated',
     zh: '有承诺被打破',
-    example: 'a promise is broken',
+    example: 'an invariant is violated',
     test: ({ moment }) => moment.violations.length > 0,
   },
 ]

@@ -40,7 +40,9 @@ const MAX_CONDITION_LENGTH = 500
 /** Parses a story condition, with `and`, `or` and `not`. Throws `ConditionSyntaxError` if it is invalid. */
 export function parseCondition(text: string): StoryCondition {
   if (text.length > MAX_CONDITION_LENGTH)
-    throw new ConditionSyntaxError(`a condition has ${MAX_CONDITION_LENGTH} characters at most: split it in two`)
+    throw new ConditionSyntaxError(
+      `a condition has ${MAX_CONDITION_LENGTH} characters at most: split it in two`,
+    )
   const words = splitConditionWords(text)
   if (words === null) throw new ConditionSyntaxError('a " is not closed')
   if (words.length === 0) throw new ConditionSyntaxError('a condition is missing, like this one: n2 leads')

@@ -195,7 +195,7 @@ class Outliner {
   }
 
   private lab({ mark, lines, line }: LabBlock, at: WalkState): void {
-    if (mark === 'anew') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'told')
+    if (mark === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'told')
     if (mark === 'again') {
       if (this.routeToQuestion === null)
         throw new StorySyntaxError(line, '"again" goes back to the last question, and there is none above')
@@ -283,10 +283,7 @@ class Outliner {
       ? this.walk(blocks, here, 'branch').map((one) => one.caption)
       : this.addInlineCaption(blocks, at)
     if (hasBlock && captions.length === 0)
-      throw new StorySyntaxError(
-        line,
-        'this run has no caption: write an indented paragraph after its block',
-      )
+      throw new StorySyntaxError(line, 'this run has no caption: write an indented paragraph after its block')
     this.shown = shown
     this.routeToQuestion = routeToQuestion
     return { line, prose, right, captions }

@@ -26,8 +26,7 @@ export function parseStoryPage(text: string): Result<StoryPage, StoryErrorInfo> 
     return ok(pageOf(text))
   } catch (error) {
     if (error instanceof StorySyntaxError) return err(error.info)
-    if (error instanceof RangeError)
-      return err({ line: 1, text: 'this page is nested too deeply' })
+    if (error instanceof RangeError) return err({ line: 1, text: 'this page is nested too deeply' })
     throw error
   }
 }

@@ -14,9 +14,7 @@ const MAX_PLACEHOLDER_LENGTH = 200
  */
 export function parsePlaceholder(text: string, writes: readonly string[]): PlaceholderEvaluator {
   if (text.length > MAX_PLACEHOLDER_LENGTH)
-    throw new ConditionSyntaxError(
-      'this is too long for a placeholder, such as {leader}',
-    )
+    throw new ConditionSyntaxError('this is too long for a placeholder, such as {leader}')
   if (/^n\d{1,2}$/.test(text)) return () => memberValue(text)
   if (/^c\d$/.test(text)) return () => ({ kind: 'client', client: text })
   const written = writes.filter((write) => write === text || valueOf(write) === text)

@@ -73,10 +73,7 @@ function actionOf(text: string, line: number): StoryAction {
   if (verb === 'set') return { kind: 'set', assignment: rest }
   if (verb === 'free') {
     if (SETTING_KEYS.some((key) => key === rest)) return { kind: 'free', setting: rest }
-    throw new StorySyntaxError(
-      line,
-      `"${rest}" is not a setting that can be free. Example: free preVote`,
-    )
+    throw new StorySyntaxError(line, `"${rest}" is not a setting that can be free. Example: free preVote`)
   }
   if (verb === 'show') {
     const shown = parseSideView(words)

@@ -46,7 +46,9 @@ export function clusterSetupLines({
   )
   return other === undefined
     ? ok([`set seed=${seed}`, ...lines])
-    : err(`a story cannot describe the setup of this cluster (${other[0]}): make a new cluster, and do it there`)
+    : err(
+        `a story cannot describe the setup of this cluster (${other[0]}): make a new cluster, and do it there`,
+      )
 }
 
 export function inputsToLines(inputs: readonly RecordedInput[]): readonly string[] {

@@ -27,13 +27,15 @@ export interface FuzzBias {
 
 /** Description of each Raft rule and the invariant it protects. Printed by `--off list`. */
 export const RULE_DESCRIPTIONS: Readonly<Record<SafetyRule, string>> = {
-  'stale-log-vote-check': 'a member votes only for a log at least as up-to-date as its own: leader completeness',
+  'stale-log-vote-check':
+    'a member votes only for a log at least as up-to-date as its own: leader completeness',
   'persist-vote': 'a vote is persisted before the response is sent: election safety',
   'fsync-before-answer': 'an entry is on disk before it is acknowledged: durability of acknowledged writes',
   'commit-own-term': 'a leader counts replicas only for entries of its own term: state-machine safety',
   'log-matching-check': 'an append must match the entry before it: log matching',
   'majority-quorum': 'elections and commits need a majority: election safety',
-  'read-index-confirmation': 'a leader confirms its leadership with a quorum before it serves a read: linearizability',
+  'read-index-confirmation':
+    'a leader confirms its leadership with a quorum before it serves a read: linearizability',
   'no-op': 'a new leader appends a no-op: entries stored on a majority are committed promptly',
   'pre-vote': 'a member wins a pre-vote before it increments its term: a healthy leader is not disrupted',
   'check-quorum': 'a leader without a majority steps down: clients do not wait on an isolated leader',

@@ -11,7 +11,7 @@ const STORIES: readonly (readonly [
   bug: keyof typeof ETCD_BUGS,
   story: string,
   having: Release,
-  mended: Release,
+  fixedIn: Release,
 ])[] = [
   ['txn-drops-reads', 'members-differ', '3.6.17', '3.7.0'],
   ['read-index-reuses-id', 'stale-read', '3.6.8', '3.6.9'],

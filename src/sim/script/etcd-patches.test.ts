@@ -36,7 +36,7 @@ const txn = (ops: string, flags = ''): string => `printf "\\n${ops}\\n\\n\\n" | 
 type Case = readonly [
   bug: BugName,
   having: Release,
-  mended: Release,
+  fixedIn: Release,
   script: string,
   before: RegExp,
   after: RegExp,

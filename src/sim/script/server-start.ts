@@ -107,7 +107,8 @@ function noMachineOutcome(flags: FlagValues, release: Release): ServerStartOutco
       text: formatFatalLogLine(`discovery failed: ${localNameNotFoundError(name)}`, release),
       exit: 1,
     }
-  if (!flags.has('name')) return { does: 'refused', why: 'name the machine that it runs on: etcd --name n1 …' }
+  if (!flags.has('name'))
+    return { does: 'refused', why: 'name the machine that it runs on: etcd --name n1 …' }
   const why = `there is no machine "${name}": etcdctl member add ${name} --peer-urls=… makes one`
   return { does: 'refused', why }
 }

@@ -72,7 +72,7 @@ test.each([
   [
     'an unknown block marker',
     [['```lab\nwait', '```lab agian\nwait']],
-    'line 30: "lab" may be followed by again, anew, beside, solution or near-miss, not by "agian"',
+    'line 30: "lab" may be followed by again, new, beside, solution or near-miss, not by "agian"',
   ],
   [
     'two questions in one step',
@@ -148,7 +148,7 @@ test.each([
   ['quotes in quotes', `${'> '.repeat(40_000)}x`, 'too deep'],
   ['a condition without an end', `~~~lab\ncheck ${'not '.repeat(30_000)}n1 leads\n~~~`, 'letters at most'],
   ['thousands of steps', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'stops and answers at most'],
-  ['thousands of clusters', '~~~lab anew\nset members=9\n~~~\n\n'.repeat(3000), 'more work'],
+  ['thousands of clusters', '~~~lab new\nset members=9\n~~~\n\n'.repeat(3000), 'more work'],
   ['thousands of starts', `~~~lab\n${'crash n1\nrestart n1\n'.repeat(5000)}~~~`, 'more work'],
 ])('an untrusted page with %s fails with a single error message', (_, rest, text) => {
   const { fault } = checkStory(PREAMBLE + rest, { seed: 1, limits: { ...COSTS, steps: 15_000 } })

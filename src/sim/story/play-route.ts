@@ -3,11 +3,10 @@ import { newMemberNames } from '../../model/input/input-parse.ts'
 import { describeInput } from '../../model/input/input-text.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import { defaultConfig, type ClusterConfig } from '../../model/recording/config.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { applyAssignment, applySetting, validateConfig } from '../../model/recording/settings.ts'
-import { DEFAULT_RELEASE, type Release } from '../../model/releases/releases.ts'
-import type { LabAction, LabLine } from '../../model/script/lab-script.ts'
+import type { Release } from '../../model/releases/releases.ts'
+import type { LabLine } from '../../model/script/lab-script.ts'
 import type { SideBySideRun } from '../../model/story/side-by-side.ts'
 import type { StoryCondition } from '../../model/story/condition.ts'
 import type { CaptionValue } from '../../model/story/caption-value.ts'
@@ -36,6 +35,7 @@ import { RunObserver } from './run-observer.ts'
 import { CaptionValidity } from './caption-validity.ts'
 import { TypedLines } from './typed-lines.ts'
 import { runUntilAlert } from './run-until-alert.ts'
+import { buildConfig, inBackground } from './route-config.ts'
 
 /** Time limit for a `wait until` condition, after which the story fails. */
 const WAIT_TIMEOUT: SimMicros = 60_000_000
@@ -472,40 +472,12 @@ class RoutePlayer {
   }
 }
 
-/** Builds the cluster config from the `set` lines. */
-function buildConfig(
-  sets: readonly ParsedStoryLine[],
-  { release = DEFAULT_RELEASE, settings = {} }: PlayRouteOptions,
-): ClusterConfig {
-  let config = defaultConfig(3, release)
-  for (const { action, line } of sets) {
-    if (action.kind !== 'set') continue
-    const made = applyAssignment(config, action.assignment)
-    if (!made.ok) throw new StorySyntaxError(line, made.error)
-    config = made.value
-  }
-  for (const [key, value] of Object.entries(settings)) {
-    const made = applySetting(config, key, value)
-    if (!made.ok) throw new StorySyntaxError(1, made.error)
-    config = made.value
-  }
-  const error = validateConfig(config)
-  if (error !== null) throw new StorySyntaxError(sets.at(-1)?.line ?? 1, error)
-  return config
-}
-
 function lineOf({ captions }: StoryOutline, step: RouteItem | undefined): number {
   return (step?.kind === 'said' ? captions[step.said] : step)?.line ?? 1
 }
 
 function keyOf({ text }: ParsedStoryLine): string {
   return text.replace(/^set\s+/, '').split('=')[0] ?? ''
-}
-
-function inBackground(line: LabLine): LabLine {
-  const action: LabAction =
-    line.action.kind === 'etcdctl' ? { ...line.action, background: true } : line.action
-  return { ...line, action }
 }
 
 /** Quotes a condition, with curly quotes if it contains straight ones. */

@@ -130,11 +130,11 @@ test.each([
 test('presentation mode draws members larger than the normal layout on the same screen', () => {
   // Matches the zoom of the presentation view, which has a log row and two caption lines below the stage.
   const zoom = 1.926
-  const hall = { width: 1366 / zoom, height: 516 / zoom, hall: true }
+  const presented = { width: 1366 / zoom, height: 516 / zoom, isPresenting: true }
   const page = { width: 746, height: 503 }
   for (const count of [3, 4, 5, 7, 9])
     for (const groups of [null, ...sides(count).slice(0, 12)].map((side) =>
       side === null ? null : [side, names(count).filter((name) => !side.includes(name))],
     ))
-      expect(laidOut(count, hall, groups).k * zoom).toBeGreaterThan(laidOut(count, page, groups).k)
+      expect(laidOut(count, presented, groups).k * zoom).toBeGreaterThan(laidOut(count, page, groups).k)
 })

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest'
 import { circleOverlapDepth, distanceToLine, overlapArea, type Box } from './geometry.ts'
 import { leaderIconBox } from './role-ring.ts'
 import {
-  isLeaderCutOff,
   buildMovingMarks,
   planStage,
   buildStageScene,
   buildStaticMarks,
   type StagePlan,
 } from './stage-scene.ts'
+import { isLeaderCutOff } from './stage-annotations.ts'
 import {
   aFlight,
   aMember,

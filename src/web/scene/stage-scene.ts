@@ -1,22 +1,20 @@
-import { memberVoterSets } from '../../model/protocol/view/voter-sets.ts'
-import { reachableVoters } from '../../model/protocol/view/reachability.ts'
 import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { USER_CLIENT } from '../../model/input/client-name.ts'
 import { partitionBraceMarks, neighborLinkMarks } from './braces.ts'
 import { layerCalloutMarks } from './callouts.ts'
-import { crashedDiscMark, commitNeedleAngle } from './member-glyph.ts'
+import { crashedDiscMark } from './member-glyph.ts'
 import { simpleFlightMarks } from './simple-flights.ts'
 import { flightMarks, isFlightVisible, type FlightDrawInput } from './flights.ts'
-import { boxAround, boxPath, distanceToLine, inflateBox, type Box, type Point } from './geometry.ts'
+import { distanceToLine, inflateBox, type Box } from './geometry.ts'
 import { annotationMarks } from './annotations.ts'
 import { MemoCache } from './memo-cache.ts'
 import { interpolateLayout, layoutStage, type StageLayout } from './layout.ts'
 import { isRelevantToCaption, type Highlights } from './highlights.ts'
 import { highlightMarks } from './highlight-marks.ts'
 import { linkMarks, buildStageLinks, type StageLink } from './links.ts'
-import { transformMarks, shapeMark, type Mark } from './mark.ts'
+import { transformMarks, type Mark } from './mark.ts'
 import { highestLogIndex, isRemovedMember, memberGlyphMarks } from './member-marks.ts'
 import { releaseBadgeBox, getReleaseBadge } from './release-badge.ts'
 import type { LabelSpace } from './place-label.ts'
@@ -26,7 +24,6 @@ import {
   memberLabelCacheKey,
   withUpdatedLabelText,
   type MemberLabel,
-  type MemberLabelText,
 } from './member-labels.ts'
 import {
   placeClientCards,
@@ -42,7 +39,7 @@ import {
   disabledRulesNoteMarks,
   type DisabledRulesNote,
 } from './disabled-rules-note.ts'
-import { type MovingSceneTexts, type SceneTexts } from './scene-texts.ts'
+import type { MovingSceneTexts, SceneTexts } from './scene-texts.ts'
 import {
   messageBrackets,
   selectionBracketMarks,
@@ -60,6 +57,7 @@ import {
   minorityShadingMarks,
   type PartitionLabel,
 } from './partition-marks.ts'
+import { memberLabelTexts, minoritySidePoints, violationMarks } from './stage-annotations.ts'
 
 /** Input for the static layer of the stage, which changes only on events. */
 export interface StaticSceneInput {
@@ -280,7 +278,7 @@ export function buildBackgroundMarks(input: StaticSceneInput, plan: StagePlan): 
     !isFull && plan.detail.layers.includes('brace') ? partitionBraceMarks(world, plan.layout, texts) : []
   const marks: Mark[] = [
     ...(isFull || braces.length > 0
-      ? minorityShadingMarks(plan.layout, minoritySidePoints(world, plan, plannedGroups))
+      ? minorityShadingMarks(plan.layout, minoritySidePoints(world, plan.layout, plannedGroups))
       : []),
     ...(plan.detail.arrangement === 'abreast' ? neighborLinkMarks(world, plan.layout) : []),
     ...braces,
@@ -457,82 +455,6 @@ export function toFlightDrawInput(input: MovingSceneInput, plan: StagePlan): Fli
     // Hide message labels while an annotation is shown, since they could collide with it.
     texts: plan.detail.explains === undefined ? input.texts : { ...input.texts, flight: () => '' },
   }
-}
-
-/**
- * Returns whether a member is a running leader that cannot exchange messages with a quorum of its own configuration.
- */
-export function isLeaderCutOff(member: MemberView, world: World): boolean {
-  if (member.role !== 'leader' || member.status !== 'running') return false
-  const voterSets = memberVoterSets(member, world)
-  const reached = reachableVoters(member.name, world, voterSets)
-  return voterSets.some(({ names, quorum }) => names.filter((name) => reached.includes(name)).length < quorum)
-}
-
-function memberLabelTexts(world: World, layout: StageLayout, texts: SceneTexts): readonly MemberLabelText[] {
-  if (layout.sizeClass === 'small') return []
-  const hi = highestLogIndex(world)
-  return world.members.flatMap((member) => {
-    if (isRemovedMember(member))
-      return [{ member: member.name, role: texts.role(member, false), details: '', tall: false }]
-    const cutOff = isLeaderCutOff(member, world)
-    const voterSets = memberVoterSets(member, world)
-    const [{ names, quorum }] = voterSets
-    const quorumInfo = { leader: world.cluster.leader, voters: names.length, quorum }
-    const details = texts.details(member, reachableVoters(member.name, world, voterSets).length, quorumInfo)
-    const tall = member.role !== 'follower' && member.status !== 'down'
-    const role = texts.role(member, cutOff)
-    if (layout.sizeClass === 'full' && layout.size.isPresenting !== true) {
-      const unseen = member.commit > 0 && commitNeedleAngle(member.commit, hi) === null
-      const all = unseen ? `${details} · ${texts.commit(member.commit)}` : details
-      return [{ member: member.name, role, details: all, tall }]
-    }
-    const plain = member.role === 'follower' && member.status === 'running' && !member.isLearner
-    const isCampaigning = member.ballots !== null && details !== ''
-    if (plain) return []
-    // On a phone, use two lines: a single long one would cross the routes of the vote messages.
-    if (isCampaigning && layout.size.isPresenting !== true)
-      return [{ member: member.name, role, details, tall }]
-    return [{ member: member.name, role: isCampaigning ? `${role} · ${details}` : role, details: '', tall }]
-  })
-}
-
-/** Returns a point on the minority side of a two-way partition. Empty if both sides or neither have a quorum. */
-function minoritySidePoints(
-  world: World,
-  plan: StagePlan,
-  planned: StaticSceneInput['plannedGroups'],
-): readonly Point[] {
-  const groups = planned ?? world.links.groups
-  if (groups?.length !== 2) return []
-  const voters = new Set(world.members.filter((member) => member.isVoter).map((member) => member.name))
-  const weak = groups.filter(
-    (group) => group.filter((name) => voters.has(name)).length < world.cluster.quorum,
-  )
-  if (weak.length === 2) return []
-  return weak.flatMap((group) => {
-    const spot = group.map((name) => plan.layout.positions.get(name)).find((one) => one !== undefined)
-    return spot === undefined ? [] : [spot]
-  })
-}
-
-/**
- * Draws a crossed square on each member involved in an invariant violation. Nothing else on the stage uses this color.
- */
-function violationMarks(world: World, layout: StageLayout): readonly Mark[] {
-  const names = new Set(world.violations.flatMap((violation) => violation.members))
-  return [...names].flatMap((name) => {
-    const spot = layout.positions.get(name)
-    if (spot === undefined) return []
-    const side = 13 * Math.max(0.7, layout.k)
-    const at = { x: spot.x + 58 * layout.k, y: spot.y - 58 * layout.k }
-    const box = boxPath(boxAround({ x: 0, y: 0 }, 2 * side, 2 * side))
-    const cross = `M${-side / 2} ${-side / 2}L${side / 2} ${side / 2}M${side / 2} ${-side / 2}L${-side / 2} ${side / 2}`
-    return [
-      shapeMark(`violation:${name}`, box, { ...at, z: 72, fill: 'bad', stroke: 'bg0', width: 2 }),
-      shapeMark(`violation:${name}:cross`, cross, { ...at, z: 73, stroke: 'bg0', width: 3 }),
-    ]
-  })
 }
 
 /** Draws a faint crash mark on the hovered member, previewing what a click would do. */

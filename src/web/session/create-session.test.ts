@@ -199,7 +199,8 @@ test('a branch abandoned by acting in the past can be restored, and the current 
 })
 
 test('a link opens the same moment of the same run in another session', async () => {
-  const session = await started()
+  // A run that opens at a position waits for the invariant checkers, as the linked one will.
+  const session = await started({ at: seconds(0) })
   await session.seek(seconds(1.5))
   await session.act({
     kind: 'partition',
@@ -224,7 +225,7 @@ test('the client form sends to the leader and reports a missing key', async () =
   const session = await started({ at: seconds(1.4) })
   session.setFormOpen(true)
   await session.sendForm()
-  expect(session.store.getState().notice?.tone).toBe('refusal')
+  expect(session.store.getState().notice?.tone).toBe('error')
   session.updateForm({ key: 'colour', value: 'blue' })
   await session.sendForm()
   expect(session.modes.getSnapshot().value.form).toBe('closed')
@@ -265,7 +266,7 @@ test('loading an invalid recording shows an error and keeps the current run', as
   const session = await started({ at: seconds(2) })
   const hash = session.traceHash()
   await session.load({ version: 1, seed: 'soup' }, null)
-  expect(session.store.getState().notice?.tone).toBe('refusal')
+  expect(session.store.getState().notice?.tone).toBe('error')
   expect(session.store.getState().status.kind).toBe('ready')
   expect(session.traceHash()).toBe(hash)
 })

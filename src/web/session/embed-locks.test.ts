@@ -40,7 +40,7 @@ test.each(['act', 'all'] as const)('lock=%s blocks every user action that change
   expect(inner.traceHash()).toBe(hash)
   expect(inner.modes.getSnapshot().value).toMatchObject({ tool: 'away', form: 'closed' })
   expect(inner.store.getState().playback.pace.reason).not.toBe('held')
-  expect(inner.store.getState().notice?.tone).toBe('refusal')
+  expect(inner.store.getState().notice?.tone).toBe('error')
 })
 
 test.each(['seek', 'all'] as const)(

@@ -214,7 +214,7 @@ test('a user-written page with a goal is an assignment with scripted actions, an
 
 test('steps before an assignment are narrated first, and the assignment uses the last cluster', async () => {
   const first = '~~~lab\nwait until everybody is up\n~~~\n\nLook.'
-  const task = '~~~lab anew\nset members=5\nwait until everybody is up\ngoal n5 is down\n~~~\n\nCrash n5.'
+  const task = '~~~lab new\nset members=5\nwait until everybody is up\ngoal n5 is down\n~~~\n\nCrash n5.'
   const source = { kind: 'story', id: encodeLinkText(`# Two parts\n\n${first}\n\n${task}`) } as const
   const session = await openStory(source)
   await session.act({ kind: 'crash', member: 'n1' })

@@ -298,7 +298,7 @@ test('completion offers commands, flags, flag values, members, endpoints and key
     const view = await page.queryPanel({ about: 'completion', text, caret: text.length }, seconds(6))
     return (view as { completion: CompletionView }).completion
   }
-  expect((await words('pu')).words).toEqual(['put', 'restore-dir'])
+  expect((await words('pu')).words).toEqual(['put'])
   expect((await words('etcdctl lease k')).words).toEqual(['keep-alive'])
   expect((await words('get --ke')).words).toEqual([
     '--keys-only',

@@ -29,7 +29,7 @@ export const keyVersionQuestion: QuestionGenerator = (rng) => {
         question: 'Which version will it have?',
         choices,
         explanation:
-          'It has version {version of color}: a deletion makes the version begin anew. The revision is {revision}, and never begins anew.',
+          'It has version {version of color}: a deletion resets the version. The revision is {revision}, and never resets.',
       },
       zh: {
         given: `color 依次经过了 ${history}。现在再 put 一次。`,

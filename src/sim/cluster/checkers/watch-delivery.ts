@@ -109,7 +109,8 @@ function findViolation({ events }: WatchResponse, watch: WatchState, changes: Ch
     const at = kv.modRevision
     const key = keyText(kv.key)
     const sameRevision = at === next - 1 && keys.size > 0 && !keys.has(key)
-    if (at < next && !sameRevision) return `received revision ${at}, although it had already reached ${next - 1}`
+    if (at < next && !sameRevision)
+      return `received revision ${at}, although it had already reached ${next - 1}`
     if (!sameRevision) keys.clear()
     keys.add(key)
     for (; next < at; next++) {

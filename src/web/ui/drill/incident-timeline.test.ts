@@ -17,8 +17,8 @@ test('lists faults and typed commands in order, without setup and wait lines', (
     to: at(i * 10),
   }))
   const typed = [
-    { text: 'restart n2', apart: false, typedAt: at(90) },
-    { text: 'stop n1', apart: true, typedAt: at(80) },
+    { text: 'restart n2', fromScript: false, typedAt: at(90) },
+    { text: 'stop n1', fromScript: true, typedAt: at(80) },
   ] as unknown as readonly ConsoleLine[]
   expect(buildIncidentTimeline({ lines }, typed)).toEqual([
     { by: 'night', pos: at(20), text: 'stop n2' },

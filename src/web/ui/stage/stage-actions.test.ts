@@ -91,7 +91,10 @@ test('an added member can only be started, and a removed member only shows its l
     countsAfter: null,
     ...over,
   })
-  const memberships = [standing('n2', { unstarted: true }), standing('n3', { standing: 'removed' as const })]
+  const memberships = [
+    standing('n2', { unstarted: true }),
+    standing('n3', { membership: 'removed' as const }),
+  ]
   const world = { ...calm, cluster: { ...calm.cluster, memberships } }
   expect(labels({ kind: 'member', member: 'n2' }, world, t, 4000)).toEqual(['Start n2'])
   expect(labels({ kind: 'member', member: 'n3' }, world, t, 4000)).toEqual(['Server log'])

@@ -16,7 +16,7 @@ function calls(run: (session: Session) => void): unknown[] {
       seen.push([name, ...args])
       return Promise.resolve()
     }
-  run({ act: spy('act'), arm: spy('arm'), select: spy('select') } as unknown as Session)
+  run({ act: spy('act'), armTool: spy('arm'), select: spy('select') } as unknown as Session)
   return seen
 }
 
