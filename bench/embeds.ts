@@ -73,12 +73,12 @@ export async function run(): Promise<BenchResult[]> {
         name: 'three embeds: layout shift with a late script',
         value: shift * 1000,
         unit: '/ 1000',
-        most: 20,
+        max: 20,
       },
       { name: 'three embeds: first view', value: first, unit: 'kB gz' },
       { name: 'three embeds: all of them played', value: played, unit: 'kB gz' },
       { name: 'three embeds: all played at the next visit', value: again, unit: 'kB gz' },
-      { name: 'three embeds: main thread while idle', value: task, unit: 'ms / s', most: 20 },
+      { name: 'three embeds: main thread while idle', value: task, unit: 'ms / s', max: 20 },
       ...(await measureCodeBlocks(await browser.newPage(), `${docs.url}blocks.html`, requested)),
     ]
   } finally {
@@ -105,10 +105,10 @@ async function measureCodeBlocks(page: Page, url: string, requested: Set<string>
   const took = performance.now() - began
   return [
     { name: 'forty blocks: before a click', value: before, unit: 'kB gz' },
-    { name: 'forty blocks: layout shift with a late script', value: shift * 1000, unit: '/ 1000', most: 20 },
-    { name: 'forty blocks: scripts on the main thread before a click', value: thread, unit: 'ms', most: 50 },
+    { name: 'forty blocks: layout shift with a late script', value: shift * 1000, unit: '/ 1000', max: 20 },
+    { name: 'forty blocks: scripts on the main thread before a click', value: thread, unit: 'ms', max: 50 },
     { name: 'forty blocks: first click', value: await measureDownloadKb(page, requested), unit: 'kB gz' },
-    { name: 'forty blocks: until the first answer', value: took, unit: 'ms', most: 1000 },
+    { name: 'forty blocks: until the first answer', value: took, unit: 'ms', max: 1000 },
   ]
 }
 

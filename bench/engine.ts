@@ -6,13 +6,13 @@ import { defaultConfig, type ClusterConfig } from '../src/model/recording/config
 import { endOfInstant } from '../src/model/position.ts'
 import type { RecordedInput, Recording } from '../src/model/recording/recording.ts'
 
-/** One benchmark measurement. `least` and `most` are the optional lower and upper limits for `value`. */
+/** One benchmark measurement. `min` and `max` are the optional lower and upper limits for `value`. */
 export interface BenchResult {
   readonly name: string
   readonly value: number
   readonly unit: string
-  readonly least?: number
-  readonly most?: number
+  readonly min?: number
+  readonly max?: number
 }
 
 const SECOND = 1_000_000
@@ -31,7 +31,7 @@ function warmUp(): void {
 function idle(members: number): BenchResult {
   const value = measureSpeedup(defaultConfig(members), 1200)
   const row = { name: `${members} idle members`, value, unit: 'virtual s / s' }
-  return members === 5 ? { ...row, least: 2000 } : row
+  return members === 5 ? { ...row, min: 2000 } : row
 }
 
 function busy(members: number, workload: number): BenchResult {
@@ -77,7 +77,7 @@ function seek(): readonly BenchResult[] {
   }
   return [
     { name: 'a recording of 10 minutes, from start to end', value: replaySeconds * 1000, unit: 'ms' },
-    { name: 'seek anywhere in it, the slowest of 60', value: worst * 1000, unit: 'ms', most: 100 },
+    { name: 'seek anywhere in it, the slowest of 60', value: worst * 1000, unit: 'ms', max: 100 },
   ]
 }
 
@@ -116,7 +116,7 @@ function checkers(): BenchResult {
     name: 'always-on checkers',
     value: (1 - unchecked / checked) * 100,
     unit: '% of the time',
-    most: 15,
+    max: 15,
   }
 }
 

@@ -52,7 +52,7 @@ function wal(dir: string, open: number[]): BenchResult[] {
       name: 'inspect 64 MB of WAL, puts of 1 kB',
       value: measureInspect(path, open),
       unit: 'CPU s',
-      most: 1.5,
+      max: 1.5,
     },
     { name: 'WAL records and entries encoded', value: megabytes / written, unit: 'MB / CPU s' },
     { name: 'WAL records and entries decoded', value: megabytes / read, unit: 'MB / CPU s' },
@@ -64,10 +64,10 @@ function wal(dir: string, open: number[]): BenchResult[] {
 function db(): BenchResult[] {
   const source = createLargeDb(DB_PAGES)
   let readCount = 0
-  let most = 0
+  let max = 0
   const baseline = memory()
   const read = (from: number, to: number): Uint8Array => {
-    if (readCount++ % 500 === 0) most = Math.max(most, memory())
+    if (readCount++ % 500 === 0) max = Math.max(max, memory())
     return source.read(from, to)
   }
   const elapsed = cpuSeconds(() => {
@@ -78,11 +78,11 @@ function db(): BenchResult[] {
   return [
     {
       name: `inspect a db of ${Math.round(megabytes)} MB: extra memory`,
-      value: (most - baseline) / 1e6,
+      value: (max - baseline) / 1e6,
       unit: 'MB',
-      most: 256,
+      max: 256,
     },
-    { name: 'the same, for 64 MB of it', value: (elapsed * 64) / megabytes, unit: 'CPU s', most: 1.5 },
+    { name: 'the same, for 64 MB of it', value: (elapsed * 64) / megabytes, unit: 'CPU s', max: 1.5 },
   ]
 }
 

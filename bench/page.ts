@@ -52,26 +52,26 @@ export async function run(): Promise<BenchResult[]> {
     const paints = await countPaints(page)
     const crowd = await measureBusyCluster(page, cdp, site.url)
     return [
-      { name: 'page, first visit: first paint', value: start.paint, unit: 'ms', most: 400 },
-      { name: 'page, first visit: until the user can write', value: start.ready, unit: 'ms', most: 1000 },
+      { name: 'page, first visit: first paint', value: start.paint, unit: 'ms', max: 400 },
+      { name: 'page, first visit: until the user can write', value: start.ready, unit: 'ms', max: 1000 },
       {
         name: 'page, first visit at 6x CPU throttle: first picture',
         value: slow.paint,
         unit: 'ms',
-        most: 1000,
+        max: 1000,
       },
-      { name: 'page, first visit at 6x CPU throttle: layout shift', value: slow.shift, unit: '', most: 0.02 },
-      { name: 'page, 5 members running: main thread', value: running.task, unit: 'task ms / s', most: 80 },
-      { name: 'page, 5 members running: script', value: running.script, unit: 'script ms / s', most: 20 },
-      { name: 'page, 5 members running', value: running.frames, unit: 'frames / s', least: 55 },
+      { name: 'page, first visit at 6x CPU throttle: layout shift', value: slow.shift, unit: '', max: 0.02 },
+      { name: 'page, 5 members running: main thread', value: running.task, unit: 'task ms / s', max: 80 },
+      { name: 'page, 5 members running: script', value: running.script, unit: 'script ms / s', max: 20 },
+      { name: 'page, 5 members running', value: running.frames, unit: 'frames / s', min: 55 },
       { name: 'page, 5 members running: layouts', value: running.layouts, unit: 'layouts / s' },
-      { name: 'page at 4x CPU throttle', value: throttled, unit: 'frames / s', least: 55 },
-      { name: 'page, paused: paints in 5 s', value: paints, unit: 'paints', most: 0 },
+      { name: 'page at 4x CPU throttle', value: throttled, unit: 'frames / s', min: 55 },
+      { name: 'page, paused: paints in 5 s', value: paints, unit: 'paints', max: 0 },
       {
         name: `page, 9 members, ${crowd.messages} messages in flight`,
         value: crowd.load.task / crowd.load.frames,
         unit: 'task ms / frame',
-        most: 6,
+        max: 6,
       },
     ]
   } finally {

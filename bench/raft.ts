@@ -28,8 +28,8 @@ export function run(): Promise<BenchResult[]> {
   ])
 }
 
-function row(name: string, value: number, unit: string, least: number): BenchResult {
-  return { name, value, unit, least }
+function row(name: string, value: number, unit: string, min: number): BenchResult {
+  return { name, value, unit, min }
 }
 
 /**
@@ -45,7 +45,7 @@ function growth(): BenchResult {
     name: 'the last 100,000 of 1,000,000 entries, against the first',
     value,
     unit: 'times as long',
-    most: 2,
+    max: 2,
   }
 }
 

@@ -33,9 +33,9 @@ if (wanted.length === 0) {
 }
 
 function report(row) {
-  const bound = row.least !== undefined ? `≥ ${row.least}` : row.most !== undefined ? `≤ ${row.most}` : ''
+  const bound = row.min !== undefined ? `≥ ${row.min}` : row.max !== undefined ? `≤ ${row.max}` : ''
   const met =
-    (row.least === undefined || row.value >= row.least) && (row.most === undefined || row.value <= row.most)
+    (row.min === undefined || row.value >= row.min) && (row.max === undefined || row.value <= row.max)
   const value = row.value >= 100 ? Math.round(row.value).toLocaleString('en') : row.value.toFixed(1)
   console.log(
     `${met ? ' ' : '!'} ${row.name.padEnd(58)} ${value.padStart(10)} ${row.unit.padEnd(20)} ${bound}`,

@@ -29,7 +29,7 @@ type RequestBody = WorkerRequest extends infer T
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
   panel: () => Promise.resolve(handlePanelQuery),
-  promises: () => Promise.resolve(CHECKERS),
+  checkers: () => Promise.resolve(CHECKERS),
   inspect: () => Promise.resolve(handleInspectRequest),
   guide: () => Promise.resolve(handleGuideRequest),
   dirs: () => Promise.resolve(validateDataDirs),
@@ -44,7 +44,7 @@ class TestHost {
     post: (report) => this.reports.push(report),
     defer: (go) => this.waiting.push(go),
     chunks: { ...PARTS, line: () => this.lines },
-    preloaded: { promises: CHECKERS },
+    preloaded: { checkers: CHECKERS },
   })
 
   constructor(private readonly lines = Promise.resolve(runLine)) {}

@@ -55,7 +55,7 @@ export interface LazyChunks {
   /** Handles panel queries. */
   readonly panel: typeof handlePanelQuery
   /** The invariant checkers for Raft and etcd. */
-  readonly promises: readonly CheckerDefinition[]
+  readonly checkers: readonly CheckerDefinition[]
   /** Inspects files that the user opened. */
   readonly inspect: typeof handleInspectRequest
   /** Plays stories. */
@@ -118,7 +118,7 @@ export class WorkerHost {
       const { at, recording } = message
       // Invariants are not checked on imported data dirs, whose history is unknown.
       if (recording.config.dataDirs !== undefined) return 'dirs'
-      return at !== null || recording.config.rulesOff.length > 0 ? 'promises' : null
+      return at !== null || recording.config.rulesOff.length > 0 ? 'checkers' : null
     }
     const acts = kind === 'act' || kind === 'undo'
     return kind === 'line' || (acts && this.run?.recording.typed !== undefined) ? 'line' : null
@@ -223,10 +223,10 @@ export class WorkerHost {
     if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'words', text })
-    const run = new SeekableRun(recording, this.chunks.promises ?? [])
+    const run = new SeekableRun(recording, this.chunks.checkers ?? [])
     if (!advanceWithinBudget(run, at ?? endOfInstant(0))) return err({ why: 'too-costly' })
     // Runs that start from data dirs are not checked.
-    if (this.chunks.promises === undefined && recording.config.dataDirs === undefined)
+    if (this.chunks.checkers === undefined && recording.config.dataDirs === undefined)
       void this.loadCheckersLazily()
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run
@@ -237,10 +237,10 @@ export class WorkerHost {
 
   /** Loads the checkers in the background. If that fails, nothing is checked and the page shows zero invariants. */
   private async loadCheckersLazily(): Promise<void> {
-    const promises = await this.options.chunks.promises().catch(() => null)
-    if (promises === null || this.chunks.promises !== undefined) return
-    this.chunks = { ...this.chunks, promises }
-    this.guarded(() => this.run?.installCheckers(promises))
+    const checkers = await this.options.chunks.checkers().catch(() => null)
+    if (checkers === null || this.chunks.checkers !== undefined) return
+    this.chunks = { ...this.chunks, checkers }
+    this.guarded(() => this.run?.installCheckers(checkers))
   }
 
   private seek(run: SeekableRun, target: SeekTarget): Result<WorkerResponse, UserError> {

@@ -32,7 +32,7 @@ export function createInProcessWorker(): InProcessWorker {
     chunks: {
       line: () => import('../../src/worker/run-line.ts'),
       panel: async () => (await import('../../src/worker/panels/handle-panel-query.ts')).handlePanelQuery,
-      promises: async () => (await import('../../src/sim/cluster/checkers/index.ts')).CHECKERS,
+      checkers: async () => (await import('../../src/sim/cluster/checkers/index.ts')).CHECKERS,
       inspect: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).handleInspectRequest,
       guide: async () => (await import('../../src/worker/guide/handle-guide-request.ts')).handleGuideRequest,
       dirs: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).validateDataDirs,

@@ -99,25 +99,25 @@ const SCENE_BY_REPLY_STATUS: Readonly<Record<ReplyStatus, string | null>> = {
 export const CLIENT_EVENT_SPECS = {
   proposed: {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ outcome }) => (outcome === 'appended' ? null : 'other'),
     why: { when: ({ outcome }) => outcome === 'waiting', scene: 'two-sites' },
   },
-  'proposal-dropped': { hashed: null, learnt: 'said', priority: 'refusal' },
+  'proposal-dropped': { hashed: null, display: 'captioned', priority: 'refusal' },
   'read-index': {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ stage }) => (stage === 'confirmed' ? 'other' : null),
     why: { when: ({ stage }) => stage === 'confirmed', scene: 'same-answer' },
   },
   'client-sent': {
     hashed: ['client', 'request', 'to', 'deadline'],
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ byUser }) => (byUser ? 'action' : 'other'),
   },
   'client-done': {
     hashed: ['client', 'request', 'status', 'text', 'revision', 'value'],
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ status }) => (status === 'ok' ? 'other' : 'user-write'),
     why: {
       // A request that the user interrupted needs no explanation.
@@ -129,6 +129,10 @@ export const CLIENT_EVENT_SPECS = {
       },
     },
   },
-  'client-retry': { hashed: null, learnt: 'said', priority: 'other' },
-  'client-heard': { hashed: ['client', 'request', 'text', 'revision'], learnt: 'said', priority: 'other' },
+  'client-retry': { hashed: null, display: 'captioned', priority: 'other' },
+  'client-heard': {
+    hashed: ['client', 'request', 'text', 'revision'],
+    display: 'captioned',
+    priority: 'other',
+  },
 } satisfies EventSpecTable<ClientEvent>

@@ -108,21 +108,25 @@ export type DiskEvent =
 
 /** Specs of storage events: WAL writes and segments, snapshots, and the backend db. */
 export const DISK_EVENT_SPECS = {
-  written: { hashed: ['member', 'first', 'last', 'bytes', 'crc', 'mustSync'], learnt: 'drawn' },
-  synced: { hashed: ['member', 'durable'], learnt: 'drawn' },
-  'snapshot-taken': { hashed: null, learnt: 'said', priority: 'other' },
-  'snapshot-saved': { hashed: ['member', 'index', 'term', 'compacted'], learnt: 'said', priority: 'other' },
-  'snapshot-sent': { hashed: null, learnt: 'said', priority: 'change' },
-  'snapshot-received': { hashed: ['member', 'index', 'term'], learnt: 'said', priority: 'other' },
+  written: { hashed: ['member', 'first', 'last', 'bytes', 'crc', 'mustSync'], display: 'drawn' },
+  synced: { hashed: ['member', 'durable'], display: 'drawn' },
+  'snapshot-taken': { hashed: null, display: 'captioned', priority: 'other' },
+  'snapshot-saved': {
+    hashed: ['member', 'index', 'term', 'compacted'],
+    display: 'captioned',
+    priority: 'other',
+  },
+  'snapshot-sent': { hashed: null, display: 'captioned', priority: 'change' },
+  'snapshot-received': { hashed: ['member', 'index', 'term'], display: 'captioned', priority: 'other' },
   'snapshot-restored': {
     hashed: ['member', 'index', 'term', 'revision'],
-    learnt: 'news',
+    display: 'notable',
     priority: 'change',
     why: { scene: 'away-too-long' },
     mark: { icon: 'M-4-4H4V4H-4ZM0-2V2M-2 0L0 2L2 0' },
   },
-  'db-committed': { hashed: ['member', 'index'], learnt: 'drawn' },
-  'wal-cut': { hashed: ['member', 'path'], learnt: 'said', priority: 'other' },
-  purged: { hashed: ['member', 'path'], learnt: 'said', priority: 'other' },
-  defragmented: { hashed: null, learnt: 'said', priority: 'change', why: { scene: 'still-as-large' } },
+  'db-committed': { hashed: ['member', 'index'], display: 'drawn' },
+  'wal-cut': { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
+  purged: { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
+  defragmented: { hashed: null, display: 'captioned', priority: 'change', why: { scene: 'still-as-large' } },
 } satisfies EventSpecTable<DiskEvent>

@@ -108,35 +108,35 @@ const stepsDown = ({ from, to }: { readonly from: Role; readonly to: Role }): bo
 
 /** Specs of election events: terms, votes and leadership changes. */
 export const ELECTION_EVENT_SPECS = {
-  'timer-fired': { hashed: null, learnt: 'said', priority: 'other' },
+  'timer-fired': { hashed: null, display: 'captioned', priority: 'other' },
   role: {
     hashed: ['member', 'to', 'term'],
-    learnt: 'said',
+    display: 'captioned',
     priority: (event) => (stepsDown(event) ? 'election' : null),
     why: { when: stepsDown, scene: 'comes-back' },
   },
-  term: { hashed: ['member', 'to'], learnt: 'drawn' },
-  lead: { hashed: ['member', 'lead', 'term'], learnt: 'drawn' },
-  believed: { hashed: null, learnt: 'drawn', isListed: () => false },
+  term: { hashed: ['member', 'to'], display: 'drawn' },
+  lead: { hashed: ['member', 'lead', 'term'], display: 'drawn' },
+  believed: { hashed: null, display: 'drawn', isListed: () => false },
   campaign: {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: 'candidacy',
     why: { when: ({ type }) => type === 'transfer', scene: 'handover' },
   },
   vote: {
     hashed: ['member', 'candidate', 'term', 'pre', 'granted'],
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ granted }) => (granted ? 'other' : 'refusal'),
     why: { scene: ({ reason }) => (reason === null ? 'two-majorities' : SCENE_BY_VOTE_REJECTION[reason]) },
   },
-  tally: { hashed: null, learnt: 'drawn' },
+  tally: { hashed: null, display: 'drawn' },
   election: {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: 'election',
     why: { scene: ({ result }) => (result === 'won' ? 'first-election' : null) },
   },
-  'quorum-lost': { hashed: null, learnt: 'said', priority: 'election', why: { scene: null } },
-  transfer: { hashed: null, learnt: 'said', priority: 'election' },
+  'quorum-lost': { hashed: null, display: 'captioned', priority: 'election', why: { scene: null } },
+  transfer: { hashed: null, display: 'captioned', priority: 'election' },
 } satisfies EventSpecTable<ElectionEvent>

@@ -5,7 +5,7 @@ import type { TraceEvent, TraceEventOf } from './trace.ts'
 /** Returns the priority of an event's caption during playback, or null if it has none. */
 export function getCaptionPriority(event: TraceEvent): CaptionPriority | null {
   const spec = getEventSpec(event)
-  if (spec.learnt === 'drawn') return null
+  if (spec.display === 'drawn') return null
   return typeof spec.priority === 'function' ? spec.priority(event) : spec.priority
 }
 
@@ -19,7 +19,7 @@ export function hasCaption(event: TraceEvent): boolean {
  */
 export function isNotableEvent(event: TraceEvent): event is TraceEventOf<NotableEventKind> {
   const spec = getEventSpec(event)
-  return spec.learnt === 'news' && (spec.mark.when === undefined || spec.mark.when(event))
+  return spec.display === 'notable' && (spec.mark.when === undefined || spec.mark.when(event))
 }
 
 /** Returns whether an event appears in the event log. */
@@ -31,14 +31,14 @@ export function isInEventLog(event: TraceEvent): boolean {
 /** Returns whether an event has a why-card, which `explainEvent` builds. */
 export function hasWhyCard(event: TraceEvent): event is TraceEventOf<ExplainableEventKind> {
   const spec = getEventSpec(event)
-  if (spec.learnt === 'drawn' || spec.why === undefined) return false
+  if (spec.display === 'drawn' || spec.why === undefined) return false
   return spec.why.when === undefined || spec.why.when(event)
 }
 
 /** Returns the ID of the scene that demonstrates the rule behind an event, for its why-card. Null if there is none. */
 export function findDemoScene(event: TraceEvent): string | null {
   const spec = getEventSpec(event)
-  if (spec.learnt === 'drawn' || spec.why === undefined || !hasWhyCard(event)) return null
+  if (spec.display === 'drawn' || spec.why === undefined || !hasWhyCard(event)) return null
   const { scene } = spec.why
   return typeof scene === 'function' ? scene(event) : scene
 }

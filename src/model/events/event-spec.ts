@@ -27,12 +27,12 @@ export type EventSpecTable<Events extends { readonly kind: string }> = {
 
 /** Spec of an event that appears on the stage and in panels but has no caption. */
 interface DrawnEventSpec<E> extends BaseEventSpec<E> {
-  readonly learnt: 'drawn'
+  readonly display: 'drawn'
 }
 
 /** Spec of an event that has a caption. */
 interface CaptionedEventSpec<E> extends BaseEventSpec<E> {
-  readonly learnt: 'said'
+  readonly display: 'captioned'
   /**
    * The caption's priority. Null means no caption during playback, though the event log may have one. A user action is
    * captioned by its effect in the same step.
@@ -45,8 +45,8 @@ interface CaptionedEventSpec<E> extends BaseEventSpec<E> {
  * Spec of an event that the user did not cause but that changes what the cluster can do. It has a caption, a why-card
  * and a timeline marker.
  */
-interface NotableEventSpec<E> extends Omit<CaptionedEventSpec<E>, 'learnt'> {
-  readonly learnt: 'news'
+interface NotableEventSpec<E> extends Omit<CaptionedEventSpec<E>, 'display'> {
+  readonly display: 'notable'
   readonly why: WhyCardSpec<E>
   readonly mark: {
     /** The marker's icon: an SVG path centered on 0,0 that extends six units in each direction. */

@@ -29,8 +29,8 @@ export const EVENT_SPECS = {
 type KindWith<T> = { [K in TraceKind]: (typeof EVENT_SPECS)[K] extends T ? K : never }[TraceKind]
 
 /** Kinds of events that have a caption. */
-export type CaptionedEventKind = KindWith<{ readonly learnt: 'said' | 'news' }>
-export type NotableEventKind = KindWith<{ readonly learnt: 'news' }>
+export type CaptionedEventKind = KindWith<{ readonly display: 'captioned' | 'notable' }>
+export type NotableEventKind = KindWith<{ readonly display: 'notable' }>
 /** Kinds of events that can have a why-card. */
 export type ExplainableEventKind = KindWith<{ readonly why: unknown }>
 

@@ -45,28 +45,28 @@ const CLOCK_ICON = 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0M0-3V0'
 export const KEY_SPACE_EVENT_SPECS = {
   'lease-expired': {
     hashed: null,
-    learnt: 'news',
+    display: 'notable',
     priority: 'change',
     why: { scene: 'alive' },
     mark: { icon: `${CLOCK_ICON}H3` },
   },
   'leases-restarted': {
     hashed: null,
-    learnt: 'news',
+    display: 'notable',
     priority: 'change',
     why: { scene: 'alive' },
     mark: { icon: `${CLOCK_ICON}L-3 0` },
   },
   compacted: {
     hashed: null,
-    learnt: 'news',
+    display: 'notable',
     priority: 'change',
     why: { scene: 'still-as-large' },
     mark: { icon: 'M-5-4V4M5-4V4M-5 0H-1M5 0H1M-3-2L-1 0L-3 2M3-2L1 0L3 2', when: ({ auto }) => auto },
   },
   alarm: {
     hashed: null,
-    learnt: 'news',
+    display: 'notable',
     priority: 'refusal',
     why: { when: ({ raised, alarm }) => raised && alarm === 'NOSPACE', scene: 'no-space' },
     mark: { icon: 'M0-5L5 4H-5ZM0-2V1', when: ({ raised }) => raised },

@@ -86,14 +86,14 @@ const SCENE_BY_ERROR: Readonly<Record<MemberChangeError, string | null>> = {
 export const MEMBERSHIP_EVENT_SPECS = {
   configured: {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: 'action',
     why: { scene: ({ change }) => SCENE_BY_CHANGE[change] },
   },
-  joint: { hashed: null, learnt: 'said', priority: 'action', why: { scene: null } },
+  joint: { hashed: null, display: 'captioned', priority: 'action', why: { scene: null } },
   'member-refused': {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: 'refusal',
     why: { scene: ({ reason }) => SCENE_BY_ERROR[reason] },
   },

@@ -41,10 +41,10 @@ const isNotHeartbeat = ({ type }: { readonly type: FlightType }): boolean =>
  * event.
  */
 export const NETWORK_EVENT_SPECS = {
-  partitioned: { hashed: null, learnt: 'said', priority: 'action' },
-  healed: { hashed: null, learnt: 'said', priority: 'action' },
-  'link-cut': { hashed: null, learnt: 'said', priority: 'action' },
-  'link-restored': { hashed: null, learnt: 'said', priority: 'action' },
+  partitioned: { hashed: null, display: 'captioned', priority: 'action' },
+  healed: { hashed: null, display: 'captioned', priority: 'action' },
+  'link-cut': { hashed: null, display: 'captioned', priority: 'action' },
+  'link-restored': { hashed: null, display: 'captioned', priority: 'action' },
   sent: {
     // The message number is not hashed, because it follows from the send order.
     hashed: [
@@ -61,13 +61,13 @@ export const NETWORK_EVENT_SPECS = {
       'arrivesAt',
       'diesAt',
     ],
-    learnt: 'drawn',
+    display: 'drawn',
     isListed: isNotHeartbeat,
   },
-  received: { hashed: ['msg'], learnt: 'drawn', isListed: isNotHeartbeat },
+  received: { hashed: ['msg'], display: 'drawn', isListed: isNotHeartbeat },
   dropped: {
     hashed: ['msg'],
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ why }) => (why === 'reader' || why === 'stranger' ? 'action' : null),
     isListed: isNotHeartbeat,
   },

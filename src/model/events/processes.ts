@@ -58,18 +58,18 @@ export type ProcessEvent =
 export const PROCESS_EVENT_SPECS = {
   started: {
     hashed: ['member', 'term', 'last', 'commit'],
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ restart }) => (restart ? 'action' : null),
   },
   crashed: {
     hashed: ['member', 'shrankBy'],
-    learnt: 'said',
+    display: 'captioned',
     priority: 'action',
     why: { when: ({ lostEntries }) => lostEntries > 0, scene: 'before-the-promise' },
   },
   stopped: {
     hashed: ['member'],
-    learnt: 'news',
+    display: 'notable',
     // A fatal exit caused by the data dir comes right after the start, so it must outrank the caption for that start.
     priority: ({ why }) => (why === 'fatal' ? 'violation' : 'action'),
     why: {
@@ -78,7 +78,7 @@ export const PROCESS_EVENT_SPECS = {
     },
     mark: { icon: 'M-4-4L4 4M4-4L-4 4M-5 6H5', when: ({ why }) => why !== 'clean' },
   },
-  closing: { hashed: null, learnt: 'said', priority: 'action' },
-  paused: { hashed: ['member'], learnt: 'said', priority: 'action' },
-  resumed: { hashed: ['member'], learnt: 'said', priority: 'action' },
+  closing: { hashed: null, display: 'captioned', priority: 'action' },
+  paused: { hashed: ['member'], display: 'captioned', priority: 'action' },
+  resumed: { hashed: ['member'], display: 'captioned', priority: 'action' },
 } satisfies EventSpecTable<ProcessEvent>

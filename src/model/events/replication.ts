@@ -86,20 +86,25 @@ const changesState = ({
 export const REPLICATION_EVENT_SPECS = {
   appended: {
     hashed: ['member', 'first', 'last', 'term'],
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ own, entries }) => (own && entries.length > 0 ? 'other' : null),
   },
-  truncated: { hashed: ['member', 'from'], learnt: 'said', priority: 'change', why: { scene: 'struck-out' } },
+  truncated: {
+    hashed: ['member', 'from'],
+    display: 'captioned',
+    priority: 'change',
+    why: { scene: 'struck-out' },
+  },
   'append-refused': {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     // A rejected append is only part of the search for the conflict point, so the resulting truncation ranks higher.
     priority: 'candidacy',
     why: { scene: 'learner' },
   },
   progress: {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: null,
     isListed: changesState,
     why: {
@@ -109,9 +114,9 @@ export const REPLICATION_EVENT_SPECS = {
   },
   committed: {
     hashed: ['member', 'to'],
-    learnt: 'said',
+    display: 'captioned',
     priority: ({ leads }) => (leads ? 'commit' : null),
     why: { when: ({ leads }) => leads, scene: 'on-three-disks' },
   },
-  applied: { hashed: ['member', 'index', 'term', 'revision'], learnt: 'drawn' },
+  applied: { hashed: ['member', 'index', 'term', 'revision'], display: 'drawn' },
 } satisfies EventSpecTable<ReplicationEvent>

@@ -25,10 +25,10 @@ export type RunEvent =
 export const RUN_EVENT_SPECS = {
   input: {
     hashed: null,
-    learnt: 'said',
+    display: 'captioned',
     priority: 'action',
     why: { when: ({ input }) => input.kind === 'transfer', scene: 'handover' },
   },
-  'log-line': { hashed: null, learnt: 'drawn', isListed: () => false },
-  violation: { hashed: null, learnt: 'said', priority: 'violation' },
+  'log-line': { hashed: null, display: 'drawn', isListed: () => false },
+  violation: { hashed: null, display: 'captioned', priority: 'violation' },
 } satisfies EventSpecTable<RunEvent>

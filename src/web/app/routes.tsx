@@ -7,8 +7,8 @@ import type { ShareState } from '../session/store/share-state.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { RunScreen } from './RunScreen.tsx'
 
-const CompareShell = lazyComponent(async () => (await import('./CompareScreen.tsx')).CompareScreen)
-const ShelfShell = lazyComponent(async () => (await import('./BugCatalogScreen.tsx')).BugCatalogScreen)
+const CompareScreen = lazyComponent(async () => (await import('./CompareScreen.tsx')).CompareScreen)
+const BugCatalogScreen = lazyComponent(async () => (await import('./BugCatalogScreen.tsx')).BugCatalogScreen)
 
 interface RouteSpec<R extends Route> {
   /** Returns the route that a URL names, or null if it names another page. */
@@ -25,7 +25,7 @@ const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: 
   bugs: {
     parse: ({ scene, release }) => (scene === BUG_CATALOG_PAGE ? { page: 'bugs', release } : null),
     print: ({ release }) => ({ scene: BUG_CATALOG_PAGE, release }),
-    render: ({ release }) => <ShelfShell release={release} />,
+    render: ({ release }) => <BugCatalogScreen release={release} />,
     run: 'none',
   },
   story: {
@@ -50,7 +50,7 @@ const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: 
     print: ({ change }) => ({ compared: change }),
     render: ({ change }) => (
       <RunScreen>
-        <CompareShell change={change} />
+        <CompareScreen change={change} />
       </RunScreen>
     ),
     run: 'user',

@@ -105,19 +105,19 @@ function calloutAt(
     height: title * (facts === '' ? 2 : 3.2),
   }
   if (!isFree(box, layout, taken)) return null
-  const look = { x: at, anchor: side === 1 ? 'start' : 'end', z: OVERLAY_Z + 4, halo: 'bg0' } as const
+  const style = { x: at, anchor: side === 1 ? 'start' : 'end', z: OVERLAY_Z + 4, halo: 'bg0' } as const
   return [
     shapeMark('callout:line', `M${formatCoord(from)} ${formatCoord(y)}H${formatCoord(to)}`, {
       z: OVERLAY_Z + 3,
       stroke: 'i1',
       width: 2,
     }),
-    textMark('callout:word', word, { ...look, y: y + title * 0.34, size: title, weight: 680 }),
+    textMark('callout:word', word, { ...style, y: y + title * 0.34, size: title, weight: 680 }),
     ...(facts === ''
       ? []
       : [
           textMark('callout:facts', facts, {
-            ...look,
+            ...style,
             y: y + title * 0.34 + small * 1.42,
             size: small,
             fill: 'i2',

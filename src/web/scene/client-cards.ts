@@ -377,7 +377,7 @@ function rowMarks(
     })
     const commandLines = flagLineHeight(request) > 0 ? [command, flag] : [command]
     if (request.state === 'waiting') return commandLines
-    const look = { ...stateView(clientCard, request, tops[i] ?? 0), z: 16 }
+    const style = { ...stateView(clientCard, request, tops[i] ?? 0), z: 16 }
     const stateId = `${id}:state:${request.request}`
     if (request.outcome === null)
       return [
@@ -385,14 +385,14 @@ function rowMarks(
         textMark(
           stateId,
           truncate(texts.state(request, request.doneAt ?? request.deadline), box.width - 24),
-          look,
+          style,
         ),
       ]
     const [first, second] = texts.writeOutcome(request.outcome)
     return [
       ...commandLines,
-      textMark(stateId, first, look),
-      textMark(`${id}:fate:${request.request}`, second, { ...look, y: look.y + CARD.line }),
+      textMark(stateId, first, style),
+      textMark(`${id}:fate:${request.request}`, second, { ...style, y: style.y + CARD.line }),
     ]
   })
 }
@@ -427,8 +427,8 @@ export function pendingRequestMarks(
   const tops = rowTops(rows, clientCard)
   return rows.flatMap((request, i) => {
     if (request.state !== 'waiting') return []
-    const look = { ...stateView(clientCard, request, tops[i] ?? 0), layer: 'moving', z: 46 } as const
-    return [textMark(`client:${client.name}:wait:${request.request}`, texts.state(request, at), look)]
+    const style = { ...stateView(clientCard, request, tops[i] ?? 0), layer: 'moving', z: 46 } as const
+    return [textMark(`client:${client.name}:wait:${request.request}`, texts.state(request, at), style)]
   })
 }
 

@@ -98,7 +98,7 @@ export function placeLabel(
   const { box, line } = found
   const isRight = box.x >= line.x2
   const x = isRight ? box.x : box.x + box.width
-  const look = { x, anchor: isRight ? 'start' : 'end', z: OVERLAY_Z + 4, halo: 'bg0' } as const
+  const style = { x, anchor: isRight ? 'start' : 'end', z: OVERLAY_Z + 4, halo: 'bg0' } as const
   const marks = [
     shapeMark(`${id}:line`, linePath(line), {
       z: OVERLAY_Z + 3,
@@ -106,10 +106,10 @@ export function placeLabel(
       width: mono ? 1.2 : 1.8,
       round: true,
     }),
-    textMark(`${id}:word`, word, { ...look, y: box.y + size, size, weight: mono ? 600 : 680, mono }),
+    textMark(`${id}:word`, word, { ...style, y: box.y + size, size, weight: mono ? 600 : 680, mono }),
     ...rows.map((row, i) =>
       textMark(`${id}:more:${i}`, row, {
-        ...look,
+        ...style,
         y: box.y + size * 1.3 + small * (1.3 * i + 1),
         size: small,
         fill: 'i2',

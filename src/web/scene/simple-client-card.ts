@@ -273,18 +273,18 @@ function tinyCardMarks(box: Box, client: Name, request: RequestView, texts: Scen
     texts,
     (words) => estimateTextWidth(words, 13.6, 600, true) <= room,
   )
-  const look = { x: box.x + 4, y: box.y + 15, anchor: 'start', size: 13.6, z: 16 } as const
+  const style = { x: box.x + 4, y: box.y + 15, anchor: 'start', size: 13.6, z: 16 } as const
   return [
     shapeMark(id, boxPath(box, 6), { z: 15, fill: 'bg2', stroke: 'l2' }),
-    textMark(`${id}:name`, name, { ...look, fill: 'i3' }),
+    textMark(`${id}:name`, name, { ...style, fill: 'i3' }),
     textMark(`${id}:word`, truncateToWidth(word, room, 13.6), {
-      ...look,
+      ...style,
       x: box.x + box.width - 4 - room,
       mono: true,
       weight: 600,
     }),
     textMark(`${id}:answer`, fitted(texts.simpleState(request), box.width - 4, 13.6), {
-      ...look,
+      ...style,
       y: box.y + 32,
       weight: request.state === 'ok' ? 700 : 440,
     }),

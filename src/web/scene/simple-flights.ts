@@ -207,8 +207,8 @@ function heartbeatLabelMark(
   }
   if (box.x + box.width > stage.width || taken.some((other) => overlapArea(box, other) > 0)) return null
   if ([...positions.values()].some((spot) => circleOverlapDepth(box, spot, 86 * k) > 0)) return null
-  const look = { size, weight: 680, halo: 'bg0', anchor: 'start', layer: 'moving', z: 45 } as const
-  return textMark(`${id}:named`, word, { x: x + 14 * k + 4, y: y + size * 0.36, ...look })
+  const style = { size, weight: 680, halo: 'bg0', anchor: 'start', layer: 'moving', z: 45 } as const
+  return textMark(`${id}:named`, word, { x: x + 14 * k + 4, y: y + size * 0.36, ...style })
 }
 
 const TICK = 'M-4.6 0.4l3.4 4 6-8'
@@ -263,7 +263,7 @@ function messageIcon(
   const wide = word === '' ? 0 : estimateTextWidth(word, size, 680)
   const width = Math.max(height * 0.9, sign + wide + size * 1.1)
   const mark = answer === null ? null : answer === 'yes' ? TICK : CROSS
-  const look = { ...moving, z: 41, size, weight: 680 } as const
+  const style = { ...moving, z: 41, size, weight: 680 } as const
   return {
     marks: [
       shapeMark(id, boxPath(boxAround({ x: 0, y: 0 }, width, height), 3), {
@@ -284,8 +284,8 @@ function messageIcon(
               width: 2.2,
             }),
           ]),
-      ...(answer === null && word === '' ? [textMark(`${id}:word`, '?', { ...look, y: size * 0.36 })] : []),
-      ...(word === '' ? [] : [textMark(`${id}:word`, word, { ...look, x: sign / 2 + 1, y: size * 0.36 })]),
+      ...(answer === null && word === '' ? [textMark(`${id}:word`, '?', { ...style, y: size * 0.36 })] : []),
+      ...(word === '' ? [] : [textMark(`${id}:word`, word, { ...style, x: sign / 2 + 1, y: size * 0.36 })]),
     ],
     extent: { x: width / 2, y: height / 2 },
   }

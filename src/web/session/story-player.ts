@@ -107,16 +107,16 @@ export function createStoryPlayer(
         },
       },
       actors: {
-        stage: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
-        arrive: fromPromise<unknown, StoryMoment>(({ input }) => show(input, input.pos)),
-        walk: fromPromise<AdvanceResult, StoryMoment>(({ input, signal }) => walk(input, signal)),
-        watch: fromCallback<StoryEvent, StoryMoment>(({ sendBack }) => {
+        load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
+        seek: fromPromise<unknown, StoryMoment>(({ input }) => show(input, input.pos)),
+        playTo: fromPromise<AdvanceResult, StoryMoment>(({ input, signal }) => walk(input, signal)),
+        watchPlayhead: fromCallback<StoryEvent, StoryMoment>(({ sendBack }) => {
           const here = frames.currentPos()
           return store.subscribe(() => {
             if (comparePos(frames.currentPos(), here) !== 0) sendBack({ type: 'DIVERGE' })
           })
         }),
-        judge: fromCallback<StoryEvent, LoadedStory>(({ input, sendBack }) => {
+        checkGoal: fromCallback<StoryEvent, LoadedStory>(({ input, sendBack }) => {
           let isOver = false
           let leave = (): void => undefined
           void importLoader().then(({ watchGoal }) => {

@@ -32,7 +32,7 @@ class Page {
     chunks: {
       line: () => Promise.resolve(line),
       panel: () => Promise.resolve(handlePanelQuery),
-      promises: () => Promise.resolve([]),
+      checkers: () => Promise.resolve([]),
       inspect: () => Promise.resolve(handleInspectRequest),
       guide: () => Promise.resolve(handleGuideRequest),
       dirs: () => Promise.resolve(validateDataDirs),

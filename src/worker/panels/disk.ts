@@ -111,8 +111,8 @@ function recordCardOf(
   const at = records.findIndex((record) => record.offset <= offset && offset < record.offset + record.bytes)
   const record = records[at]
   if (record !== undefined) {
-    const standing = createRecordClassifier(segment, memberLogProgress(member))(record, at)
-    const item = buildRecordItem(bytes, record, standing, nameOf)
+    const status = createRecordClassifier(segment, memberLogProgress(member))(record, at)
+    const item = buildRecordItem(bytes, record, status, nameOf)
     return buildRecordCard(segment.path, bytes, item, records[at - 1]?.crc ?? initialCrc)
   }
   const broken = findSegmentDamage(segment)

@@ -34,7 +34,7 @@ export function buildWalStrip(
   const from = Math.max(0, Math.floor(window.from ?? file.length - window.bytes))
   const to = Math.min(file.length, from + window.bytes)
   const broken = findSegmentDamage(segment)
-  const standing = createRecordClassifier(segment, progress)
+  const classify = createRecordClassifier(segment, progress)
   const folds = new RecordFolder(
     Math.max(window.foldBytes, Math.ceil((to - from) / MAX_ITEMS)),
     (record, status) => buildRecordItem(file, record, status, nameOf),
@@ -43,7 +43,7 @@ export function buildWalStrip(
   for (let i = firstAt(records, from); i < records.length; i++) {
     const record = records[i]
     if (record === undefined || record.offset >= to) break
-    folds.add(record, standing(record, i))
+    folds.add(record, classify(record, i))
   }
   if (broken !== null && broken.offset < to) {
     const damaged = damagedFrame(file, broken.offset)
@@ -103,24 +103,24 @@ function firstAt(records: readonly IndexedRecord[], offset: number): number {
  */
 class RecordFolder {
   private readonly items: WalStripItem[] = []
-  private open: { records: IndexedRecord[]; standing: WalRecordStatus; bytes: number } | null = null
+  private open: { records: IndexedRecord[]; status: WalRecordStatus; bytes: number } | null = null
 
   constructor(
     private readonly foldBytes: number,
-    private readonly toItem: (record: IndexedRecord, standing: WalRecordStatus) => WalRecordItem,
+    private readonly toItem: (record: IndexedRecord, status: WalRecordStatus) => WalRecordItem,
   ) {}
 
-  add(record: IndexedRecord, standing: WalRecordStatus): void {
+  add(record: IndexedRecord, status: WalRecordStatus): void {
     if (record.bytes >= this.foldBytes) {
       this.close()
-      this.items.push(this.toItem(record, standing))
+      this.items.push(this.toItem(record, status))
       return
     }
-    if (this.open !== null && !canMerge(this.open.standing, standing)) this.close()
-    this.open ??= { records: [], standing, bytes: 0 }
+    if (this.open !== null && !canMerge(this.open.status, status)) this.close()
+    this.open ??= { records: [], status, bytes: 0 }
     this.open.records.push(record)
     this.open.bytes += record.bytes
-    if (rank(standing) > rank(this.open.standing)) this.open.standing = standing
+    if (rank(status) > rank(this.open.status)) this.open.status = status
     if (this.open.bytes >= this.foldBytes) this.close()
   }
 
@@ -134,13 +134,13 @@ class RecordFolder {
     this.open = null
     const [first, ...more] = open?.records ?? []
     if (open === null || first === undefined) return
-    this.items.push(more.length === 0 ? this.toItem(first, open.standing) : foldOf(open.records, open))
+    this.items.push(more.length === 0 ? this.toItem(first, open.status) : foldOf(open.records, open))
   }
 }
 
 function foldOf(
   records: readonly IndexedRecord[],
-  { bytes, standing: status }: { readonly bytes: number; readonly standing: WalRecordStatus },
+  { bytes, status: status }: { readonly bytes: number; readonly status: WalRecordStatus },
 ): WalRecordGroup {
   const entries = records.filter(({ type }) => type === 'entry')
   return {
@@ -162,8 +162,8 @@ function canMerge(a: WalRecordStatus, b: WalRecordStatus): boolean {
   return a === b || (rank(a) > 0 && rank(b) > 0)
 }
 
-function rank(standing: WalRecordStatus): number {
-  switch (standing) {
+function rank(status: WalRecordStatus): number {
+  switch (status) {
     case 'overwritten':
     case 'buffered':
       return 0

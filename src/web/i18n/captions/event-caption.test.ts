@@ -354,7 +354,7 @@ const EVENTS: readonly TraceEventData[] = [
 ]
 
 test('every captioned event kind has an example', () => {
-  const caption = Object.entries(KINDS).flatMap(([kind, { learnt }]) => (learnt === 'drawn' ? [] : [kind]))
+  const caption = Object.entries(KINDS).flatMap(([kind, { display }]) => (display === 'drawn' ? [] : [kind]))
   expect(caption.filter((kind) => !EVENTS.some((facts) => facts.kind === kind))).toEqual([])
 })
 

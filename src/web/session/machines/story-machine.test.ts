@@ -17,8 +17,8 @@ async function startAtSecondStep(how: AdvanceResult) {
   const story = createActor(
     storyMachine.provide({
       actors: {
-        stage: fromPromise<LoadedStory, StoryLoadRequest>(() => Promise.resolve(SCENE)),
-        walk: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve(how)),
+        load: fromPromise<LoadedStory, StoryLoadRequest>(() => Promise.resolve(SCENE)),
+        playTo: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve(how)),
       },
     }),
     { clock },

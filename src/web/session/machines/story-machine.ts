@@ -96,38 +96,38 @@ const REVEAL_DELAY_MS = 3000
 /** Navigation transitions shared by the states in which a story is being narrated. */
 const NAVIGATION_TRANSITIONS = {
   BACK: [
-    { guard: 'wasAnswered', target: 'arriving', actions: 'ask' },
+    { guard: 'wasAnswered', target: 'arriving', actions: 'undoAnswer' },
     { guard: 'hasBefore', target: 'arriving', actions: 'back' },
-    { guard: 'isBehind', target: 'arriving', actions: 'resumeLesson' },
+    { guard: 'hasSuspendedLesson', target: 'arriving', actions: 'resumeLesson' },
   ],
-  GO: { guard: 'hasStep', target: 'arriving', actions: 'go' },
-  LESSON: { guard: 'isBehind', target: 'arriving', actions: 'resumeLesson' },
+  GO: { guard: 'hasStep', target: 'arriving', actions: 'goToStep' },
+  LESSON: { guard: 'hasSuspendedLesson', target: 'arriving', actions: 'resumeLesson' },
 } as const
 
 /** Transitions shared by the states in which the user works on an assignment. */
 const ASSIGNMENT_TRANSITIONS = {
-  AGAIN: { target: 'arriving', actions: 'begin' },
+  AGAIN: { target: 'arriving', actions: 'restart' },
   SET: { guard: 'isFree', target: 'staging', actions: 'set' },
-  REVEAL: { guard: 'isDrill', target: 'lifted', actions: 'lift' },
+  REVEAL: { guard: 'isDrill', target: 'lifted', actions: 'reveal' },
 } as const
 
 /**
  * State machine for the user's progress through a story. The `narrating` tag means the caption matches the displayed moment,
  * and `attempting` that the user is working on an assignment.
  *
- * `story-player.ts` provides the side effects: `stage` simulates the page, `arrive` seeks to a moment, `walk` plays to
- * one, `watch` reports when the user moves away, `judge` checks the goal, and `play` starts playback.
+ * `story-player.ts` provides the side effects: `load` simulates the page, `seek` seeks to a moment, `playTo` plays to
+ * one, `watchPlayhead` reports when the user moves away, `checkGoal` checks the goal, and `play` starts playback.
  */
 export const storyMachine = setup({
   types: TYPES,
   actors: {
-    stage: fromPromise<LoadedStory, StoryLoadRequest>(() =>
+    load: fromPromise<LoadedStory, StoryLoadRequest>(() =>
       Promise.reject(new Error('the story player must provide this actor')),
     ),
-    arrive: fromPromise<unknown, StoryMoment>(() => Promise.resolve()),
-    walk: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve('shown')),
-    watch: fromCallback<StoryEvent, StoryMoment>(() => undefined),
-    judge: fromCallback<StoryEvent, LoadedStory>(() => undefined),
+    seek: fromPromise<unknown, StoryMoment>(() => Promise.resolve()),
+    playTo: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve('shown')),
+    watchPlayhead: fromCallback<StoryEvent, StoryMoment>(() => undefined),
+    checkGoal: fromCallback<StoryEvent, LoadedStory>(() => undefined),
   },
   guards: {
     hasNext: ({ context }) => computeNextPosition(context) !== null,
@@ -140,20 +140,20 @@ export const storyMachine = setup({
     isTask: ({ context }) => context.story?.task != null,
     isDrill: ({ context }) => getStoryMode(context) === 'drill',
     hasAnother: ({ context }) => getRandomQuestionId(context) !== null,
-    isBehind: ({ context }) => context.suspended !== null,
+    hasSuspendedLesson: ({ context }) => context.suspended !== null,
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
     isSolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.judged.solved !== null,
     isUnsolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.judged.solved === null,
-    isStop: ({ context, event }) => event.type === 'GO' && context.story?.steps[event.step] !== undefined,
+    isStep: ({ context, event }) => event.type === 'GO' && context.story?.steps[event.step] !== undefined,
     hasStep: ({ context, event }) =>
       event.type === 'GO' &&
       context.story?.steps[event.step] !== undefined &&
       (event.step !== context.step || context.answer !== null),
   },
   actions: {
-    take: assign(({ event }) => {
+    open: assign(({ event }) => {
       assertEvent(event, 'OPEN')
       const step = event.step ?? 0
       return {
@@ -164,21 +164,21 @@ export const storyMachine = setup({
         resumes: event.resumes ?? false,
       }
     }),
-    forget: assign(CLOSED_STORY_CONTEXT),
+    close: assign(CLOSED_STORY_CONTEXT),
     play: () => undefined,
-    say: assign({ captionAt: ({ context: { step, answer, part } }) => ({ step, answer, part }) }),
+    showCaption: assign({ captionAt: ({ context: { step, answer, part } }) => ({ step, answer, part }) }),
     settle: assign({ fresh: false }),
-    on: assign(({ context }) => computeNextPosition(context) ?? {}),
+    advance: assign(({ context }) => computeNextPosition(context) ?? {}),
     back: assign(({ context }) => moveToStep(context, context.step - 1)),
-    ask: assign(({ context: { answer, part } }) =>
+    undoAnswer: assign(({ context: { answer, part } }) =>
       part > 0 ? { answer, part: part - 1 } : { answer: null },
     ),
-    go: assign(({ context, event }) => (event.type === 'GO' ? moveToStep(context, event.step) : {})),
-    reword: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
+    goToStep: assign(({ context, event }) => (event.type === 'GO' ? moveToStep(context, event.step) : {})),
+    translate: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
-    judged: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.judged : {})),
-    begin: assign({ ...INITIAL_GOAL_STATUS, revealedAt: null }),
-    lift: assign({
+    recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.judged : {})),
+    restart: assign({ ...INITIAL_GOAL_STATUS, revealedAt: null }),
+    reveal: assign({
       revealedAt: ({ context, event }) => (event.type === 'REVEAL' ? event.at : context.solved),
     }),
     set: assign(({ context, event }) => {
@@ -222,16 +222,16 @@ export const storyMachine = setup({
   context: CLOSED_STORY_CONTEXT,
   initial: 'closed',
   on: {
-    OPEN: { target: '.staging', actions: 'take' },
-    LEAVE: { target: '.closed', actions: 'forget' },
-    TRANSLATE: { actions: 'reword' },
+    OPEN: { target: '.staging', actions: 'open' },
+    LEAVE: { target: '.closed', actions: 'close' },
+    TRANSLATE: { actions: 'translate' },
   },
   states: {
     closed: {},
     /** The worker is simulating the story's page. */
     staging: {
       invoke: {
-        src: 'stage',
+        src: 'load',
         input: ({ context }) => toStoryLoadRequest(context),
         onDone: [
           {
@@ -260,22 +260,22 @@ export const storyMachine = setup({
     /** Seeking to the current step's moment. */
     arriving: {
       invoke: {
-        src: 'arrive',
+        src: 'seek',
         input: ({ context }) => getStoryMoment(context),
         onDone: [{ guard: 'isTask', target: 'trying', actions: 'play' }, { target: 'here' }],
       },
     },
     here: {
       tags: 'narrating',
-      entry: 'say',
+      entry: 'showCaption',
       exit: 'settle',
       after: { [FRESH_MS]: { guard: 'isFresh', actions: 'settle' } },
-      invoke: { src: 'watch', input: ({ context }) => getStoryMoment(context) },
+      invoke: { src: 'watchPlayhead', input: ({ context }) => getStoryMoment(context) },
       on: {
         ...NAVIGATION_TRANSITIONS,
         NEXT: [
           { guard: 'isFresh', actions: 'settle' },
-          { guard: 'hasNext', target: 'coming', actions: 'on' },
+          { guard: 'hasNext', target: 'coming', actions: 'advance' },
         ],
         REPLAY: { guard: 'canReplay', target: 'rewinding' },
         ANSWER: { guard: 'hasAnswer', target: 'coming', actions: 'choose' },
@@ -286,7 +286,7 @@ export const storyMachine = setup({
     /** Seeking back to where playback of the step or answer starts. */
     rewinding: {
       invoke: {
-        src: 'arrive',
+        src: 'seek',
         input: ({ context }) => {
           const stop = getStoryMoment(context)
           return { ...stop, pos: stop.from ?? stop.pos }
@@ -297,7 +297,7 @@ export const storyMachine = setup({
     /** Playing toward the current step's moment. */
     coming: {
       invoke: {
-        src: 'walk',
+        src: 'playTo',
         input: ({ context }) => getStoryMoment(context),
         onDone: [
           {
@@ -314,28 +314,31 @@ export const storyMachine = setup({
     away: {
       on: {
         NEXT: 'arriving',
-        GO: { guard: 'isStop', target: 'arriving', actions: 'go' },
+        GO: { guard: 'isStep', target: 'arriving', actions: 'goToStep' },
         LESSON: NAVIGATION_TRANSITIONS.LESSON,
       },
     },
     /** The user is working on an assignment. */
     trying: {
       tags: 'attempting',
-      invoke: { src: 'judge', input: ({ context }) => toLoadedStory(context) },
+      invoke: { src: 'checkGoal', input: ({ context }) => toLoadedStory(context) },
       on: {
         ...ASSIGNMENT_TRANSITIONS,
-        GOAL_CHECKED: [{ guard: 'isSolved', target: 'solved', actions: 'judged' }, { actions: 'judged' }],
+        GOAL_CHECKED: [
+          { guard: 'isSolved', target: 'solved', actions: 'recordGoal' },
+          { actions: 'recordGoal' },
+        ],
         HINT: { guard: 'hasHint', actions: 'hint' },
       },
     },
     /** The goal has been reached. Undoing the solution returns to `trying`. */
     solved: {
       tags: 'attempting',
-      invoke: { src: 'judge', input: ({ context }) => toLoadedStory(context) },
+      invoke: { src: 'checkGoal', input: ({ context }) => toLoadedStory(context) },
       after: { [REVEAL_DELAY_MS]: ASSIGNMENT_TRANSITIONS.REVEAL },
       on: {
         ...ASSIGNMENT_TRANSITIONS,
-        GOAL_CHECKED: { guard: 'isUnsolved', target: 'trying', actions: 'judged' },
+        GOAL_CHECKED: { guard: 'isUnsolved', target: 'trying', actions: 'recordGoal' },
       },
     },
     /** The drill has ended and the cluster is revealed, so it can be inspected and replayed. */
