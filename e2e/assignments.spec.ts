@@ -11,17 +11,19 @@ import {
   randomAssignment,
 } from '../tests/random-assignments.ts'
 import { expect, test, readTraceHash } from './site.ts'
+import { pressUntil } from './user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true })
 const status = (page: Page) => page.getByTestId('task-status')
 const SLOW = { timeout: 30_000 }
 
 async function create(page: Page, what: string): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
   await button(page, 'Create').click()
-  await button(page, what).click()
+  await menuItem(page, what).click()
 }
 
 async function copyLink(page: Page, name: string): Promise<string> {
@@ -110,7 +112,7 @@ test('a captioned run opens at the moment the caption was written', async ({ pag
     decodeLinkText(viewer.url().split('story=')[1] ?? '', 1e6),
   )
   await button(viewer, 'A run with captions').click()
-  await button(viewer, 'Handout').click()
+  await menuItem(viewer, 'Handout').click()
   await expect(viewer.getByRole('dialog')).toContainText('All *three* are back.', SLOW)
   await viewer.keyboard.press('Escape')
   await viewer.getByRole('button', { name: /^Embed/ }).click()
@@ -203,6 +205,12 @@ async function press(page: Page, target: Locator): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
+async function createByKeyboard(page: Page, what: string): Promise<void> {
+  await press(page, button(page, 'Create'))
+  await pressUntil('ArrowDown', menuItem(page, what))
+  await page.keyboard.press('Enter')
+}
+
 test('by keyboard: an assignment is created, survives a reload, is solved in a few keystrokes and is graded', async ({
   page,
   context,
@@ -219,8 +227,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
     `${site}#t=12s&play=0&r=${encodeRecording({ ...run, config: { ...run.config, workload: 0 } })}`,
   )
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
-  await press(page, button(page, 'Create'))
-  await press(page, button(page, 'Make a task'))
+  await createByKeyboard(page, 'Make a task')
   await tabTo(page, page.getByLabel('Title'))
   await page.keyboard.type('By keys')
   await page.reload()
@@ -250,8 +257,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'], SLOW)
   await again.close()
 
-  await press(page, button(page, 'Create'))
-  await press(page, button(page, 'Grade the links of a class'))
+  await createByKeyboard(page, 'Grade the links of a class')
   await tabTo(page, page.getByLabel(/^Paste the links/))
   await page.keyboard.insertText(submission)
   await press(page, button(page, 'Grade'))

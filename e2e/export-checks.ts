@@ -31,7 +31,7 @@ async function downloadSvg(page: Page): Promise<string> {
   await page.getByRole('button', { name: /^(Save picture|保存画面)$/ }).click()
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'SVG', exact: true }).click(),
+    page.getByRole('menuitem', { name: 'SVG', exact: true }).click(),
   ])
   expect(download.suggestedFilename()).toMatch(/\.svg$/)
   // Dismiss the confirmation, because it covers the narration that later checks inspect.

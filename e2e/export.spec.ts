@@ -11,7 +11,7 @@ async function savePicture(page: Page, kind: 'SVG' | 'PNG'): Promise<{ name: str
   await page.getByRole('button', { name: 'Save picture' }).click()
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: kind, exact: true }).click(),
+    page.getByRole('menuitem', { name: kind, exact: true }).click(),
   ])
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) }
 }

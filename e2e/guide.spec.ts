@@ -102,7 +102,7 @@ test('a lesson prints as a handout with an image per step, the questions, and th
   await page.goto(`${site}#lesson=who-may-lead&motion=reduced`)
   await waitForStep(page)
   await page.getByRole('heading', { name: 'Several servers want to lead' }).getByRole('button').click()
-  await page.getByRole('button', { name: 'Handout' }).click()
+  await page.getByRole('menuitem', { name: 'Handout' }).click()
   const handout = page.locator('[data-handout]')
   await expect(handout.getByRole('img', { name: /^The cluster in step/ })).toHaveCount(13)
   await expect(handout.getByRole('heading', { name: 'Answers' })).toBeVisible()
@@ -285,7 +285,7 @@ test.describe('on a phone, in Chinese', () => {
     await test.step('leaving the lesson for the playground keeps the stage large enough for touch', async () => {
       await page.getByRole('heading', { level: 2 }).getByRole('button').tap()
       await expect(page.getByText('Esc')).toBeHidden()
-      await page.getByRole('button', { name: '从这里自己玩' }).tap()
+      await page.getByRole('menuitem', { name: '从这里自己玩' }).tap()
       await expect(story).toHaveCount(0)
       const stageBox = await page.getByRole('main').boundingBox()
       expect(stageBox?.height).toBeGreaterThan(280)

@@ -86,7 +86,7 @@ test('a directory can be opened, browsed by keyboard and closed again', async ({
   )
   await expect(inspectPanel(page).getByText('The CRC chain holds')).toBeVisible()
 
-  await inspectPanel(page).getByRole('button', { name: 'Records' }).press('Enter')
+  await inspectPanel(page).getByRole('tab', { name: 'Records' }).press('Enter')
   const grid = inspectPanel(page).getByRole('grid')
   await expect(grid.getByRole('row').nth(3)).toBeVisible()
   await grid.focus()
@@ -98,7 +98,7 @@ test('a directory can be opened, browsed by keyboard and closed again', async ({
   await expect(inspectPanel(page).getByRole('status')).toContainText(/^\d+ of \d+ records$/)
   await expect(grid.getByRole('row').nth(1)).toContainText('v3:put')
 
-  await inspectPanel(page).getByRole('button', { name: 'Compare' }).press('Enter')
+  await inspectPanel(page).getByRole('tab', { name: 'Compare' }).press('Enter')
   await expect(inspectPanel(page).getByText('they hold the same entries')).toBeVisible()
   await expect(inspectPanel(page).getByText('Held by a majority (2 of 3): up to index 24.')).toBeVisible()
 
@@ -194,7 +194,7 @@ test('files can be inspected when the page is loaded from a file: URL', async ({
   const db = readSampleFiles('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
   await drop(page, 'db', db)
   await expect(inspectPanel(page).getByText('app/')).toBeHidden()
-  await inspectPanel(page).getByRole('button', { name: 'Space' }).click()
+  await inspectPanel(page).getByRole('tab', { name: 'Space' }).click()
   await expect(inspectPanel(page).getByText('app/', { exact: true })).toBeVisible()
 })
 
@@ -381,7 +381,7 @@ test('opened files keep their view state while another panel or another input is
   await openInspectPanel(page, site)
   const db = readSampleFiles('a-single').find(({ path }) => path.endsWith('/db'))?.bytes ?? new Uint8Array(0)
   await drop(page, 'db', db)
-  await inspectPanel(page).getByRole('button', { name: 'Space' }).click()
+  await inspectPanel(page).getByRole('tab', { name: 'Space' }).click()
   const space = inspectPanel(page).getByText('app/', { exact: true })
   await expect(space).toBeVisible()
   await page.getByRole('tab', { name: 'Console' }).click()

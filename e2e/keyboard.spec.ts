@@ -148,3 +148,37 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
     await openSharedLink(page)
   })
 })
+
+test('a menu works by arrow keys, typeahead and Escape, and its keys trigger no shortcuts', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#scene=later-term&step=3`)
+  await expect(page.locator('[data-story=here]')).toBeVisible()
+  const trigger = page.getByRole('banner').getByRole('heading', { level: 2 }).getByRole('button')
+  const menu = page.getByRole('menu')
+  const items = menu.getByRole('menuitem')
+  await trigger.press('Enter')
+  await expect(items.first()).toBeFocused()
+  await page.keyboard.press('ArrowDown')
+  await expect(items.nth(1)).toBeFocused()
+  await page.keyboard.press('End')
+  await expect(items.last()).toBeFocused()
+  const handout = menu.getByRole('menuitem', { name: 'Handout' })
+  await page.keyboard.type('hand', { delay: 50 })
+  await expect(handout).toBeFocused()
+
+  // Outside a menu, these keys start presentation mode, go to the next step and leave the story.
+  for (const key of ['l', 'ArrowRight', 'Escape']) await page.keyboard.press(key)
+  await expect(menu).toHaveCount(0)
+  await expect(trigger).toBeFocused()
+  await expect(page).toHaveURL(/#scene=later-term&step=3$/)
+
+  await test.step('a dialog opened from the menu returns the focus to the trigger', async () => {
+    await page.keyboard.press('Enter')
+    await handout.press('Enter')
+    await expect(page.getByRole('dialog')).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(trigger).toBeFocused()
+  })
+})

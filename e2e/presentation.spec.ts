@@ -25,7 +25,7 @@ test('Space toggles playback after a tab is clicked, and popovers stay on screen
   await page.setViewportSize({ width: 940, height: 620 })
   for (const name of ['Jump to', 'Save picture']) {
     await page.getByRole('button', { name }).click()
-    await expectOnScreen(page.locator('[popover]:popover-open'))
+    await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
     await page.keyboard.press('Escape')
   }
 })
@@ -57,7 +57,7 @@ test.describe('in presentation mode', () => {
     expect(await findSmallText(page)).toEqual([])
 
     await caption(page).getByRole('button', { name: 'vote' }).click()
-    await expectOnScreen(page.locator('[popover]:popover-open'))
+    await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
     await page.keyboard.press('Escape')
     const previousCaption = (await caption(page).textContent()) ?? ''
     await page.keyboard.press('PageDown')

@@ -199,12 +199,16 @@ const TOUCH: InputMethod = {
 export const INPUT_METHODS: readonly InputMethod[] = [POINTER, KEYBOARD, TOUCH]
 
 /** Presses `key` repeatedly until `target` has focus. */
-async function pressUntil(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
+export async function pressUntil(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
   await expect(target).toBeVisible()
   // Resolving a locator by role scans the whole page, so do it once and not after every key.
   const handle = await target.elementHandle()
   const hasFocus = (): Promise<boolean> => handle.evaluate((element) => element === document.activeElement)
-  for (let i = 0; i < 150 && !(await hasFocus()); i++) await target.page().keyboard.press(key)
+  for (let i = 0; i < 150 && !(await hasFocus()); i++) {
+    await target.page().keyboard.press(key)
+    // Radix moves the focus in a timer.
+    if (key === 'ArrowDown') await target.page().evaluate(() => new Promise((resolve) => setTimeout(resolve)))
+  }
   await expect(target).toBeFocused()
 }
 

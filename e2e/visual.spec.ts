@@ -119,7 +119,9 @@ test('the visual checks detect a folded difference, a hidden value and an off-sc
     document.querySelector('[data-log-fold]')!.textContent = 'boot · 3'
     document.querySelector('[data-log-cell="n1:13"] [data-words]')!.textContent = 'k1…'
   })
-  await page.addStyleTag({ content: '[popover] { left: -40px !important; right: auto !important }' })
+  await page.addStyleTag({
+    content: '[data-radix-popper-content-wrapper] { transform: translateX(-40px) !important }',
+  })
   const found = (await findVisualProblems(page, false)).join('\n')
   for (const fault of ['a difference is folded', 'a cell hides its value', 'a popover outside the screen'])
     expect(found).toContain(fault)

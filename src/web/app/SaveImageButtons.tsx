@@ -10,12 +10,13 @@ import {
 import { captureScene } from '../ui/stage/scene-capture.ts'
 import styles from './SaveImageMenu.module.css'
 
-/** Buttons that save the stage as an SVG or PNG file. `onDone` is called on click, before the save completes. */
-export function SaveImageButtons({ onDone }: { readonly onDone: () => void }) {
+export const IMAGE_FORMATS: readonly ImageFormat[] = ['svg', 'png']
+
+/** Returns a function that downloads the stage as an image and reports the result in a notice. */
+export function useSaveImage(): (kind: ImageFormat) => void {
   const t = useT()
   const session = useSession()
-  const save = (kind: ImageFormat): void => {
-    onDone()
+  return (kind) => {
     const scene = captureScene()
     if (scene === null) return
     const stem = imageFileStem(session.playhead())
@@ -27,14 +28,26 @@ export function SaveImageButtons({ onDone }: { readonly onDone: () => void }) {
       },
     )
   }
+}
+
+/** Buttons that save the stage as an SVG or PNG file. `onDone` is called on click, before the save completes. */
+export function SaveImageButtons({ onDone }: { readonly onDone: () => void }) {
+  const save = useSaveImage()
   return (
     <span className={styles.buttons}>
-      <button className={kit.button} type="button" onClick={() => save('svg')}>
-        SVG
-      </button>
-      <button className={kit.button} type="button" onClick={() => save('png')}>
-        PNG
-      </button>
+      {IMAGE_FORMATS.map((format) => (
+        <button
+          key={format}
+          className={kit.button}
+          type="button"
+          onClick={() => {
+            onDone()
+            save(format)
+          }}
+        >
+          {format.toUpperCase()}
+        </button>
+      ))}
     </span>
   )
 }

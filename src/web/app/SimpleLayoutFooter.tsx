@@ -6,6 +6,7 @@ import { sourceToPageName } from '../../model/story/source.ts'
 import controls from '../ui/kit/controls.module.css'
 import { GUIDE_TEXTS } from '../ui/kit/guide-texts.ts'
 import { getExerciseRequests } from '../ui/kit/lesson-layers.ts'
+import { Toolbar, ToolbarButton } from '../ui/kit/Toolbar.tsx'
 import styles from './SimpleLayoutFooter.module.css'
 
 /**
@@ -27,12 +28,12 @@ function ExerciseToolbar({ page }: { readonly page: string }) {
   const session = useSession()
   const isPlaying = useMode(selectPlaybackMode) === 'playing'
   return (
-    <div className={styles.tools} role="toolbar" aria-label={t('fewTools')}>
+    <Toolbar className={styles.tools} aria-label={t('fewTools')}>
       <p>{t('pressServer')}</p>
       {getExerciseRequests(page).map((request) => (
-        <button
+        <ToolbarButton
           key={request.verb}
-          type="button"
+
           className={controls.button}
           onClick={() => {
             session.updateForm({ ...request, to: null })
@@ -41,12 +42,12 @@ function ExerciseToolbar({ page }: { readonly page: string }) {
           }}
         >
           {t(request.verb === 'put' ? 'writeIt' : 'readIt', request)}
-        </button>
+        </ToolbarButton>
       ))}
-      <button type="button" className={controls.button} onClick={() => session.toggle()}>
+      <ToolbarButton className={controls.button} onClick={() => session.toggle()}>
         {t(isPlaying ? 'stopTime' : 'letTimeRun')}
-      </button>
-    </div>
+      </ToolbarButton>
+    </Toolbar>
   )
 }
 

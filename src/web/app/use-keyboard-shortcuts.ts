@@ -4,6 +4,7 @@ import { selectArmedTool } from '../session/machines/modes.ts'
 import { useApp, useMode, useSession } from '../session/session-context.tsx'
 import { START_POS } from '../../model/position.ts'
 import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
+import { isOverlayOpen } from '../ui/kit/overlay.ts'
 import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
 import { setTimelineOpen } from '../ui/timeline/timeline-preference.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
@@ -11,8 +12,8 @@ import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 import { PLAYGROUND } from '../session/route.ts'
 
 /**
- * Installs the global keyboard shortcuts. They work wherever the focus is, except in text fields, in dialogs and for
- * keys that a component has handled with `preventDefault`.
+ * Installs the global keyboard shortcuts. They work wherever the focus is, except in text fields, in dialogs, while
+ * a menu or popover is open, and for keys that a component has handled with `preventDefault`.
  */
 export function useKeyboardShortcuts(onHelp: () => void): void {
   const session = useSession()
@@ -21,7 +22,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
   const lock = embed?.lock ?? null
   const clickedControl = useRef<Element | null>(null)
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.altKey || inDialog(event.target)) return
+    if (event.defaultPrevented || event.altKey || inDialog(event.target) || isOverlayOpen()) return
     if (event.ctrlKey || event.metaKey) return historyKey(event)
     if (isTextField(event.target) || handlesNavigationKey(event)) return
     if (event.key === 'e' || event.key === 'E')
@@ -78,9 +79,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     const press = (key: string) => (): void =>
       document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)?.click()
     const next = press('ArrowRight')
-    // With a popover open, Escape closes only the popover.
-    if (event.key === 'Escape')
-      return document.querySelector(':popover-open') === null ? () => session.navigate(PLAYGROUND) : null
+    if (event.key === 'Escape') return () => session.navigate(PLAYGROUND)
     if (event.key === 'PageDown') return next
     if (now.matches('away')) return null
     if (event.key === 'ArrowRight' || (event.key === ' ' && !takesSpace(event.target))) return next
@@ -122,6 +121,8 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
 
   useEffect(() => {
     const mute = (event: KeyboardEvent): void => {
+      // A menu needs letters for typeahead.
+      if (event.target instanceof Element && event.target.closest('[role=menu]') !== null) return
       if (!letterShortcutsSetting.on() && isLetter(event) && !isTextField(event.target))
         event.stopPropagation()
     }

@@ -1,4 +1,5 @@
-import { useEffect, useRef } from 'react'
+import { Anchor, Root } from 'radix-ui/popover'
+import { useMemo, useState } from 'react'
 
 import { storyKey } from '../../../model/story/source.ts'
 import { GLOSSARY_TERMS, type TermId } from '../../../model/story/terms.ts'
@@ -8,7 +9,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from './controls.module.css'
 import { RichText } from './RichText.tsx'
-import { positionPopover } from './position-popover.ts'
+import { PopoverContent } from './Popover.tsx'
 import styles from './GlossaryCard.module.css'
 import { usePlaybackHold } from './use-playback-hold.ts'
 import { useWhyCard } from './why-context.tsx'
@@ -34,7 +35,6 @@ export function GlossaryCard(props: CardProps) {
   return glossary?.lang === t.lang ? <Card {...props} glossary={glossary} /> : null
 }
 
-/** The popover itself. Built from spans because it is nested inside a paragraph. */
 function Card({
   openTerm: { term, button },
   glossary,
@@ -43,7 +43,8 @@ function Card({
   const t = useT()
   const session = useSession()
   const { close: closeWhy } = useWhyCard()
-  const card = useRef<HTMLSpanElement>(null)
+  const [card, setCard] = useState<HTMLElement | null>(null)
+  const anchor = useMemo(() => ({ current: createAnchor(button, card) }), [button, card])
   // An embed must stay on its own run, so it gets no story link.
   const isFullPage = useApp(({ view }) => view.embed === null)
   const demo = GLOSSARY_TERMS[term]
@@ -51,55 +52,55 @@ function Card({
   const { source } = session.story.getSnapshot().context
   const isHere = source !== null && demo !== null && storyKey(source) === storyKey(demo.source)
   usePlaybackHold(true)
-  useEffect(() => {
-    card.current?.showPopover()
-    const room = (around: Element): number => {
-      const { top, bottom } = around.getBoundingClientRect()
-      return Math.max(top, innerHeight - bottom)
-    }
-    // Avoid covering the sentence being read unless there is no other room.
-    const sentence = button.closest('p, dd') ?? button
-    const avoid = room(sentence) > (card.current?.offsetHeight ?? 0) + 16 ? sentence : button
-    const { top, bottom } = avoid.getBoundingClientRect()
-    positionPopover(card.current, button, top > innerHeight - bottom ? 'bottom' : 'top', 'left', avoid)
-    card.current?.focus({ preventScroll: true })
-  }, [button])
+  const { top, bottom } = anchor.current.getBoundingClientRect()
   return (
-    <span
-      ref={card}
-      popover="auto"
-      role="dialog"
-      aria-label={glossary.terms[term].term}
-      tabIndex={-1}
-      className={styles.card}
-      onToggle={(event) => event.newState === 'closed' && onClose()}
-      onKeyDown={(event) => {
-        // Escape closes only this card, not the story or why-card that contains the term.
-        if (event.key !== 'Escape') return
-        event.preventDefault()
-        event.stopPropagation()
-        onClose()
-        button.focus({ preventScroll: true })
-      }}
-    >
-      <b>{glossary.terms[term].term}</b>
-      <span>
-        <RichText parts={fillCaptionTemplate(glossary.terms[term].definition, {}, t.lang)} />
-      </span>
-      {demo !== null && isFullPage && !isHere && (
-        <button
-          type="button"
-          className={styles.see}
-          onClick={() => {
-            onClose()
-            closeWhy()
-            session.openStory(demo.source, demo.step)
-          }}
-        >
-          <span className={controls.link}>{t('why.seeIt')}</span>{' '}
-          <small>{getStoryTitle(demo.source, guide)}</small>
-        </button>
-      )}
-    </span>
+    <Root open onOpenChange={onClose}>
+      <Anchor virtualRef={anchor} />
+      <PopoverContent
+        ref={setCard}
+        opener={button}
+        aria-label={glossary.terms[term].term}
+        side={top > innerHeight - bottom ? 'top' : 'bottom'}
+        align="start"
+        className={styles.card}
+        // A click on the term toggles the card itself.
+        onPointerDownOutside={(event) =>
+          event.target instanceof Node && button.contains(event.target) && event.preventDefault()
+        }
+      >
+        <b>{glossary.terms[term].term}</b>
+        <span>
+          <RichText parts={fillCaptionTemplate(glossary.terms[term].definition, {}, t.lang)} />
+        </span>
+        {demo !== null && isFullPage && !isHere && (
+          <button
+            type="button"
+            className={styles.see}
+            onClick={() => {
+              onClose()
+              closeWhy()
+              session.openStory(demo.source, demo.step)
+            }}
+          >
+            <span className={controls.link}>{t('why.seeIt')}</span>{' '}
+            <small>{getStoryTitle(demo.source, guide)}</small>
+          </button>
+        )}
+      </PopoverContent>
+    </Root>
   )
+}
+
+/** Creates an anchor as wide as the term and as tall as its sentence, which the card covers only if it must. */
+function createAnchor(button: HTMLElement, card: HTMLElement | null) {
+  return {
+    contextElement: button,
+    getBoundingClientRect(): DOMRect {
+      const word = button.getBoundingClientRect()
+      const sentence = (button.closest('p, dd') ?? button).getBoundingClientRect()
+      const room = Math.max(sentence.top, innerHeight - sentence.bottom)
+      const { y, height } = room > (card?.scrollHeight ?? 0) + 16 ? sentence : word
+      return new DOMRect(word.x, y, word.width, height)
+    },
+  }
 }

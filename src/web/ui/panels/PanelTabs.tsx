@@ -1,4 +1,5 @@
-import { use, type KeyboardEvent } from 'react'
+import * as Tabs from 'radix-ui/tabs'
+import { use } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession, useStory } from '../../session/session-context.tsx'
@@ -33,27 +34,36 @@ export function PanelTabs() {
   const selectTab = (id: typeof activeTab): void =>
     session.setView(id === 'subject' ? { showsSideView: true } : { panel: id })
   return (
-    <div className={styles.panels}>
+    <Tabs.Root
+      className={styles.panels}
+      value={activeTab}
+      onValueChange={(id) => selectTab(id as typeof activeTab)}
+    >
       {ids.length > 1 && (
-        <div className={styles.tabs} role="tablist" aria-label={t('panel.panels')} onKeyDown={moveTab}>
+        <Tabs.List className={styles.tabs} aria-label={t('panel.panels')}>
           {ids.map((id) => (
-            <button
+            <Tabs.Trigger
               key={id}
-              id={`panel-tab-${id}`}
-              type="button"
-              role="tab"
-              aria-selected={id === activeTab}
+              value={id}
               aria-controls="panel-body"
+              // A story can switch panels, and focusing the tab last used would switch back.
               tabIndex={id === activeTab ? 0 : -1}
               className={styles.tab}
               onClick={() => selectTab(id)}
             >
               {titleOf(id)}
-            </button>
+            </Tabs.Trigger>
           ))}
-        </div>
+        </Tabs.List>
       )}
-      <div className={styles.body} id="panel-body" role="tabpanel" aria-label={titleOf(activeTab)}>
+      <Tabs.Content
+        value={activeTab}
+        className={styles.body}
+        id="panel-body"
+        aria-label={titleOf(activeTab)}
+        aria-labelledby={undefined}
+        tabIndex={undefined}
+      >
         {covered ? (
           <p className={styles.covered}>{t('panel.covered')}</p>
         ) : activeTab === 'guide' && customPanel !== null ? (
@@ -63,17 +73,7 @@ export function PanelTabs() {
         ) : (
           <Body />
         )}
-      </div>
-    </div>
+      </Tabs.Content>
+    </Tabs.Root>
   )
-
-  function moveTab(event: KeyboardEvent<HTMLDivElement>): void {
-    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
-    const next = ids[(ids.findIndex((id) => id === activeTab) + step + ids.length) % ids.length]
-    if (step === 0 || next === undefined) return
-    event.preventDefault()
-    event.stopPropagation()
-    selectTab(next)
-    document.getElementById(`panel-tab-${next}`)?.focus()
-  }
 }

@@ -18,6 +18,8 @@ import { sourceToPageName } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
+import { isOverlayOpen } from '../kit/overlay.ts'
+import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { CaptionToolPrompt } from '../stage/CaptionToolPrompt.tsx'
 import { ToolButtons } from '../stage/StageTools.tsx'
 import { CaptionFigure } from '../story/CaptionFigure.tsx'
@@ -244,18 +246,18 @@ function FaultTools({ onDone }: { readonly onDone: () => void }) {
   const selection = useApp(({ view }) => view.selection)
   const armed = useMode(selectArmedTool)
   return (
-    <div className={styles.tools} role="toolbar" aria-label={page('stage.tools')}>
+    <Toolbar className={styles.tools} aria-label={page('stage.tools')}>
       {armed !== null ? (
         <CaptionToolPrompt />
       ) : (
         world !== null && <ToolButtons world={world} selection={selection} armed={null} />
       )}
       {armed === null && (
-        <button type="button" className={styles.closeTools} onClick={onDone}>
+        <ToolbarButton className={styles.closeTools} onClick={onDone}>
           {t('putAway')}
-        </button>
+        </ToolbarButton>
       )}
-    </div>
+    </Toolbar>
   )
 }
 
@@ -313,7 +315,7 @@ function usePresentationKeys(getAction: (key: string) => (() => void) | null): v
     const { target } = event
     const isTyped = target instanceof Element && target.closest('input, textarea, select, dialog') !== null
     // An open glossary card gets the keys, especially Escape.
-    if (isTyped || document.querySelector(':popover-open') !== null) return
+    if (isTyped || isOverlayOpen()) return
     if (event.ctrlKey || event.metaKey || event.altKey) return
     const act = getAction(event.key)
     if (act === null) return

@@ -22,6 +22,7 @@ import { flightPosition } from '../../scene/tracks.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { HANDHELD_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { formatFlightLabel } from '../kit/flight-label.ts'
+import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { getStageActions, type StageAction } from './stage-actions.ts'
 import styles from './Stage.module.css'
 import { sendInputs } from './use-tool.ts'
@@ -71,7 +72,7 @@ export function SelectionToolbar({
   }, [crowded, onCrowded])
   if (actionSet === null || crowded) return null
   const style = placement === null ? undefined : { left: `${placement.box.x}px`, top: `${placement.box.y}px` }
-  return <Toolbar actionSet={actionSet} style={style} />
+  return <ActionToolbar actionSet={actionSet} style={style} />
 }
 
 /**
@@ -84,7 +85,7 @@ export function DockedSelectionToolbar(props: ToolbarProps) {
   const acts = useApp(({ run }) => run.userActions.length)
   const [before] = useState(acts)
   usePlaybackHold(isHandheld && actionSet !== null && acts === before)
-  return actionSet === null ? null : <Toolbar actionSet={actionSet} docked />
+  return actionSet === null ? null : <ActionToolbar actionSet={actionSet} docked />
 }
 
 interface ActionSet {
@@ -120,7 +121,7 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
   return { name, actions, flight }
 }
 
-function Toolbar({
+function ActionToolbar({
   actionSet,
   docked = false,
   style,
@@ -144,27 +145,26 @@ function Toolbar({
     }
   }
   return (
-    <div
+    <Toolbar
       className={docked ? styles.docked : styles.row}
       style={style}
-      role="toolbar"
+
       aria-label={actionSet.name}
       data-actions=""
     >
       {actionSet.actions.map((action) => (
-        <button key={action.id} type="button" className={styles.act} onClick={() => run(action)}>
+        <ToolbarButton key={action.id} className={styles.act} onClick={() => run(action)}>
           {action.label}
-        </button>
+        </ToolbarButton>
       ))}
-      <button
-        type="button"
+      <ToolbarButton
         className={styles.act}
         aria-label={t('stage.close')}
         onClick={() => session.select(null)}
       >
         <X size={16} aria-hidden />
-      </button>
-    </div>
+      </ToolbarButton>
+    </Toolbar>
   )
 }
 

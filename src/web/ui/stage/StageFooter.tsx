@@ -4,6 +4,7 @@ import { useApp, useMode, useSession, useWorldWithoutTimers } from '../../sessio
 import type { StageTarget } from '../../scene/selection.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { HANDHELD_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { Toolbar } from '../kit/Toolbar.tsx'
 import { ToolPrompt } from './ToolPrompt.tsx'
 import { ClientForm, DockedSelectionToolbar } from './lazy-controls.ts'
 import styles from './Stage.module.css'
@@ -32,14 +33,14 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
     return isHandheld || embed !== null ? <ToolPrompt world={world} armed={armed} placement="docked" /> : null
   if (tools && isHandheld) {
     return (
-      <div
+      <Toolbar
         className={styles.docked}
-        role="toolbar"
+
         aria-label={t('stage.tools')}
         onClick={() => session.setToolbarOpen(false)}
       >
         <ToolButtons world={world} selection={selection} armed={armed} />
-      </div>
+      </Toolbar>
     )
   }
   return target === null ? null : (

@@ -9,6 +9,7 @@ import type { World } from '../../../model/protocol/view/world.ts'
 import type { Box } from '../../scene/geometry.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
 import { estimateTextWidth } from '../../scene/text-width.ts'
+import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { NARROW_STAGE_WIDTH } from './stage-breakpoints.ts'
 import { cutLinkInputs } from './stage-inputs.ts'
@@ -36,9 +37,9 @@ export function StageTools({
   const embed = useApp(({ view }) => view.embed !== null)
   if (size.width >= NARROW_STAGE_WIDTH) {
     return (
-      <div className={styles.tools} role="toolbar" aria-label={t('stage.tools')}>
+      <Toolbar className={styles.tools} aria-label={t('stage.tools')}>
         <ToolButtons world={world} selection={selection} armed={armed} />
-      </div>
+      </Toolbar>
     )
   }
   return (
@@ -53,14 +54,14 @@ export function StageTools({
         <Wrench size={20} aria-hidden />
       </button>
       {embed && open && (
-        <div
+        <Toolbar
           className={`${styles.row} ${styles.foot}`}
-          role="toolbar"
+
           aria-label={t('stage.tools')}
           onClick={() => session.setToolbarOpen(false)}
         >
           <ToolButtons world={world} selection={selection} armed={armed} />
-        </div>
+        </Toolbar>
       )}
     </>
   )
@@ -115,8 +116,7 @@ export function ToolButtons({
     <>
       {/* Heal comes first, so that the right-aligned buttons after it do not shift when it appears or disappears. */}
       {hasNetworkFault && (
-        <button
-          type="button"
+        <ToolbarButton
           className={styles.tool}
           onClick={({ currentTarget }) => {
             // The button is about to disappear, so move keyboard focus to the next tool.
@@ -126,20 +126,19 @@ export function ToolButtons({
           }}
         >
           {t('stage.heal')}
-        </button>
+        </ToolbarButton>
       )}
       {member === undefined && <ArmButtons armed={armed} />}
-      <button type="button" className={styles.tool} aria-pressed={armed?.kind === 'cut'} onClick={cut}>
+      <ToolbarButton className={styles.tool} aria-pressed={armed?.kind === 'cut'} onClick={cut}>
         {t('stage.cutLink')}
-      </button>
-      <button
-        type="button"
+      </ToolbarButton>
+      <ToolbarButton
         className={styles.tool}
         aria-pressed={armed?.kind === 'partition'}
         onClick={() => arm({ kind: 'partition', side: [] })}
       >
         {t('stage.partition')}
-      </button>
+      </ToolbarButton>
     </>
   )
 }
@@ -149,14 +148,14 @@ function ArmButtons({ armed }: { readonly armed: ArmedTool | null }) {
   const t = useT()
   const arm = useToggleTool(armed)
   return (['crash', 'pause'] as const).map((kind) => (
-    <button
+    <ToolbarButton
       key={kind}
-      type="button"
+
       className={styles.tool}
       aria-pressed={armed?.kind === kind}
       onClick={() => arm({ kind })}
     >
       {t(`stage.${kind}`)}
-    </button>
+    </ToolbarButton>
   ))
 }

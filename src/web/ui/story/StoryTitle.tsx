@@ -1,12 +1,12 @@
 import { Check, ChevronDown, X } from 'lucide-react'
-import { useId, useRef, useState, type ReactNode } from 'react'
+import { useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { getStoryMode, type StoryContext } from '../../session/machines/story-state.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
 import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
 import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
-import { positionPopover } from '../kit/position-popover.ts'
+import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
 import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
 import { StorySourceDialog } from './StorySourceDialog.tsx'
 import styles from './StoryTitle.module.css'
@@ -19,8 +19,6 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const session = useSession()
   const guide = useGuideForNavigation()
   const context = useStory((state) => state.context)
-  const id = useId()
-  const menu = useRef<HTMLDivElement>(null)
   const [isSourceOpen, setSourceOpen] = useState(false)
   const { source, story, text, suspended } = context
   if (source === null) return <div className={styles.title} />
@@ -33,13 +31,15 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
     // The story's panel was hidden on the phone, so switch to one that leaves the stage its size.
     if (phone) session.setView({ panel: 'log' })
   }
-  const choose = (act: () => void) => (): void => {
-    menu.current?.hidePopover()
-    act()
-  }
   const navItems = buildStoryNavItems(context, guide)
   const title = (suspended?.story ?? story)?.title ?? ''
   const hasHandout = story !== null && story.task === null && suspended === null
+  const trigger = (
+    <button type="button">
+      <span>{title}</span>
+      <ChevronDown size={16} aria-hidden="true" />
+    </button>
+  )
   return (
     <div className={styles.title}>
       {phone ? (
@@ -57,64 +57,47 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
         </>
       )}
       <h2>
-        <button
-          type="button"
-          popoverTarget={id}
-          onClick={(event) => positionPopover(menu.current, event.currentTarget, 'top', 'left')}
-        >
-          <span>{title}</span>
-          <ChevronDown size={16} aria-hidden="true" />
-        </button>
+        <Menu trigger={trigger} align="start">
+          {navItems.length > 0 && (
+            <MenuGroup className={styles.steps}>
+              {navItems
+                .filter(({ name }) => name !== null)
+                .map(({ id, name, isCurrent, event }, index) => (
+                  <MenuItem
+                    key={id}
+                    textValue={name ?? ''}
+                    aria-current={isCurrent ? 'step' : undefined}
+                    onSelect={() => event(session)}
+                  >
+                    <span>
+                      <i>{index + 1}</i> {name}
+                    </span>
+                    {isCurrent && <Check size={16} aria-hidden="true" />}
+                  </MenuItem>
+                ))}
+            </MenuGroup>
+          )}
+          {story !== null && <MenuItem onSelect={() => setSourceOpen(true)}>{t('script')}</MenuItem>}
+          {hasHandout && (
+            <MenuItem onSelect={() => session.setView({ handout: true })}>{t('handout')}</MenuItem>
+          )}
+          <MenuItem onSelect={leave}>
+            <span>
+              {t('leave')} <kbd className={styles.key}>Esc</kbd>
+            </span>
+          </MenuItem>
+          <MenuItem onSelect={toGuide}>{t('leaveStory')}</MenuItem>
+        </Menu>
       </h2>
       <span className={styles.count}>{formatProgress(context, navItems, t)}</span>
       {/* On a phone, an assignment's start screen has already shown this warning. */}
       {source.kind === 'story' && !(phone && story?.task != null) && (
         <span className={styles.untrusted}>{t('stranger')}</span>
       )}
-      <div id={id} ref={menu} popover="auto" className={styles.menu} aria-label={title}>
-        {navItems.length > 0 && (
-          <ol>
-            {navItems
-              .filter(({ name }) => name !== null)
-              .map(({ id, name, isCurrent, event }, index) => (
-                <li key={id}>
-                  <MenuItem isHere={isCurrent} onClick={choose(() => event(session))}>
-                    <i>{index + 1}</i> {name}
-                  </MenuItem>
-                </li>
-              ))}
-          </ol>
-        )}
-        {story !== null && <MenuItem onClick={choose(() => setSourceOpen(true))}>{t('script')}</MenuItem>}
-        {hasHandout && (
-          <MenuItem onClick={choose(() => session.setView({ handout: true }))}>{t('handout')}</MenuItem>
-        )}
-        <MenuItem onClick={choose(leave)}>
-          {t('leave')} <kbd>Esc</kbd>
-        </MenuItem>
-        <MenuItem onClick={choose(toGuide)}>{t('leaveStory')}</MenuItem>
-      </div>
       {isSourceOpen && story !== null && (
         <StorySourceDialog text={text} onClose={() => setSourceOpen(false)} />
       )}
     </div>
-  )
-}
-
-function MenuItem({
-  isHere = false,
-  onClick,
-  children,
-}: {
-  readonly isHere?: boolean
-  readonly onClick: () => void
-  readonly children: ReactNode
-}) {
-  return (
-    <button type="button" aria-current={isHere ? 'step' : undefined} onClick={onClick}>
-      <span>{children}</span>
-      {isHere && <Check size={16} aria-hidden="true" />}
-    </button>
   )
 }
 

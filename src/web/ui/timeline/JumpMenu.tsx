@@ -1,11 +1,11 @@
 import { Ellipsis } from 'lucide-react'
-import { useId, useRef, type ReactNode, type MouseEvent } from 'react'
+import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession, useStory } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import controls from '../kit/controls.module.css'
-import { positionPopover } from '../kit/position-popover.ts'
+import { Popover } from '../kit/Popover.tsx'
 import { PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { BranchRows } from './branches/BranchRows.tsx'
 import styles from './PlaybackControls.module.css'
@@ -13,51 +13,57 @@ import { JumpRows } from './JumpRows.tsx'
 
 /**
  * A popover for running until a condition holds, or jumping to the previous or next election, rejected vote, commit,
- * fault or violation. Escape or an outside click closes it.
+ * fault or violation. It is not an ARIA menu, because it can also hold the speed and step selects.
  */
 export function JumpMenu({
   small = false,
+  onOpenChange,
   children = null,
 }: {
   /** Whether the button shows only an icon. */
   readonly small?: boolean
+  readonly onOpenChange?: (isOpen: boolean) => void
   readonly children?: ReactNode
 }) {
   const t = useT()
-  const id = useId()
   const isForked = useApp(({ run }) => run.branches.length > 0)
   // Disabled while a story asks a question, because jumping ahead would reveal the answer.
   const isHidden = useStory(isAwaitingQuizAnswer)
-  const menu = useRef<HTMLDivElement>(null)
+  const trigger = (
+    <button
+      type="button"
+      className={small ? controls.quiet : `${controls.button} ${styles.jump}`}
+      title={small ? t('timeline.jump') : undefined}
+      disabled={isHidden}
+      aria-keyshortcuts="j"
+    >
+      {!small && <span className={styles.jumpWord}>{t('timeline.jump')}</span>}
+      <Ellipsis
+        className={small ? undefined : styles.jumpDots}
+        size={16}
+        role="img"
+        aria-label={t('timeline.jump')}
+      />
+    </button>
+  )
   return (
-    <>
-      <button
-        type="button"
-        className={small ? controls.quiet : `${controls.button} ${styles.jump}`}
-        title={small ? t('timeline.jump') : undefined}
-        popoverTarget={id}
-        disabled={isHidden}
-        aria-keyshortcuts="j"
-        onClick={(event) =>
-          positionPopover(menu.current, event.currentTarget, 'bottom', small ? 'left' : 'right')
-        }
-      >
-        {!small && <span className={styles.jumpWord}>{t('timeline.jump')}</span>}
-        <Ellipsis
-          className={small ? undefined : styles.jumpDots}
-          size={16}
-          role="img"
-          aria-label={t('timeline.jump')}
-        />
-      </button>
-      <div id={id} ref={menu} popover="auto" className={styles.menu}>
-        <div className={styles.menuUnit}>{children}</div>
-        <RunUntilButtons />
-        <CompareRow />
-        <JumpRows />
-        {isForked && <BranchRows />}
-      </div>
-    </>
+    <Popover
+      trigger={trigger}
+      label={t('timeline.jump')}
+      align={small ? 'start' : 'end'}
+      className={styles.menu}
+      onOpenChange={onOpenChange}
+    >
+      {(close) => (
+        <>
+          <div className={styles.menuUnit}>{children}</div>
+          <RunUntilButtons onClose={close} />
+          <CompareRow />
+          <JumpRows onClose={close} />
+          {isForked && <BranchRows onClose={close} />}
+        </>
+      )}
+    </Popover>
   )
 }
 
@@ -82,15 +88,12 @@ function CompareRow() {
 const WAIT_CONDITIONS = ['leader', 'committed', 'healthy'] as const
 
 /** Buttons that play until a condition holds and then pause. */
-function RunUntilButtons() {
+function RunUntilButtons({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   const session = useSession()
   const hasLeader = useApp(({ moment }) => moment?.world.cluster.leaderHasQuorum === true)
-  const runUntil = async (
-    condition: (typeof WAIT_CONDITIONS)[number],
-    { currentTarget }: MouseEvent,
-  ): Promise<void> => {
-    currentTarget.closest<HTMLElement>('[popover]')?.hidePopover()
+  const runUntil = async (condition: (typeof WAIT_CONDITIONS)[number]): Promise<void> => {
+    onClose()
     session.pause()
     const { exit, stderr } = await session.runLine(`wait until ${condition}`, true)
     if (exit === 1) session.showNotice('error', stderr.trim())
@@ -104,7 +107,7 @@ function RunUntilButtons() {
           type="button"
           className={controls.quiet}
           disabled={condition === 'leader' && hasLeader}
-          onClick={(event) => void runUntil(condition, event)}
+          onClick={() => void runUntil(condition)}
         >
           {t(`jump.until ${condition}`)}
         </button>

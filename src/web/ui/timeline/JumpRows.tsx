@@ -10,13 +10,13 @@ import { TRANSPORT_ICON_PROPS } from './TransportButtons.tsx'
 const LANDMARKS: readonly Landmark[] = ['election', 'refusal', 'commit', 'fault', 'violation']
 
 /** One menu row for each kind of landmark event, with Previous and Next buttons. */
-export function JumpRows() {
+export function JumpRows({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   return LANDMARKS.map((landmark) => (
     <div key={landmark} className={styles.menuRow}>
-      <JumpButton landmark={landmark} direction="previous" />
+      <JumpButton landmark={landmark} direction="previous" onClose={onClose} />
       <span>{t(`jump.${landmark}`)}</span>
-      <JumpButton landmark={landmark} direction="next" />
+      <JumpButton landmark={landmark} direction="next" onClose={onClose} />
     </div>
   ))
 }
@@ -24,18 +24,20 @@ export function JumpRows() {
 function JumpButton({
   landmark,
   direction,
+  onClose,
 }: {
   readonly landmark: Landmark
   readonly direction: 'next' | 'previous'
+  readonly onClose: () => void
 }) {
   const t = useT()
   const session = useSession()
   const name = t(`jump.${direction} ${landmark}`)
   /** Seeks to the landmark. If there is none, closes the menu so that it does not cover the notice. */
-  const jump = async (menu: HTMLElement | null): Promise<void> => {
+  const jump = async (): Promise<void> => {
     const { notice } = session.store.getState()
     await session.seekLandmark(direction, landmark)
-    if (session.store.getState().notice !== notice) menu?.hidePopover()
+    if (session.store.getState().notice !== notice) onClose()
   }
   return (
     <button
@@ -43,7 +45,7 @@ function JumpButton({
       className={controls.quiet}
       aria-label={name}
       title={name}
-      onClick={(event) => void jump(event.currentTarget.closest('[popover]'))}
+      onClick={() => void jump()}
     >
       {direction === 'next' ? (
         <StepForward {...TRANSPORT_ICON_PROPS} />

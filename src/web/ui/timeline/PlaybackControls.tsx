@@ -21,6 +21,13 @@ export function PlaybackControls() {
   const control = useApp(({ view }) => (view.embed === null ? 'full' : view.embed.controls))
   const [unit, setUnit] = useState<StepUnit>('caption')
   const [tempo, setTempo] = useState(2)
+  const choices = useRef<HTMLDivElement>(null)
+  // The jump menu offers the controls that the container queries have hidden here.
+  const [hidden, setHidden] = useState({ speed: false, unit: false })
+  const findHiddenControls = (): void => {
+    const isHidden = (name = ''): boolean => choices.current?.querySelector(`.${name}`)?.clientWidth === 0
+    setHidden({ speed: isHidden(styles.speed), unit: isHidden(styles.stepBy) })
+  }
   if (control === 'none') return null
   return (
     <div
@@ -34,16 +41,18 @@ export function PlaybackControls() {
         <TransportButtons unit={unit} hasSkipButtons={control === 'full'} />
         <PaceIndicator />
         {control === 'full' && (
-          <div className={styles.choices}>
+          <div className={styles.choices} ref={choices}>
             <SpeedRow tempo={tempo} choose={setTempo} />
             <div className={styles.stepRow}>
               <StepUnitSelect unit={unit} choose={setUnit} />
-              <JumpMenu>
-                <SpeedRow tempo={tempo} choose={setTempo} />
-                <div className={styles.speed}>
-                  <span aria-hidden="true">{t('timeline.stepTo')}</span>
-                  <StepUnitSelect unit={unit} choose={setUnit} />
-                </div>
+              <JumpMenu onOpenChange={findHiddenControls}>
+                {hidden.speed && <SpeedRow tempo={tempo} choose={setTempo} />}
+                {hidden.unit && (
+                  <div className={styles.speed}>
+                    <span aria-hidden="true">{t('timeline.stepTo')}</span>
+                    <StepUnitSelect unit={unit} choose={setUnit} />
+                  </div>
+                )}
               </JumpMenu>
             </div>
           </div>

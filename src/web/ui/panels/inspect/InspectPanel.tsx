@@ -1,3 +1,4 @@
+import * as Tabs from 'radix-ui/tabs'
 import { useEffect, useState, useSyncExternalStore } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
@@ -111,21 +112,19 @@ function OpenedFiles({
     compare: t('comparePage'),
   }
   return (
-    <>
+    <Tabs.Root
+      className={styles.tabs}
+      value={page}
+      onValueChange={(one) => inspector.navigate({ page: one as typeof page })}
+    >
       <InspectHeader inspector={inspector} note={t('stays')}>
-        <div className={controls.segments} role="group" aria-label={t('pages')}>
+        <Tabs.List className={controls.segments} aria-label={t('pages')}>
           {pages.map((one) => (
-            <button
-              key={one}
-              type="button"
-              className={controls.segment}
-              aria-pressed={one === page}
-              onClick={() => inspector.navigate({ page: one })}
-            >
+            <Tabs.Trigger key={one} value={one} className={controls.segment} tabIndex={one === page ? 0 : -1}>
               {label[one]}
-            </button>
+            </Tabs.Trigger>
           ))}
-        </div>
+        </Tabs.List>
         {opened.members.length > 1 && page !== 'compare' && (
           <select
             className={controls.select}
@@ -141,7 +140,12 @@ function OpenedFiles({
           </select>
         )}
       </InspectHeader>
-      <div className={styles.page} data-page={page} tabIndex={page === 'records' ? undefined : 0}>
+      <Tabs.Content
+        value={page}
+        className={styles.page}
+        data-page={page}
+        tabIndex={page === 'records' ? undefined : 0}
+      >
         {page === 'verdict' && <BootVerdictPage inspector={inspector} opened={opened} member={member} />}
         {page === 'records' && (
           <WalRecordBrowser
@@ -172,7 +176,7 @@ function OpenedFiles({
         {page === 'compare' && opened.compared !== null && (
           <MemberComparison members={opened.members} compared={opened.compared} />
         )}
-      </div>
-    </>
+      </Tabs.Content>
+    </Tabs.Root>
   )
 }

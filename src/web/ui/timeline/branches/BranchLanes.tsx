@@ -1,12 +1,12 @@
 import { GitBranch } from 'lucide-react'
-import { useId, useRef, type PointerEvent } from 'react'
+import type { PointerEvent } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { OverviewScale } from '../../../scene/timeline/axis.ts'
 import { buildLaneSpans } from '../../../scene/timeline/lanes.ts'
 import type { TimelineLayout } from '../../../scene/timeline/timeline-layout.ts'
-import { positionPopover } from '../../kit/position-popover.ts'
+import { Popover } from '../../kit/Popover.tsx'
 import { termLineCss } from '../../kit/term-colors.ts'
 import { BranchRows } from './BranchRows.tsx'
 import styles from './Branches.module.css'
@@ -97,32 +97,28 @@ function BranchListButton({
 }) {
   const t = useT()
   const session = useSession()
-  const id = useId()
-  const list = useRef<HTMLDivElement>(null)
+  const trigger = (
+    <button
+      type="button"
+      className={styles.open}
+      style={{ ...asTop(top), width }}
+      aria-label={t('branches.open', { n })}
+      title={t('branches.hint')}
+    >
+      <GitBranch size={14} aria-hidden />
+      {n}
+    </button>
+  )
   return (
-    <>
-      <button
-        type="button"
-        className={styles.open}
-        style={{ ...asTop(top), width }}
-        popoverTarget={id}
-        aria-label={t('branches.open', { n })}
-        title={t('branches.hint')}
-        onClick={(event) => positionPopover(list.current, event.currentTarget, 'bottom', 'left')}
-      >
-        <GitBranch size={14} aria-hidden />
-        {n}
-      </button>
-      <div
-        id={id}
-        ref={list}
-        popover="auto"
-        className={styles.list}
-        onToggle={({ newState }) => session.setBranchListOpen(newState === 'open')}
-      >
-        <BranchRows />
-      </div>
-    </>
+    <Popover
+      trigger={trigger}
+      label={t('branches.title')}
+      align="start"
+      className={styles.list}
+      onOpenChange={(isOpen) => session.setBranchListOpen(isOpen)}
+    >
+      {(close) => <BranchRows onClose={close} />}
+    </Popover>
   )
 }
 

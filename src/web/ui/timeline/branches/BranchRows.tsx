@@ -8,7 +8,7 @@ import styles from './Branches.module.css'
 import { useBranchSummaries } from './use-branches.ts'
 
 /** Lists the run's abandoned branches, newest first, as buttons that restore them. */
-export function BranchRows() {
+export function BranchRows({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   const session = useSession()
   const branches = useBranchSummaries()
@@ -24,8 +24,8 @@ export function BranchRows() {
           type="button"
           className={styles.row}
           aria-label={t('branches.bringBack', { name })}
-          onClick={(event) => {
-            event.currentTarget.closest<HTMLElement>('[popover]')?.hidePopover()
+          onClick={() => {
+            onClose()
             focusPlayButton()
             void session.restoreBranch(branch, null)
           }}
