@@ -11,6 +11,7 @@ import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
 import { isBugCatalog, type StorySource } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
+import { isOverlayOpen } from '../kit/overlay.ts'
 import { findNextStory, goToPreviousStep, goToNextStep, findPreviousStory } from './story-navigation.ts'
 import styles from './StoryStrip.module.css'
 
@@ -42,9 +43,9 @@ export function StepNav({
     story.beforeTask !== true &&
     computeNextPosition(now.context) === null &&
     !now.matches('away')
-  // Focus Next from the first step on, for keyboard users.
+  // Focus Next from the first step on, for keyboard users. Taking the focus would close an open menu.
   useEffect(() => {
-    if (!isEmbedded && ready) next.current?.focus({ preventScroll: true })
+    if (!isEmbedded && ready && !isOverlayOpen()) next.current?.focus({ preventScroll: true })
   }, [source, isEmbedded, ready])
   const label =
     now.matches('failed') || (isEmbedded && isLast)
