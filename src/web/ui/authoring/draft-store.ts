@@ -1,6 +1,13 @@
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
+import { createJSONStorage, persist, type StateStorage } from 'zustand/middleware'
 
 import { writeStored, readStored } from '../../session/store/browser-storage.ts'
+
+const TAB_STORAGE: StateStorage = {
+  getItem: (key) => readStored(key, 'tab'),
+  setItem: (key, value) => writeStored(key, value, 'tab'),
+  removeItem: (key) => writeStored(key, 'null', 'tab'),
+}
 
 /**
  * Creates a store whose listed fields, which must be plain data, survive a reload of this tab. Nothing is persisted in
@@ -11,19 +18,11 @@ export function createDraftStore<T extends object>(
   empty: T,
   persisted: readonly (keyof T & string)[],
 ): UseBoundStore<StoreApi<T>> {
-  const key = `draft.${name}`
-  const pickPersisted = (state: Partial<T>): object =>
-    Object.fromEntries(persisted.flatMap((field) => (field in state ? [[field, state[field]]] : [])))
-  const store = create<T>(() => {
-    try {
-      return { ...empty, ...pickPersisted(JSON.parse(readStored(key, 'tab') ?? '{}') as Partial<T>) }
-    } catch {
-      return empty
-    }
-  })
-  store.subscribe((now, before) => {
-    if (persisted.some((field) => now[field] !== before[field]))
-      writeStored(key, JSON.stringify(pickPersisted(now)), 'tab')
-  })
-  return store
+  return create<T>()(
+    persist(() => empty, {
+      name: `draft.${name}`,
+      storage: createJSONStorage(() => TAB_STORAGE),
+      partialize: (state) => Object.fromEntries(persisted.map((field) => [field, state[field]])),
+    }),
+  )
 }
