@@ -38,8 +38,8 @@ export function readUrl(hash: string) {
     at: run.at,
     view,
     play: url.play ?? (url.embed === null && view.motion !== 'reduced'),
-    notes: [...warnings, ...run.warnings],
-    refusals: [...errors, ...run.errors],
+    warnings: [...warnings, ...run.warnings],
+    errors: [...errors, ...run.errors],
   }
 }
 

@@ -52,8 +52,9 @@ export function startRouter(session: Session, first: Destination): void {
     const isReady = apply({ ...session, navigate }, to, isFirst, () => current === to)
     const isUntouched = watchUserInput()
     await isReady
-    // The URL stays as it was typed, unless the user changed something while it was loading.
-    const inputs = isUntouched() ? urlInputs(screen()) : []
+    // The URL stays as it was typed, unless the user or a script changed something while it was loading.
+    const hasActed = store.getState().run.userActions.length > savedUndoStack().length
+    const inputs = isUntouched() && !hasActed ? urlInputs(screen()) : []
     if (current !== to) return
     synced = inputs
     schedule()
@@ -141,7 +142,7 @@ function urlInputs({ state, story, isPlaying }: Screen): readonly unknown[] {
  */
 async function apply(
   session: Session,
-  { url, route, recording, at, view, play, notes, refusals }: Destination,
+  { url, route, recording, at, view, play, warnings, errors }: Destination,
   isFirst: boolean,
   isCurrent: () => boolean,
 ): Promise<void> {
@@ -171,15 +172,15 @@ async function apply(
     if (!isCurrent()) return
   }
   if (!isNextStep) session.navigate(route)
-  if (notes.length > 0) console.info(`etcdscope: ${notes.join(' ')}`)
-  if (refusals.length > 0) session.showError({ why: 'several', all: refusals })
+  if (warnings.length > 0) console.info(`etcdscope: ${warnings.join(' ')}`)
+  if (errors.length > 0) session.showError({ why: 'several', all: errors })
 
   if (run === 'story') await waitForStoryLoaded(story)
   if (!isCurrent()) return
-  // A story that was told until the user changed its run has just loaded the original.
-  const hasStrayed = hasRun && story.getSnapshot().matches('here')
-  if (hasStrayed) story.send({ type: 'DIVERGE' })
-  if (hasStrayed || (run === 'user' && !isFirst)) await load()
+  // The story has just loaded its own run, but the URL has the user's changed copy of it.
+  const hasDiverged = hasRun && story.getSnapshot().matches('here')
+  if (hasDiverged) story.send({ type: 'DIVERGE' })
+  if (hasDiverged || (run === 'user' && !isFirst)) await load()
   else await session.loaded()
   if (!isCurrent()) return
   if (url.panel !== null && url.embed === null && (run === 'story' || route.page === 'editor'))

@@ -32,7 +32,7 @@ const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: 
     parse: (url) => {
       const source = storySourceFromHash(url)
       if (source === null) return null
-      // A changed run has a step number only in a story that is told. In an exercise, it is an attempt.
+      // A recording with a step is a changed run of a scene or lesson. Without one, it is an attempt at an exercise.
       const resumes = url.recording !== null && url.step === null
       return { page: 'story', source, step: (url.step ?? 1) - 1, resumes, author: url.author }
     },
