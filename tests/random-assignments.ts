@@ -18,6 +18,7 @@ import { formatStoryError } from '../src/model/story/page.ts'
 import { parseRecordedLine, readRecordedLineInput } from '../src/model/story/recorded-line.ts'
 import { toSolutionStats } from '../src/model/story/solution-stats.ts'
 import { formatAssignmentPage } from '../src/model/story/write-page.ts'
+import { storyWording } from '../src/web/i18n/en/story.ts'
 import { ChaosGenerator, CHAOS_WEIGHTS, healingInputs } from '../src/sim/fuzz/chaos.ts'
 
 /** An assignment generated from a random run and verified against that run. */
@@ -31,6 +32,7 @@ export interface RandomAssignment {
 }
 
 const FAULTS_UNTIL = 1_500_000
+const { formatAlert } = storyWording
 const DESCRIPTION = 'Two members do not answer, and the others seem to run. Still nothing can be written.'
 
 /**
@@ -62,7 +64,7 @@ export function randomAssignment(seed: number): RandomAssignment | null {
   if (offer.value.result === null) return null
   const { script, summary } = offer.value.result
   const words = {
-    lang: 'en',
+    formatAlert,
     title: 'Who took the leader away?',
     assignment: 'Fix it.',
     description: DESCRIPTION,
@@ -209,5 +211,5 @@ export function sampleAssignmentPage(): string {
     assignment: 'Make writes succeed, and bring every member up to date.',
     description: DESCRIPTION,
   }
-  return formatAssignmentPage(script, { ...words, lang: 'en', includesSolution: true, stats: null })
+  return formatAssignmentPage(script, { ...words, formatAlert, includesSolution: true, stats: null })
 }

@@ -24,6 +24,7 @@ import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
 import { CLUSTER_CONDITIONS } from '../src/model/story/cluster-conditions.ts'
 import { SIDE_VIEW_EXAMPLES } from '../src/model/story/side-view.ts'
 import { seeds } from './support/seeds.ts'
+import { getLanguage } from '../src/web/i18n/translator.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const names = readdirSync(`${root}guide/en`)
@@ -195,7 +196,8 @@ test.each(QUESTION_IDS)(
   (id) => {
     const right = new Set<number>()
     for (const seed of seeds(6)) {
-      const [asked, actual] = playStoryOrThrow(generateQuestionPage(id, seed, seed % 2 === 0 ? 'zh' : 'en'), {
+      const { questions } = getLanguage(seed % 2 === 0 ? 'zh' : 'en').story
+      const [asked, actual] = playStoryOrThrow(generateQuestionPage(id, seed, questions), {
         seed,
       }).steps
       expect(actual?.checks.length).toBeGreaterThan(0)
@@ -209,7 +211,10 @@ test('docs/stories.md documents every condition, placeholder and `show` argument
   const actual = readFileSync(`${root}docs/stories.md`, 'utf8')
   const rows = [...PREDICATES, ...CLUSTER_CONDITIONS]
     .filter(({ example }) => !/^MsgVote (?!from n2 to n3)/.test(example))
-    .map(({ example, means = '' }) => `| \`${example}\` | ${means} | ${parseCondition(example).zh} |`)
+    .map(
+      ({ example, means = '' }) =>
+        `| \`${example}\` | ${means} | ${getLanguage('zh').story.formatGoal(parseCondition(example))} |`,
+    )
   const places = STORY_METRICS.map(({ example }) => `\`{${example}}\``)
   const shown = SIDE_VIEW_EXAMPLES.map((words) => `\`${words}\``)
   expect([...rows, ...places, ...shown].filter((line) => !actual.includes(line))).toEqual([])

@@ -1,38 +1,41 @@
-import type { Lang } from '../../base/lang.ts'
 import type { Name } from '../name.ts'
 
-/** A goal that an assignment's author can choose: its condition, and the instruction that students see. */
+export type GoalInstruction =
+  | 'writes'
+  | 'writesAndUpToDate'
+  | 'leader'
+  | 'upToDate'
+  | 'memberLeads'
+  | 'memberRemoved'
+
+/** A goal that an assignment's author can choose. */
 export interface AssignmentGoal {
   readonly condition: string
-  readonly assignment: Readonly<Record<Lang, string>>
+  /** Key of the instruction that students see. */
+  readonly instruction: GoalInstruction
+  /** The member that the goal is about, or an empty string. */
+  readonly member: Name
   /** Whether the goal is listed even when it cannot be chosen. */
   readonly alwaysListed: boolean
 }
 
-const COMMON_GOALS: readonly (readonly [condition: string, en: string, zh: string])[] = [
-  ['writes are answered', 'Make writes succeed again.', '让写入重新成功。'],
-  [
-    'writes are answered and everybody is up to date',
-    'Make writes succeed, and bring every member up to date.',
-    '让写入成功，并让每个成员都跟上。',
-  ],
-  ['somebody leads', 'Get a leader elected again.', '让集群重新选出领导者。'],
-]
-
 /** Returns the goals offered to an assignment's author, in display order. */
 export function listAssignmentGoals(members: readonly Name[]): readonly AssignmentGoal[] {
-  const rare = [
-    ['everybody is up to date', 'Bring every member up to date.', '让每个成员都跟上。'] as const,
+  const common = { member: '', alwaysListed: true }
+  return [
+    { ...common, condition: 'writes are answered', instruction: 'writes' },
+    {
+      ...common,
+      condition: 'writes are answered and everybody is up to date',
+      instruction: 'writesAndUpToDate',
+    },
+    { ...common, condition: 'somebody leads', instruction: 'leader' },
+    { ...common, condition: 'everybody is up to date', instruction: 'upToDate', alwaysListed: false },
     ...members
       .filter((name) => /^n\d{1,2}$/.test(name))
-      .flatMap((name) => [
-        [`${name} leads`, `Make ${name} the leader.`, `让 ${name} 成为领导者。`] as const,
-        [`${name} is removed`, `Take ${name} out of the cluster.`, `把 ${name} 移出集群。`] as const,
+      .flatMap((member): readonly AssignmentGoal[] => [
+        { condition: `${member} leads`, instruction: 'memberLeads', member, alwaysListed: false },
+        { condition: `${member} is removed`, instruction: 'memberRemoved', member, alwaysListed: false },
       ]),
   ]
-  return [...COMMON_GOALS, ...rare].map(([condition, en, zh], index) => ({
-    condition,
-    assignment: { en, zh },
-    alwaysListed: index < COMMON_GOALS.length,
-  }))
 }

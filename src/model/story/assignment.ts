@@ -3,6 +3,7 @@ import type { Input } from '../input/input.ts'
 import { comparePos, type Pos, type SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { AssignmentGoal } from './assignment-goals.ts'
+import type { ConditionSyntax } from './condition-syntax.ts'
 
 /** The scripted part of an assignment: its setup lines, goal and solution lines. */
 export interface AssignmentScript {
@@ -30,7 +31,7 @@ export interface AssignmentOptions {
 
 /** A candidate goal and its status in the author's run. Only a `reached` goal can be chosen. */
 export interface OfferedGoal extends AssignmentGoal {
-  readonly zh: string
+  readonly syntax: ConditionSyntax
   readonly is: 'reached' | 'nobody writes' | 'true already' | 'comes by itself' | 'not reached'
   /** The time from the start of the assignment until the goal was reached, or 0 if it was not. */
   readonly after: SimMicros

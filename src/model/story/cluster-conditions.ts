@@ -10,7 +10,6 @@ import { areWritesSucceeding } from './writes.ts'
 /** A story condition about commands, messages or the whole cluster, rather than about particular members. */
 export interface ClusterCondition {
   readonly pattern: string
-  readonly zh: string
   /** An explanation of when the condition holds, if its wording is not enough. */
   readonly means?: string
   readonly example: string
@@ -60,28 +59,24 @@ const COMMANDS: readonly ClusterCondition[] = [
   {
     pattern: 'TEXT is answered',
     means: 'The request succeeded',
-    zh: '“TEXT”成功',
     example: '"put color red" is answered',
     test: (context, [command]) => outcomeOf(context, command)?.status === 'ok',
   },
   {
     pattern: 'TEXT waits',
     means: 'No response has arrived yet',
-    zh: '“TEXT”还在等待',
     example: '"put color red" waits',
     test: (context, [command]) => outcomeOf(context, command)?.status === 'waiting',
   },
   {
     pattern: 'TEXT got no answer',
     means: 'The client timed out',
-    zh: '“TEXT”没有响应',
     example: '"put color red" got no answer',
     test: (context, [command]) => NO_RESPONSE_STATUSES.includes(outcomeOf(context, command)?.status ?? 'ok'),
   },
   {
     pattern: 'TEXT fails with TEXT',
     means: 'It failed with this error text',
-    zh: '“TEXT”被拒绝：“TEXT”',
     example: '"put color red" fails with "space exceeded"',
     test: (context, [command, words = '']) => {
       const outcome = outcomeOf(context, command)
@@ -91,7 +86,6 @@ const COMMANDS: readonly ClusterCondition[] = [
   {
     pattern: 'TEXT says nothing',
     means: 'The result was empty',
-    zh: '“TEXT”的结果是空的',
     example: '"get color" says nothing',
     test: (context, [command]) => {
       const outcome = outcomeOf(context, command)
@@ -102,7 +96,6 @@ const COMMANDS: readonly ClusterCondition[] = [
   ...(['WORD', 'TEXT'] as const).map((what): ClusterCondition => ({
     pattern: `TEXT says ${what}`,
     means: 'The output contains this text, including watch output',
-    zh: `“TEXT”的结果里有 ${what}`,
     example: what === 'WORD' ? '"get color" says red' : '"watch color" says "has been compacted"',
     test: (context, [command, words = '']) => {
       const outcome = outcomeOf(context, command)
@@ -133,14 +126,9 @@ const MESSAGES: readonly ClusterCondition[] = [
     )
   }
   const example = `MsgVote${between.replace('NODE', 'n2').replace('NODE', 'n3')}`
-  const zh = between
-    .replace(' from NODE to NODE', '（从 NODE 到 NODE）')
-    .replace(' from NODE', '（从 NODE 发出）')
-    .replace(' to NODE', '（发给 NODE）')
   return [
     {
       pattern: `MESSAGE${between} is on its way`,
-      zh: `MESSAGE${zh} 在路上`,
       example: `${example} is on its way`,
       test: ({ moment }, slots) => moment.inFlight.some((message) => is(message, slots)),
       highlights: ({ moment }, slots) =>
@@ -150,7 +138,6 @@ const MESSAGES: readonly ClusterCondition[] = [
     },
     {
       pattern: `MESSAGE${between} is lost`,
-      zh: `MESSAGE${zh} 丢失`,
       example: `${example} is lost`,
       instant: true,
       test: (context, slots) => happenedSinceLastStep(context, 'dropped', (message) => is(message, slots)),
@@ -197,21 +184,18 @@ const REST: readonly ClusterCondition[] = [
   {
     pattern: 'nothing is on its way',
     means: 'Only heartbeats are in flight',
-    zh: '网络里没有消息',
     example: 'nothing is on its way',
     test: ({ moment }) => moment.inFlight.length === 0,
   },
   {
     pattern: 'heartbeats go out',
     means: 'A heartbeat is in flight',
-    zh: '心跳在路上',
     example: 'heartbeats go out',
     test: ({ moment }) => moment.heartbeatInFlight,
   },
   {
     pattern: 'the vote is tied',
     means: 'All running members responded, and no candidate won',
-    zh: '票数相同，无人当选',
     example: 'the vote is tied',
     test: ({ moment }) => isTied(moment),
     highlights: ({ moment }) =>
@@ -220,28 +204,24 @@ const REST: readonly ClusterCondition[] = [
   {
     pattern: 'writes are answered',
     means: 'The latest write from any client succeeded',
-    zh: '写入能成功',
     example: 'writes are answered',
     test: ({ moment }) => areWritesSucceeding(moment),
   },
   {
     pattern: 'the app is answered',
     means: 'The last ten workload writes succeeded',
-    zh: '应用的写入都成功',
     example: 'the app is answered',
     test: ({ moment }) => appIsAnswered(moment, Infinity),
   },
   {
     pattern: 'the app is answered quickly',
     means: 'Each of them took at most 150 ms',
-    zh: '应用的写入都很快成功',
     example: 'the app is answered quickly',
     test: ({ moment }) => appIsAnswered(moment, SLOW_WRITE_MICROS),
   },
   {
     pattern: 'an invariant is violated',
     means: 'An invariant is violated',
-    zh: '有承诺被打破',
     example: 'an invariant is violated',
     test: ({ moment }) => moment.violations.length > 0,
   },

@@ -35,7 +35,7 @@ export function lineCompletions(line: string): Completions | null {
   const prefix = rest.replace(/^(.* (and|or) +)?(not +)?/, '')
   const subject = prefix.includes(' ') ? parseSubject(splitConditionWords(prefix) ?? []) : null
   if (subject === null) {
-    const compared = STORY_METRICS.filter(({ zh }) => zh !== undefined)
+    const compared = STORY_METRICS.filter(({ isNumeric }) => isNumeric !== false)
     return completeFrom(line, prefix, [
       ...SUBJECTS,
       ...[...CLUSTER_CONDITIONS, ...compared].map(({ example }) => example),

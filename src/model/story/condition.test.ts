@@ -5,12 +5,14 @@ import { PREDICATES } from './predicates.ts'
 import { STORY_METRICS } from './story-metrics.ts'
 import { splitConditionWords } from './pattern.ts'
 import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
+import { translateCondition } from '../../web/i18n/zh/conditions.ts'
 
+const inChinese = (text: string): string => translateCondition(parseCondition(text).syntax)
 const examples = [...PREDICATES, ...CLUSTER_CONDITIONS].map(({ example }) => example)
 
 test.each([...new Set(examples)])('%s parses and has a Chinese translation', (example) => {
-  const { text, zh } = parseCondition(example)
-  expect(text).toBe(example)
+  const zh = inChinese(example)
+  expect(parseCondition(example).text).toBe(example)
   expect(zh).toMatch(/\p{Script=Han}/u)
   expect(zh).not.toMatch(/MEMBER|WRITE|KEY|TEXT|WORD|NODE|RELEASE|MESSAGE/)
 })
@@ -19,13 +21,21 @@ test.each(STORY_METRICS.map(({ example }) => example))('{%s} parses as a metric'
   expect(() => parseMetric(splitConditionWords(example) ?? [])).not.toThrow()
 })
 
+test('every predicate and numeric metric has a Chinese translation', () => {
+  const numeric = STORY_METRICS.filter(({ isNumeric }) => isNumeric !== false)
+  expect(numeric.filter(({ example }) => inChinese(`${example} > 0`).includes(example))).toEqual([])
+  // The subject is always translated, so look for the English words of the predicate.
+  const verbs = PREDICATES.map(({ example }) => inChinese(example).replaceAll(/“.*”|color\S*/g, ''))
+  expect(verbs.filter((text) => /[a-z]{2}/.test(text))).toEqual([])
+})
+
 test.each([
   ['only n1 n2 have color=red on disk', '只有 n1、n2 的磁盘上有 color=red'],
   ['3 are voters and everybody is up to date', '3 个成员是投票成员，并且每个成员已跟上'],
   ['term of n3 > term of n1', 'n3 的任期 > n1 的任期'],
   ['"put color red" fails with "space exceeded"', '“put color red”被拒绝：“space exceeded”'],
 ])('translates the goal "%s" to %s', (text, zh) => {
-  expect(parseCondition(text).zh).toBe(zh)
+  expect(inChinese(text)).toBe(zh)
 })
 
 test.each([

@@ -15,12 +15,13 @@ import {
 } from './pattern.ts'
 import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
 import { parseSubject, type ConditionSubject } from './subject.ts'
+import type { ConditionSyntax, OperandSyntax } from './condition-syntax.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {
   /** The condition's source text. */
   readonly text: string
-  readonly zh: string
+  readonly syntax: ConditionSyntax
   readonly test: (context: EvalContext) => boolean
   /** Describes the actual state when the condition is false, such as `n1 leads`. */
   readonly describeActual: (context: EvalContext) => string
@@ -63,7 +64,7 @@ function allOf(parts: readonly StoryCondition[]): StoryCondition {
   if (parts.length === 1 && only !== undefined) return only
   return {
     text: parts.map(({ text }) => text).join(' and '),
-    zh: parts.map(({ zh }) => zh).join('，并且'),
+    syntax: { kind: 'and', parts: parts.map(({ syntax }) => syntax) },
     parts,
     test: (context) => parts.every((part) => part.test(context)),
     describeActual: (context) => parts.find((part) => !part.test(context))?.describeActual(context) ?? '',
@@ -77,7 +78,7 @@ function anyOf(parts: readonly StoryCondition[]): StoryCondition {
   if (parts.length === 1 && only !== undefined) return only
   return {
     text: parts.map(({ text }) => text).join(' or '),
-    zh: parts.map(({ zh }) => zh).join('，或者'),
+    syntax: { kind: 'or', parts: parts.map(({ syntax }) => syntax) },
     test: (context) => parts.some((part) => part.test(context)),
     describeActual: (context) => parts.map((part) => part.describeActual(context)).join(', and '),
     past: null,
@@ -90,11 +91,11 @@ function parseOne(words: readonly string[]): StoryCondition {
   const text = words.join(' ')
   if (words.length === 0) throw new ConditionSyntaxError('a condition is missing next to "and" or "or"')
   if (words[0] === 'not') {
-    const { zh, test, highlights } = parseOne(words.slice(1))
+    const { syntax, test, highlights } = parseOne(words.slice(1))
     const negated = words.slice(1).join(' ')
     return {
       text,
-      zh: `并非${spaceCjk(zh)}`,
+      syntax: { kind: 'not', operand: syntax },
       test: (context) => !test(context),
       describeActual: () => negated,
       past: null,
@@ -115,7 +116,7 @@ function parseClusterCondition(words: readonly string[]): StoryCondition | null 
     if (slots === null) continue
     return {
       text: words.join(' '),
-      zh: spaceCjk(fillPattern(row.zh, slots)),
+      syntax: { kind: 'cluster', pattern: row.pattern, slots },
       test: (context) => row.test(context, slots),
       describeActual: (context) => row.describeActual?.(context, slots) ?? 'no such event happened',
       past: null,
@@ -137,11 +138,12 @@ function parseComparison(words: readonly string[]): StoryCondition | null {
   const at = words.findIndex((word) => Object.hasOwn(OPERATORS, word))
   if (at < 0) return null
   const [left, right] = [words.slice(0, at), words.slice(at + 1)].map(parseOperand)
-  const compare = OPERATORS[words[at] ?? '']
+  const operator = words[at] ?? ''
+  const compare = OPERATORS[operator]
   if (left === undefined || right === undefined || compare === undefined) return null
   return {
     text: words.join(' '),
-    zh: spaceCjk(`${left.zh} ${words[at]} ${right.zh}`),
+    syntax: { kind: 'comparison', left: left.syntax, operator, right: right.syntax },
     test: (context) => {
       const [a, b] = [left.read(context), right.read(context)]
       return a !== null && b !== null && compare(a, b)
@@ -158,16 +160,17 @@ function parseComparison(words: readonly string[]): StoryCondition | null {
 
 interface Operand {
   readonly text: string
-  readonly zh: string
+  readonly syntax: OperandSyntax
   readonly isMetric: boolean
   readonly read: (context: EvalContext) => number | null
 }
 
 function parseOperand(words: readonly string[]): Operand {
   const text = words.join(' ')
-  if (/^\d+(\.\d+)?$/.test(text)) return { text, zh: text, isMetric: false, read: () => Number(text) }
+  if (/^\d+(\.\d+)?$/.test(text))
+    return { text, syntax: { kind: 'literal', text }, isMetric: false, read: () => Number(text) }
   const metric = parseMetric(words)
-  return { text, zh: metric.zh ?? text, isMetric: true, read: (context) => asNumber(metric.read(context)) }
+  return { text, syntax: metric.syntax, isMetric: true, read: (context) => asNumber(metric.read(context)) }
 }
 
 function asNumber(fact: CaptionValue | null): number | null {
@@ -187,7 +190,7 @@ function asNumber(fact: CaptionValue | null): number | null {
 
 /** A parsed metric such as `term of n3`, which can be evaluated at any moment. */
 export interface ParsedMetric {
-  readonly zh: string | null
+  readonly syntax: OperandSyntax
   readonly read: (context: EvalContext) => CaptionValue | null
 }
 
@@ -197,7 +200,7 @@ export function parseMetric(words: readonly string[]): ParsedMetric {
   const [, line] = /^seconds since (.+)$/.exec(text) ?? []
   if (line !== undefined)
     return {
-      zh: `从 ${line} 起的秒数`,
+      syntax: { kind: 'seconds-since', line },
       read: ({ moment, began }) => {
         const at = began(line)
         return at === null ? null : secondsValue(moment.at - at)
@@ -208,7 +211,7 @@ export function parseMetric(words: readonly string[]): ParsedMetric {
     const slots = matchPattern(row.pattern, words)
     if (slots !== null)
       return {
-        zh: row.zh === undefined ? null : spaceCjk(fillPattern(row.zh, slots)),
+        syntax: { kind: 'metric', pattern: row.pattern, slots },
         read: (context) => row.read(context, slots),
       }
   }
@@ -229,9 +232,9 @@ function parseMemberQuery(words: readonly string[]): ParsedMetric {
   const names = (context: EvalContext): readonly string[] =>
     membersMatching(context, predicate).map(({ name }) => name)
   return {
-    zh: isCount
-      ? spaceCjk(`${fillPattern(predicate.row.zh, predicate.slots).replace(/^的/, '')}的成员数`)
-      : null,
+    syntax: isCount
+      ? { kind: 'how-many', predicate: { pattern: predicate.row.singular, slots: predicate.slots } }
+      : { kind: 'literal', text: words.join(' ') },
     read: (context) =>
       isCount ? countValue(names(context).length) : { kind: 'members', members: names(context) },
   }
@@ -245,7 +248,7 @@ function parseMemberCondition(words: readonly string[]): StoryCondition | null {
   const test = row.test(slots)
   return {
     text: words.join(' '),
-    zh: spaceCjk(`${subject.zh}${fillPattern(row.zh, slots)}`),
+    syntax: { kind: 'member', subject: subject.syntax, predicate: { pattern: row.singular, slots } },
     test: (context) => subject.holds(context, (member) => test(context, member)),
     describeActual: (context) => describeMatching(context, predicate),
     past: subject.isSomebody && row.past !== undefined ? `nobody ${fillPattern(row.past, slots)}` : null,
@@ -326,11 +329,4 @@ function nearest(
   const shown = splitConditionWords(row.example) ?? []
   const example = shown.flatMap((_, i) => matchPattern(row.words, shown.slice(i)) ?? [])
   return fillPatternFromWords(row.words, words, example)
-}
-
-/** Inserts a space between Chinese characters and adjacent Latin letters or digits. */
-function spaceCjk(text: string): string {
-  return text
-    .replaceAll(/(?<=[\u4e00-\u9fff])(?=[A-Za-z0-9])/g, ' ')
-    .replaceAll(/(?<=[A-Za-z0-9])(?=[\u4e00-\u9fff])/g, ' ')
 }

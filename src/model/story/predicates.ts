@@ -15,8 +15,6 @@ export interface Predicate {
   readonly past?: string
   /** An explanation of when the predicate holds, if its wording is not enough. */
   readonly means?: string
-  /** The Chinese pattern, which follows the member's name. */
-  readonly zh: string
   readonly example: string
   /** Set for an instantaneous event, which stays true until the next story step. */
   readonly instant?: true
@@ -65,7 +63,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It considers itself the leader, even if stale',
     plural: 'lead',
     past: 'led',
-    zh: '是领导者',
     example: '2 lead',
     test: () => (_, one) => one.leads && one.status !== 'down',
   },
@@ -74,7 +71,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It is running and recognizes that leader',
     plural: 'follow MEMBER',
     past: 'followed MEMBER',
-    zh: '跟随 MEMBER',
     example: 'everybody follows n1',
     test:
       ([whom]) =>
@@ -88,7 +84,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It is a candidate or pre-candidate',
     plural: 'ask for votes',
     past: 'asked for votes',
-    zh: '参选',
     example: 'somebody asks for votes',
     instant: true,
     test: () => (context, one) =>
@@ -99,7 +94,6 @@ export const PREDICATES: readonly Predicate[] = [
     singular: 'votes for MEMBER',
     plural: 'vote for MEMBER',
     past: 'voted for MEMBER',
-    zh: '投票给 MEMBER',
     example: 'n3 votes for n2',
     instant: true,
     test:
@@ -120,7 +114,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'The candidate’s log is behind its own',
     plural: 'refuse an older log',
     past: 'refused an older log',
-    zh: '拒绝日志较旧的候选者',
     example: 'n3 refuses an older log',
     instant: true,
     test: () => (context, one) =>
@@ -142,7 +135,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It rejected the vote for any reason',
     plural: 'refuse MEMBER',
     past: 'refused MEMBER',
-    zh: '不投票给 MEMBER',
     example: 'n3 refuses n2',
     instant: true,
     test:
@@ -163,7 +155,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It is running and serving requests',
     plural: 'are up',
     past: 'was up',
-    zh: '在工作',
     example: 'everybody is up',
     test: () => (_, one) => one.status !== 'down' && one.serves,
   },
@@ -172,7 +163,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'Its process is not running',
     plural: 'are down',
     past: 'was down',
-    zh: '已宕机',
     example: '2 are down',
     test: () => (_, one) => one.status === 'down',
   },
@@ -181,7 +171,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It exited with an error that contains this text',
     plural: 'stop with TEXT',
     past: 'stopped with TEXT',
-    zh: '自己停止，并报告“TEXT”',
     example: 'n3 stops with "out of range"',
     instant: true,
     test:
@@ -197,7 +186,6 @@ export const PREDICATES: readonly Predicate[] = [
     singular: 'runs RELEASE',
     plural: 'run RELEASE',
     past: 'ran RELEASE',
-    zh: '运行 RELEASE',
     example: 'only n3 runs 3.7',
     test:
       ([release]) =>
@@ -209,7 +197,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'The latest member list says so',
     plural: 'are voters',
     past: 'was a voter',
-    zh: '是投票成员',
     example: '3 are voters',
     test: () => (_, one) => one.membership === 'voter',
   },
@@ -217,7 +204,6 @@ export const PREDICATES: readonly Predicate[] = [
     singular: 'is a learner',
     plural: 'are learners',
     past: 'was a learner',
-    zh: '是学习者',
     example: 'n4 is a learner',
     test: () => (_, one) => one.membership === 'learner',
   },
@@ -225,7 +211,6 @@ export const PREDICATES: readonly Predicate[] = [
     singular: 'is removed',
     plural: 'are removed',
     past: 'was removed',
-    zh: '已移除',
     example: 'n2 is removed',
     test: () => (_, one) => one.membership === 'removed',
   },
@@ -234,7 +219,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It is running and has caught up with the leader',
     plural: 'are up to date',
     past: 'was up to date',
-    zh: '已跟上',
     example: 'n4 is up to date',
     test:
       () =>
@@ -250,7 +234,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It installed a snapshot from the leader',
     plural: 'get a snapshot',
     past: 'got a snapshot',
-    zh: '收到快照',
     example: 'n3 gets a snapshot',
     instant: true,
     test: () => (context, one) =>
@@ -260,7 +243,6 @@ export const PREDICATES: readonly Predicate[] = [
     singular: 'has WRITE in the log',
     plural: 'have WRITE in the log',
     past: 'had WRITE in the log',
-    zh: '的日志里有 WRITE',
     example: 'only n1 has color=red in the log',
     test:
       ([write = '']) =>
@@ -273,7 +255,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'The write would survive a power cut',
     plural: 'have WRITE on disk',
     past: 'had WRITE on disk',
-    zh: '的磁盘上有 WRITE',
     example: '3 have color=red on disk',
     test:
       ([write = '']) =>
@@ -286,7 +267,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'It knows that the write is committed',
     plural: 'have WRITE committed',
     past: 'had WRITE committed',
-    zh: '知道 WRITE 已提交',
     example: 'only n1 has color=red committed',
     test:
       ([write = '']) =>
@@ -301,7 +281,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'The leader knows that it persisted the write; the leader counts too',
     plural: 'have confirmed WRITE',
     past: 'had confirmed WRITE',
-    zh: '已确认 WRITE',
     example: '3 have confirmed color=red',
     test:
       ([write = '']) =>
@@ -316,7 +295,6 @@ export const PREDICATES: readonly Predicate[] = [
     means: 'A local read would return this',
     plural: 'have WRITE',
     past: 'had WRITE',
-    zh: '有 WRITE',
     example: 'everybody has color=red',
     test: ([write = '']) => {
       const at = write.indexOf('=')
@@ -329,7 +307,6 @@ export const PREDICATES: readonly Predicate[] = [
     singular: 'has KEY',
     plural: 'have KEY',
     past: 'had KEY',
-    zh: '有 KEY',
     example: 'nobody has color',
     test:
       ([key = '']) =>

@@ -6,6 +6,7 @@ import type { CaptionValues } from './caption-value.ts'
 import type { HighlightTarget } from './highlight-target.ts'
 import type { Prose } from './page.ts'
 import type { SideView } from './side-view.ts'
+import type { ConditionSyntax } from './condition-syntax.ts'
 
 /** The result of playing a story, as plain data: its recorded runs, and its captions with their positions in them. */
 export interface PlayedStory {
@@ -98,10 +99,10 @@ export interface DueLine {
   readonly text: string
 }
 
-/** A goal's condition as written, such as `n4 leads`, and its Chinese translation. */
+/** A goal's condition as written, such as `n4 leads`, and its syntax tree for translation. */
 export interface GoalText {
   readonly text: string
-  readonly zh: string
+  readonly syntax: ConditionSyntax
 }
 
 /** The result of grading a user's run of an exercise. */

@@ -1,10 +1,11 @@
 import type { MemberAtMoment } from './moment.ts'
 import { isCurrentMember, type EvalContext } from './eval-context.ts'
+import type { SubjectSyntax } from './condition-syntax.ts'
 
 /** The subject of a story condition, such as `everybody` or `n1 n2`, with the words that follow it. */
 export interface ConditionSubject {
   readonly rest: readonly string[]
-  readonly zh: string
+  readonly syntax: SubjectSyntax
   /** Whether the subject takes a plural verb (`lead` rather than `leads`). */
   readonly isPlural: boolean
   readonly isSomebody: boolean
@@ -24,31 +25,36 @@ export function parseSubject(words: readonly string[]): ConditionSubject | null 
     return {
       ...ANY,
       rest,
-      zh: '有成员',
+      syntax: { kind: 'somebody' },
       isSomebody: true,
       holds: ({ moment }, predicate) => moment.members.some(predicate),
     }
   if (first === 'nobody')
-    return { ...ANY, rest, zh: '没有成员', holds: ({ moment }, predicate) => !moment.members.some(predicate) }
+    return {
+      ...ANY,
+      rest,
+      syntax: { kind: 'nobody' },
+      holds: ({ moment }, predicate) => !moment.members.some(predicate),
+    }
   if (first === 'everybody')
     return {
       ...ANY,
       rest,
-      zh: '每个成员',
+      syntax: { kind: 'everybody' },
       holds: ({ moment }, predicate) => moment.members.filter(isCurrentMember).every(predicate),
     }
   if (first === 'the leader')
     return {
       ...ANY,
       rest,
-      zh: '领导者',
+      syntax: { kind: 'leader' },
       holds: ({ moment: { leader } }, predicate) => leader !== null && predicate(leader),
       refersTo: ({ moment }, { name }) => name === moment.leader?.name,
     }
   if (/^\d{1,2}$/.test(first)) {
     const holds: ConditionSubject['holds'] = ({ moment }, predicate) =>
       moment.members.filter(predicate).length === Number(first)
-    return { ...ANY, rest, zh: `${first} 个成员`, isPlural: first !== '1', holds }
+    return { ...ANY, rest, syntax: { kind: 'count', count: first }, isPlural: first !== '1', holds }
   }
   return parseNamedSubject(words)
 }
@@ -62,7 +68,7 @@ function parseNamedSubject(words: readonly string[]): ConditionSubject | null {
   if (names.length === 0) return null
   return {
     rest: end < 0 ? [] : words.slice(end),
-    zh: `${isOnly ? '只有 ' : ''}${names.join('、')}`,
+    syntax: { kind: 'names', names, isOnly },
     isPlural: names.length > 1,
     isSomebody: false,
     holds: ({ moment }, predicate) =>

@@ -1,4 +1,3 @@
-import type { Lang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { comparePos, type Pos } from '../position.ts'
 import { defaultConfig } from '../recording/config.ts'
@@ -13,7 +12,8 @@ import { formatAuthorStats, type SolutionStats } from './solution-stats.ts'
 export const MAX_TEXT_LENGTHS = { title: 60, words: 200 } as const
 
 export interface AssignmentPageOptions {
-  readonly lang: Lang
+  /** Formats the sentence that says an alert is firing, including the space that follows it. */
+  readonly formatAlert: (alert: string) => string
   readonly title: string
   /** The instruction shown to the student. */
   readonly assignment: string
@@ -58,11 +58,10 @@ export function inputsToLines(inputs: readonly RecordedInput[]): readonly string
 /** Generates the Markdown page for an assignment. User text is escaped, so it cannot inject markup. */
 export function formatAssignmentPage(
   script: AssignmentScript,
-  { lang, title, assignment, description, includesSolution, stats }: AssignmentPageOptions,
+  { formatAlert, title, assignment, description, includesSolution, stats }: AssignmentPageOptions,
 ): string {
   const { beginning, goal, solution, alert, covered } = script
-  const alertText =
-    alert === null || covered ? '' : `\`${alert}\`${lang === 'zh' ? ' 告警响了。' : ' rings. '}`
+  const alertText = alert === null || covered ? '' : formatAlert(`\`${alert}\``)
   const head = [
     ...(alert !== null && covered ? [`alert: ${alert}`] : []),
     ...(stats === null ? [] : [formatAuthorStats(stats)]),

@@ -12,6 +12,7 @@ import { linkCommand } from './link.ts'
 import { runCommand } from './run.ts'
 import { storyCommand } from './story.ts'
 import { swarmCommand } from './swarm.ts'
+import { loadTranslations } from '../../web/i18n/translator.ts'
 
 const JSON_FLAG = { '--json': 'print the result as JSON' }
 const RELEASE_FLAG = { '--release <version>': 'etcd release, such as 3.6 or 3.5.12 (default: the newest)' }
@@ -175,7 +176,8 @@ export const COMMANDS: readonly CommandSpec[] = [
 ]
 
 /** Runs the `etcdscope` command, and returns its exit code. */
-export function main(argv: readonly string[], io: CommandIo): Promise<number> {
+export async function main(argv: readonly string[], io: CommandIo): Promise<number> {
+  await Promise.all(LANGS.map(loadTranslations))
   const description = 'Simulate, fuzz and inspect etcd clusters.'
   return runProgram({ name: 'etcdscope', description, commands: COMMANDS }, argv, io)
 }

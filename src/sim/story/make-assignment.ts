@@ -124,7 +124,7 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
     covered: options.covered && offer.canCover,
   }
   const page = formatAssignmentPage(script, {
-    lang: 'en',
+    formatAlert: () => '',
     title: 'Task',
     assignment: 'Solve it.',
     description: '',
@@ -223,8 +223,8 @@ function classifyGoals(
           : 'reached'
     // Without a workload, an old successful write says nothing about the current state.
     const isUntried = is !== 'reached' && run.config.workload === 0 && parsed.text.startsWith('writes ')
-    if (isUntried) return { ...goal, zh: parsed.zh, is: 'nobody writes', after: 0 }
-    return { ...goal, zh: parsed.zh, is, after: is === 'reached' ? (pos?.at ?? 0) - begins.at : 0 }
+    if (isUntried) return { ...goal, syntax: parsed.syntax, is: 'nobody writes', after: 0 }
+    return { ...goal, syntax: parsed.syntax, is, after: is === 'reached' ? (pos?.at ?? 0) - begins.at : 0 }
   })
   // A delayed election may have a different winner, so do not offer a leader that the author never saw.
   const leads = won.filter(({ text }) => /^n\d+ leads$/.test(text))

@@ -198,7 +198,7 @@ function buildAssignment(
   return {
     goals: goalConditions(outline)
       .flatMap(goalParts)
-      .map(({ text, zh }) => ({ text, zh })),
+      .map(({ text, syntax }) => ({ text, syntax })),
     hints,
     free,
     solved,

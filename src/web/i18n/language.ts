@@ -10,6 +10,7 @@ import type { InputTextsByKind } from './inputs/input-texts.ts'
 import type { Locale } from './locale.ts'
 import type { Phrases } from './phrases.ts'
 import type { CaptionData, EventCaptionTemplate, FactTemplate, NotableEventLabels } from './text-part.ts'
+import type { StoryWording } from './story-wording.ts'
 
 /** The English message catalogs, which define the keys and parameters for all languages. */
 export type Catalogs = typeof catalogs
@@ -31,5 +32,6 @@ export interface Language {
   readonly facts: {
     readonly [K in StateFact['kind']]: FactTemplate<Extract<StateFact, { readonly kind: K }>>
   }
+  readonly story: StoryWording
   readonly citedRules: Readonly<Record<CitedRule, RuleText>>
 }

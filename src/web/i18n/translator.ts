@@ -32,9 +32,9 @@ export function getTranslator(lang: Lang): Translator {
   return getLoaded(lang).translator
 }
 
-/** Returns all texts and conventions of a language. Throws like `getTranslator`. */
+/** Returns all texts and conventions of a language, or those of the default language if it is not loaded. */
 export function getLanguage(lang: Lang): Language {
-  return getLoaded(lang).language
+  return getLoaded(loadedOrDefault(lang)).language
 }
 
 /** Returns whether a language's catalogs are loaded, so that `getTranslator` will not throw. */
@@ -45,6 +45,16 @@ export function hasTranslations(lang: Lang): boolean {
 /** Loads the catalogs of a language, once. Rejects if loading fails, and can then be retried. */
 export async function loadTranslations(lang: Lang): Promise<void> {
   if (lang === 'zh' && !hasTranslations(lang)) register(lang, (await import('./zh/index.ts')).language)
+}
+
+/** Like `loadTranslations`, for callers that can go on with the default language if loading fails. */
+export function tryLoadTranslations(lang: Lang): Promise<void> {
+  return loadTranslations(lang).catch(() => undefined)
+}
+
+/** Returns `lang` if its texts are loaded, or else the default language. */
+export function loadedOrDefault(lang: Lang): Lang {
+  return hasTranslations(lang) ? lang : 'en'
 }
 
 const LOADED = new Map<Lang, { readonly language: Language; readonly translator: Translator }>()

@@ -24,6 +24,7 @@ import { createStoryPlayer } from './story-player.ts'
 import { createTimeControls } from './time-controls.ts'
 import { createViewControls } from './view-controls.ts'
 import { createNavigation } from './navigation.ts'
+import { loadStoryLanguage } from './load-story-language.ts'
 
 /**
  * Creates a session and starts a worker with the recording. The session is usable at once; the store's `status` reports
@@ -96,7 +97,9 @@ export function createSession(options: SessionOptions): Session {
     queryGuide: async <Q extends GuideQuery>(query: Q) => {
       await run.opened()
       const response = await client.request({ kind: 'guide', query })
-      return response.ok && response.value.kind === 'guide' ? (response.value.view as GuideResponse<Q>) : null
+      return response.ok && response.value.kind === 'guide'
+        ? loadStoryLanguage(response.value.view as GuideResponse<Q>)
+        : null
     },
     compare: (change) => {
       const other = String(!recording().config.preVote)

@@ -19,6 +19,8 @@ import type { EngineClient } from './engine-client.ts'
 import type { StoryLoadRequest } from './machines/story-machine.ts'
 import type { GoalStatus, LoadedStory } from './machines/story-state.ts'
 import type { AppState } from './store/app-state.ts'
+import { getLanguage, tryLoadTranslations } from '../i18n/translator.ts'
+import { loadStoryLanguage } from './load-story-language.ts'
 
 /**
  * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
@@ -46,7 +48,9 @@ export async function loadAndSimulateStory(
   const play = async (how: Omit<StoryQuery, 'about'>): Promise<PlayedStory> =>
     (await queryGuide(client, { about: 'story', ...how })).story
   if (randomQuestion !== null) {
-    const text = generateQuestionPage(randomQuestion.id, randomQuestion.seed, view.lang)
+    await tryLoadTranslations(view.lang)
+    const { questions } = getLanguage(view.lang).story
+    const text = generateQuestionPage(randomQuestion.id, randomQuestion.seed, questions)
     return { source, text, story: await play({ text, seed: randomQuestion.seed }) }
   }
   const found = await loadPage(source, view.lang)
@@ -145,5 +149,5 @@ async function queryGuide<Q extends GuideQuery>(client: EngineClient, query: Q):
   const response = await client.request({ kind: 'guide', query })
   if (!response.ok) throw new Error(formatUserError(response.error))
   assert(response.value.kind === 'guide', 'a guide query gets a guide response')
-  return response.value.view as GuideResponse<Q>
+  return loadStoryLanguage(response.value.view as GuideResponse<Q>)
 }

@@ -3,7 +3,7 @@ import { repeatLine, type QuestionGenerator } from './question-page.ts'
 const COLORS = ['red', 'blue', 'green', 'pink', 'white']
 
 /** Generates a quiz question: what version does a key have after a series of puts and deletes, and one more put? */
-export const keyVersionQuestion: QuestionGenerator = (rng) => {
+export const keyVersionQuestion: QuestionGenerator = (rng, texts) => {
   const done: string[] = ['put']
   while (done.length < 3 + rng.below(3)) done.push(done.at(-1) === 'put' && rng.chance(1, 3) ? 'del' : 'put')
   const puts = done.filter((verb) => verb === 'put').length + 1
@@ -23,21 +23,7 @@ export const keyVersionQuestion: QuestionGenerator = (rng) => {
     ],
     after: ['etcdctl put color black', `check version of color = ${version}`],
     correctIndex: choices.indexOf(version),
-    text: {
-      en: {
-        given: `color has had ${history}, in this order. Now it is put again.`,
-        question: 'Which version will it have?',
-        choices,
-        explanation:
-          'It has version {version of color}: a deletion resets the version. The revision is {revision}, and never resets.',
-      },
-      zh: {
-        given: `color 依次经过了 ${history}。现在再 put 一次。`,
-        question: '它会是版本几？',
-        choices,
-        explanation: '版本 {version of color}：删掉以后从头数起。修订号是 {revision}，它只增不减。',
-      },
-    },
+    text: texts.keyVersion({ history, choices }),
   }
 }
 
@@ -45,7 +31,7 @@ export const keyVersionQuestion: QuestionGenerator = (rng) => {
 const BOOTSTRAP_ENTRIES = 4
 
 /** Generates a quiz question: given the name of a new WAL segment, which entry does it start with? */
-export const walFirstEntryQuestion: QuestionGenerator = (rng) => {
+export const walFirstEntryQuestion: QuestionGenerator = (rng, texts) => {
   // Use an index above 16, so that its hex and decimal readings differ.
   const first = rng.between(17, 41)
   const hex = first.toString(16)
@@ -68,20 +54,7 @@ export const walFirstEntryQuestion: QuestionGenerator = (rng) => {
       'show disk n1',
     ],
     correctIndex: choices.indexOf(first),
-    text: {
-      en: {
-        given: 'A new log file is called {newest log file of n1}.',
-        question: 'With which entry does it begin?',
-        choices,
-        explanation: `It begins with entry {entry of color=blue}. The second half of its name is that number, and \`${hex}\` is hexadecimal.`,
-      },
-      zh: {
-        given: '新的日志文件叫 {newest log file of n1}。',
-        question: '它从哪个条目开始？',
-        choices,
-        explanation: `从条目 {entry of color=blue} 开始：文件名的后半段就是它的编号，\`${hex}\` 是十六进制。`,
-      },
-    },
+    text: texts.walFirstEntry({ choices, hex }),
   }
 }
 

@@ -2,7 +2,7 @@ import { quorumSize } from '../../../base/quorum.ts'
 import { clusterWithLeaderLines, repeatLine, type QuestionGenerator } from './question-page.ts'
 
 /** Generates a quiz question: given the last entry of both logs, does the voter grant the candidate its vote? */
-export const voteGrantQuestion: QuestionGenerator = (rng) => {
+export const voteGrantQuestion: QuestionGenerator = (rng, texts) => {
   const writes = rng.below(4)
   const cutOff = rng.chance(1, 2)
   const behind = ['partition n3 | n1 n2', ...repeatLine(writes, 'etcdctl put color red'), 'wait 50ms']
@@ -38,31 +38,14 @@ export const voteGrantQuestion: QuestionGenerator = (rng) => {
       `light log ${candidate} ${voter}`,
     ],
     correctIndex: isYes ? 0 : 1,
-    text: {
-      en: {
-        given: `${candidate} asks ${voter} for its vote. Their logs end with {end of ${candidate}} and {end of ${voter}}: term, then index.`,
-        question: `What does ${voter} say?`,
-        choices: ['Yes', 'No'],
-        explanation: isYes
-          ? `Yes: the log of ${candidate} is at least as new as that of ${voter}.`
-          : `No: the log of ${voter} is newer. First the terms count, then the length.`,
-      },
-      zh: {
-        given: `${candidate} 来找 ${voter} 拉票。两份日志的末尾是 {end of ${candidate}} 和 {end of ${voter}}，前面是任期，后面是索引。`,
-        question: `${voter} 怎么回复？`,
-        choices: ['投', '不投'],
-        explanation: isYes
-          ? `投：${candidate} 的日志不比 ${voter} 的旧。`
-          : `不投：${voter} 的日志要新一些。先比任期，再比长短。`,
-      },
-    },
+    text: texts.voteGrant({ candidate, voter, isYes }),
   }
 }
 
 /**
  * Generates a quiz question: is an entry committed, given how many disks have it and how many the leader knows about?
  */
-export const isCommittedQuestion: QuestionGenerator = (rng) => {
+export const isCommittedQuestion: QuestionGenerator = (rng, texts) => {
   const stored = rng.between(2, 5)
   const acked = rng.chance(1, 2) ? rng.between(1, 2) : rng.between(Math.min(3, stored), stored)
   const followers = ['n2', 'n3', 'n4', 'n5']
@@ -79,31 +62,12 @@ export const isCommittedQuestion: QuestionGenerator = (rng) => {
     ],
     after: ['wait 100ms', `check ${isYes ? 'n1' : 'nobody'} has color=red committed`, 'show log'],
     correctIndex: isYes ? 0 : 1,
-    text: {
-      en: {
-        given:
-          'Red is on {how many have color=red on disk} disks of five. The leader knows of {how many have confirmed color=red}.',
-        question: 'Is red committed?',
-        choices: ['Yes', 'Not yet'],
-        explanation: isYes
-          ? 'Yes: the leader knows of more than half.'
-          : 'Not yet: the leader has to know of {quorum}. What it has not heard does not count.',
-      },
-      zh: {
-        given:
-          '五台里，red 已经在{how many have color=red on disk}块磁盘上，领导者收到了其中{how many have confirmed color=red}块的确认。',
-        question: 'red 提交了吗？',
-        choices: ['提交了', '还没有'],
-        explanation: isYes
-          ? '提交了：领导者收到的确认已经过半。'
-          : '还没有：领导者要收到{quorum}块的确认。没收到的不算数。',
-      },
-    },
+    text: texts.isCommitted({ isYes }),
   }
 }
 
 /** Generates a quiz question: with some members already down, how many more can fail while writes still succeed? */
-export const faultToleranceQuestion: QuestionGenerator = (rng) => {
+export const faultToleranceQuestion: QuestionGenerator = (rng, texts) => {
   const members = rng.between(3, 7)
   const spare = members - quorumSize(members)
   const down = rng.below(spare + 1)
@@ -124,21 +88,6 @@ export const faultToleranceQuestion: QuestionGenerator = (rng) => {
       'light quorum',
     ],
     correctIndex: left - lowestChoice,
-    text: {
-      en: {
-        given: 'There are {voters} members, and {how many are up} are up.',
-        question: 'How many more may fail, so that a write still gets its ok?',
-        choices,
-        explanation:
-          'A write needs {quorum} of {voters}. With {quorum} left, red had its ok; with one fewer, blue gets no answer.',
-      },
-      zh: {
-        given: '一共{voters}台，{how many are up}台在运行。',
-        question: '最多再宕几台，写入仍能成功？',
-        choices: choices.map((n) => `${n} 台`),
-        explanation:
-          '写入需要{voters}台里的{quorum}台确认。剩{quorum}台时 red 写入成功；再少一台，blue 就没有响应了。',
-      },
-    },
+    text: texts.faultTolerance({ choices }),
   }
 }

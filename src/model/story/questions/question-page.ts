@@ -1,7 +1,6 @@
-import type { Lang } from '../../../base/lang.ts'
 import type { Rng } from '../../../base/rng.ts'
 
-export type QuestionGenerator = (rng: Rng) => GeneratedQuestion
+export type QuestionGenerator = (rng: Rng, texts: QuestionTexts) => GeneratedQuestion
 
 export interface GeneratedQuestion {
   /** The lab script lines that lead up to the question; `after` holds those that reveal the answer. */
@@ -9,7 +8,16 @@ export interface GeneratedQuestion {
   readonly after: readonly string[]
   /** The index of the correct choice. */
   readonly correctIndex: number
-  readonly text: Readonly<Record<Lang, QuestionText>>
+  readonly text: QuestionText
+}
+
+/** The wording of each quiz question in one language. */
+export interface QuestionTexts {
+  readonly keyVersion: (p: { history: string; choices: readonly number[] }) => QuestionText
+  readonly walFirstEntry: (p: { choices: readonly number[]; hex: string }) => QuestionText
+  readonly voteGrant: (p: { candidate: string; voter: string; isYes: boolean }) => QuestionText
+  readonly isCommitted: (p: { isYes: boolean }) => QuestionText
+  readonly faultTolerance: (p: { choices: readonly number[] }) => QuestionText
 }
 
 /** The text of a quiz question, in Markdown. */
@@ -21,8 +29,8 @@ interface QuestionText {
 }
 
 /** Renders a quiz question as a story page with two steps: the question, and the answer as shown by the run. */
-export function questionToPage({ before, after, correctIndex, text }: GeneratedQuestion, lang: Lang): string {
-  const { given, question, choices, explanation } = text[lang]
+export function questionToPage({ before, after, correctIndex, text }: GeneratedQuestion): string {
+  const { given, question, choices, explanation } = text
   const block = (lines: readonly string[]): string => ['```lab', ...lines, '```'].join('\n')
   const list = choices
     .map((choice, index) => `- [${index === correctIndex ? 'x' : ' '}] ${choice}`)

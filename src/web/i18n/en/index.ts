@@ -27,6 +27,7 @@ import { processInputTexts } from './inputs/process.ts'
 import { raftInputTexts } from './inputs/raft.ts'
 import { locale } from './locale.ts'
 import { phrases } from './phrases.ts'
+import { storyWording } from './story.ts'
 
 export const language: Language = {
   locale,
@@ -82,5 +83,6 @@ export const language: Language = {
     'dropped-write': facts.droppedWriteFact,
     came: facts.writeOutcomeFact,
   },
+  story: storyWording,
   citedRules: CITED_RULE_TEXTS,
 }

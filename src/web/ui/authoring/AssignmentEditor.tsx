@@ -17,6 +17,7 @@ import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip 
 import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
 import { useAssignmentDraft } from './assignment-draft.ts'
 import styles from './Authoring.module.css'
+import { getLanguage } from '../../i18n/translator.ts'
 
 const change = useAssignmentDraft.setState
 /** Number of actions listed on each side of the setup/solution slider. */
@@ -196,7 +197,7 @@ function GoalPicker() {
           </button>
         )}
       </div>
-      {goals.map(({ condition, zh, is, after }) => (
+      {goals.map(({ condition, syntax, is, after }) => (
         <label key={condition} className={styles.choice}>
           <input
             type="radio"
@@ -205,7 +206,7 @@ function GoalPicker() {
             checked={condition === chosen}
             onChange={() => change({ goal: condition })}
           />
-          {t.lang === 'zh' ? zh : condition}
+          {getLanguage(t.lang).story.formatGoal({ text: condition, syntax })}
           <small>{is === 'reached' ? t('you', { s: formatSeconds(after) }) : t(is)}</small>
         </label>
       ))}
@@ -273,11 +274,12 @@ export function AssignmentEditorStrip() {
     )
   const { script, summary } = offer.result
   const figures = { n: summary.actions.length, s: formatSeconds(summary.took) }
+  const { formatAlert, goalInstructions } = getLanguage(t.lang).story
+  const chosen = offer.goals.find(({ condition }) => condition === script.goal)
   const page = formatAssignmentPage(script, {
-    lang: t.lang,
+    formatAlert,
     title: title.trim() === '' ? t('someTask') : title,
-    assignment:
-      offer.goals.find(({ condition }) => condition === script.goal)?.assignment[t.lang] ?? script.goal,
+    assignment: chosen === undefined ? script.goal : goalInstructions[chosen.instruction](chosen.member),
     description,
     includesSolution,
     stats: toSolutionStats(summary),

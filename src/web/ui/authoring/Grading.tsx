@@ -17,6 +17,7 @@ import { PrimaryButton, EditorPanel, downloadTextFile, EditorStrip } from './Edi
 import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
 import results from './Results.module.css'
 import styles from './Authoring.module.css'
+import { getLanguage } from '../../i18n/translator.ts'
 
 const change = useClassGrades.setState
 const MAX_LISTED_ACTIONS = 8
@@ -124,8 +125,8 @@ function AssignmentResults({
                 t('who')
               )}
             </th>
-            {goals.map(({ text, zh }, index) => (
-              <th key={index}>{t.lang === 'zh' ? zh : text}</th>
+            {goals.map((goal, index) => (
+              <th key={index}>{getLanguage(t.lang).story.formatGoal(goal)}</th>
             ))}
             <th>{t('at')}</th>
             <th>{t('actions')}</th>

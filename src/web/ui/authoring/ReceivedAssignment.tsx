@@ -27,6 +27,7 @@ import {
 import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
 import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
+import { getLanguage } from '../../i18n/translator.ts'
 
 /** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
 const useStashedAttempt = create<{
@@ -108,7 +109,7 @@ export function AssignmentBrief() {
         )}
         <div>
           <dt>{t('goal')}</dt>
-          <dd>{story?.task?.goals.map(({ text, zh }) => (t.lang === 'zh' ? zh : text)).join(' · ')}</dd>
+          <dd>{story?.task?.goals.map(getLanguage(t.lang).story.formatGoal).join(' · ')}</dd>
         </div>
         <div>
           <dt>{t('youHave')}</dt>

@@ -18,6 +18,7 @@ import { RichText } from '../kit/RichText.tsx'
 import styles from './ExerciseStrip.module.css'
 import { findNextStory } from './story-navigation.ts'
 import { PLAYGROUND, storyRoute } from '../../session/route.ts'
+import { getLanguage } from '../../i18n/translator.ts'
 
 interface ExerciseProps {
   readonly now: StoryState
@@ -84,7 +85,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
         </div>
         {!isSolved && (
           <GoalChecklist
-            labels={goals.map(({ text, zh }) => (story?.lang === 'zh' ? zh : text))}
+            labels={goals.map(getLanguage(story?.lang ?? t.lang).story.formatGoal)}
             reached={goalsReached}
           />
         )}

@@ -1,0 +1,12 @@
+import type { GoalInstruction } from '../../model/story/assignment-goals.ts'
+import type { QuestionTexts } from '../../model/story/questions/question-page.ts'
+import type { GoalText } from '../../model/story/story.ts'
+
+/** Wording for goals and generated story pages. `src/model` builds those pages and receives the wording as arguments. */
+export interface StoryWording {
+  readonly formatGoal: (goal: GoalText) => string
+  /** See `AssignmentPageOptions`. */
+  readonly formatAlert: (alert: string) => string
+  readonly goalInstructions: Readonly<Record<GoalInstruction, (member: string) => string>>
+  readonly questions: QuestionTexts
+}
