@@ -56,11 +56,11 @@ test('an assignment is created from a run, solved from its link with the stage c
 }) => {
   test.slow()
   await page.goto(recoveredRun(site))
-  await create(page, 'Make a task')
+  await create(page, 'Create an assignment')
   await expect(status(page)).toContainText('It can be solved.', SLOW)
   await page.getByLabel('Title').fill('Three are <b>gone</b> {leader}')
-  await page.getByLabel('Put my solution into the link').check()
-  await page.getByLabel('Cover the picture').check()
+  await page.getByLabel('Include my solution in the link').check()
+  await page.getByLabel('Hide the stage').check()
   await expect(status(page)).toContainText('It can be solved.', SLOW)
 
   const student = await openInNewPage(context, await copyLink(page, 'Copy link'))
@@ -72,15 +72,15 @@ test('an assignment is created from a run, solved from its link with the stage c
   await button(student, 'Begin').click(SLOW)
   await type(student, 'restart n2')
   await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
-  await expect(student.getByRole('row', { name: /^lines typed/ })).toHaveText('lines typed10')
+  await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
-  const submission = await copyLink(student, 'Send mine back')
-  await button(student, 'Show me your way').click()
-  await button(student, 'Back to mine').click()
+  const submission = await copyLink(student, 'Copy submission link')
+  await button(student, 'Show the solution').click()
+  await button(student, 'Back to my run').click()
   await expect(status(student)).toContainText('Solved. It took 1 action', SLOW)
   await student.close()
 
-  await create(page, 'Grade the links of a class')
+  await create(page, 'Grade submissions')
   await page
     .getByLabel(/^Paste the links/)
     .fill([`Ada ${submission}`, ...sampleSubmissionLinks(sampleAssignmentPage(), 13)].join('\n'))
@@ -92,7 +92,7 @@ test('an assignment is created from a run, solved from its link with the stage c
   )
   const before = await readTraceHash(page)
   await button(page, 'Ada').click()
-  await expect(page.getByTestId('task-note')).toHaveText(/^Ada, in the picture: restart n2 \(\d+\.\d s\)$/)
+  await expect(page.getByTestId('task-note')).toHaveText(/^Ada, on the stage: restart n2 \(\d+\.\d s\)$/)
   await page.getByLabel('Find a name').fill('ada')
   await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
   await expect.poll(() => readTraceHash(page)).not.toBe(before)
@@ -100,8 +100,8 @@ test('an assignment is created from a run, solved from its link with the stage c
 
 test('a captioned run opens at the moment the caption was written', async ({ page, context, site }) => {
   await page.goto(recoveredRun(site))
-  await create(page, 'Write a caption')
-  await page.getByLabel(/^A caption at/).fill('All *three* are back.')
+  await create(page, 'Write captions')
+  await page.getByLabel(/^Caption at/).fill('All *three* are back.')
   await page.keyboard.press('Enter')
   const viewer = await openInNewPage(context, await copyLink(page, 'Copy link'))
   await expect(viewer.locator('[data-story=here]')).toContainText('All *three* are back.', SLOW)
@@ -132,11 +132,11 @@ test('the script editor completes words and marks the line with an error, and th
   await expect(page.locator('li[data-fault]')).toHaveText('2', SLOW)
   await field.press('Tab')
   await expect(field).toHaveValue('campaign n1\nwait until n1 leads ')
-  await expect(status(page)).toContainText('It plays.', SLOW)
+  await expect(status(page)).toContainText('It runs.', SLOW)
   await button(page, 'Close').click()
   await page.getByRole('tab', { name: 'Console' }).click()
   await type(page, 'set members=7')
-  await expect(page.getByText('A new cluster has begun, with members=7.')).toBeVisible()
+  await expect(page.getByText('Started a new cluster with members=7.')).toBeVisible()
   await expect(page.getByRole('button', { name: /^n7, / }).first()).toBeVisible()
 })
 
@@ -182,7 +182,7 @@ test('a hostile link either plays or shows an error, and makes no third-party re
   }
   await page.goto('about:blank')
   await page.goto(`${site}#t=3600s&r=${encodeRecording(heavy)}`)
-  await expect(page.getByText('more work to reach than a link may ask for')).toBeVisible({
+  await expect(page.getByText('more computation to reach than a link is allowed')).toBeVisible({
     timeout: 90_000,
   })
   await page.getByRole('link', { name: 'Start again' }).click()
@@ -227,12 +227,12 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
     `${site}#t=12s&play=0&r=${encodeRecording({ ...run, config: { ...run.config, workload: 0 } })}`,
   )
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
-  await createByKeyboard(page, 'Make a task')
+  await createByKeyboard(page, 'Create an assignment')
   await tabTo(page, page.getByLabel('Title'))
   await page.keyboard.type('By keys')
   await page.reload()
   await expect(page.getByLabel('Title')).toHaveValue('By keys', SLOW)
-  await press(page, button(page, 'Let an app write all the time'))
+  await press(page, button(page, 'Have an app write continuously'))
   await expect(page.getByRole('radio', { name: /^writes are answered you/ })).toBeChecked(SLOW)
   await expect(status(page)).toContainText('It can be solved.', SLOW)
   await press(page, button(page, 'Copy link'))
@@ -257,14 +257,14 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'], SLOW)
   await again.close()
 
-  await createByKeyboard(page, 'Grade the links of a class')
+  await createByKeyboard(page, 'Grade submissions')
   await tabTo(page, page.getByLabel(/^Paste the links/))
   await page.keyboard.insertText(submission)
   await press(page, button(page, 'Grade'))
   await expect(status(page)).toHaveText('1 of 1 solved it.', SLOW)
   await press(page, button(page, 'Ada Müller'))
   await expect(page.getByTestId('task-note')).toHaveText(
-    /^Ada Müller, in the picture: restart n1 \(\d+\.\d s\)$/,
+    /^Ada Müller, on the stage: restart n1 \(\d+\.\d s\)$/,
   )
 })
 

@@ -19,7 +19,7 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
   const first = await test.step('elect a leader and crash it', () => crashLeader(page))
   const crashed = await readTraceHash(page)
   const open = page.getByRole('button', { name: /^\d old branch(es)?$/ })
-  const rows = page.getByRole('button', { name: /^Bring back: old branch from 00:0\d\.\d{3}/ })
+  const rows = page.getByRole('button', { name: /^Restore: old branch from 00:0\d\.\d{3}/ })
   await expect(open).toHaveCount(0)
 
   const paused =
@@ -37,7 +37,7 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
   await test.step('the keyboard restores the branch at the point of divergence, and the current run becomes a branch', async () => {
     await open.focus()
     await page.keyboard.press('Enter')
-    await expect(rows).toHaveAccessibleName(new RegExp(`: crash ${first} … t\\d n\\d elected, seen to 00:`))
+    await expect(rows).toHaveAccessibleName(new RegExp(`: crash ${first} … t\\d n\\d elected, played to 00:`))
     await page.keyboard.press('Tab')
     await expect(rows).toBeFocused()
     await page.keyboard.press('Enter')
@@ -48,7 +48,7 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
     await page.keyboard.press('Space')
     await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeFocused()
     await expect(rows).toHaveCount(0)
-    await playbackControls(page).getByRole('button', { name: 'To the end' }).click()
+    await playbackControls(page).getByRole('button', { name: 'Go to end' }).click()
     await expect.poll(() => readTraceHash(page)).toBe(crashed)
     await expect(open).toHaveAccessibleName('1 old branch')
   })
@@ -83,7 +83,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Undo', exact: true }).tap()
     await expect(memberButton(page, first)).toHaveAccessibleName(/, leader/)
     await page.getByRole('button', { name: 'Jump to' }).tap()
-    await page.getByRole('button', { name: new RegExp(`^Bring back: old branch .*crash ${first}`) }).tap()
+    await page.getByRole('button', { name: new RegExp(`^Restore: old branch .*crash ${first}`) }).tap()
     await expect(memberButton(page, first)).toHaveAccessibleName(/, down/)
   })
 })

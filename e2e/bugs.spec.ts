@@ -10,10 +10,10 @@ test('an operator enters a release, plays a bug side by side with its fix, and r
   await page.goto(`${site}#scene=bugs`)
   await page.getByLabel('Your etcd').fill('etcd Version: 3.5.12')
   await expect(page.getByText('3.5.12 has 6 of these 9.')).toBeVisible()
-  await expect(page.getByText('mends 5 of them, and 1 stays.')).toBeVisible()
+  await expect(page.getByText('fixes 5 of them, and 1 remains.')).toBeVisible()
   await expect(page).toHaveURL(/release=3\.5\.12/)
   const row = page.getByRole('listitem').filter({ hasText: 'One transaction, two outcomes' })
-  await expect(row.getByText('3.5.37 still has it, only 3.7.0 mends it')).toBeVisible()
+  await expect(row.getByText('3.5.37 still has it; fixed in 3.7.0')).toBeVisible()
   await expect(row.getByRole('link', { name: 'etcd#18667' })).toHaveAttribute('href', /issues\/18667$/)
 
   await row.getByRole('button', { name: 'Play' }).click()
@@ -23,7 +23,7 @@ test('an operator enters a release, plays a bug side by side with its fix, and r
   const affected = page.getByRole('region', { name: 'etcd 3.6.17' })
   const fixed = page.getByRole('region', { name: 'etcd 3.7.0' })
   await expect(affected.getByText('green on n1 · blue on n2, n3')).toBeVisible()
-  await expect(affected.getByRole('img', { name: 'A promise is broken' })).toBeVisible()
+  await expect(affected.getByRole('img', { name: 'Invariant violated' })).toBeVisible()
   await expect(fixed.getByText('green on n1, n2, n3')).toBeVisible()
   await expect(fixed.getByRole('region')).toBeVisible()
 

@@ -31,7 +31,7 @@ function powerLossPreview(page: Page): Locator {
 }
 
 async function showDiskOf(page: Page, name: string): Promise<void> {
-  const picker = diskPanel(page).getByRole('group', { name: 'Whose disk' })
+  const picker = diskPanel(page).getByRole('group', { name: 'Disk to show' })
   await picker.getByRole('button', { name, exact: true }).click()
   await expect(diskPanel(page).getByRole('tree', { name: `Files of ${name}.etcd` })).toBeVisible()
 }
@@ -63,7 +63,7 @@ test('the power-loss preview matches what the restart finds', async ({ page, sit
   await diskPanel(page).getByRole('button', { name: 'Crash', exact: true }).click()
   await expect(powerLossPreview(page)).toContainText(`end with entry ${last} of term ${term}`)
   await diskPanel(page).getByRole('button', { name: 'Restart', exact: true }).click()
-  await diskPanel(page).getByRole('button', { name: 'Show what a start reads' }).click()
+  await diskPanel(page).getByRole('button', { name: 'Show what startup reads' }).click()
   const replay = diskPanel(page).getByRole('region', { name: 'Replay' })
   await expect(replay).toContainText(/Read at 4\.\d+s: \d+ records/)
   await replay.getByRole('button', { name: 'Last record' }).click()
@@ -82,15 +82,15 @@ test('after one flipped byte, the restart fails with etcd’s CRC error, and the
     .filter({ has: page.locator('title', { hasText: /^Entry 5, / }) })
     .click()
   const card = diskPanel(page).getByRole('region', { name: /^Entry 5, term 2/ })
-  await expect(card).toContainText('the chain holds')
+  await expect(card).toContainText('the chain is valid')
   await diskPanel(page).getByRole('button', { name: 'Flip a byte of entry 5' }).click()
   await expect(card).toContainText('does not follow')
   await expect(powerLossPreview(page)).toContainText('walpb: crc mismatch')
   await diskPanel(page).getByRole('button', { name: 'Crash', exact: true }).click()
   await diskPanel(page).getByRole('button', { name: 'Restart', exact: true }).click()
-  await expect(diskPanel(page).getByRole('status').filter({ hasText: 'died with this line' })).toContainText(
-    'walpb: crc mismatch',
-  )
+  await expect(
+    diskPanel(page).getByRole('status').filter({ hasText: 'exited with this error' }),
+  ).toContainText('walpb: crc mismatch')
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText('walpb: crc mismatch')
   await diskPanel(page).getByRole('button', { name: 'why?' }).click()
   await expect(page.getByRole('article')).toContainText('CRC')
@@ -103,7 +103,7 @@ test('the data dirs download as one zip file, along with the commands that boot 
   await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
   await readLeaderName(page)
   const downloadPromise = page.waitForEvent('download')
-  await diskPanel(page).getByRole('button', { name: 'Of all members' }).click()
+  await diskPanel(page).getByRole('button', { name: 'All members' }).click()
   const download = await downloadPromise
   expect(download.suggestedFilename()).toMatch(/^etcd-cluster-4\.000s\.zip$/)
   const zip = unzipSync(readFileSync(await download.path()))
@@ -171,7 +171,7 @@ test('every fault button sends its fault, and each toggle can be switched off ag
   const lastInput = (): Promise<unknown> => page.evaluate('etcdscope.recording().inputs.at(-1)?.input')
   for (const [name, input] of [
     ['Disk full', { kind: 'disk-full', full: true }],
-    ['Make room', { kind: 'disk-full', full: false }],
+    ['Free space', { kind: 'disk-full', full: false }],
     ['Let fsync lie', { kind: 'fsync-lies', lies: true }],
     ['Honest fsync', { kind: 'fsync-lies', lies: false }],
     ['Slow disk', { kind: 'slow-disk', micros: 200_000 }],
@@ -179,8 +179,8 @@ test('every fault button sends its fault, and each toggle can be switched off ag
     ['Keep a copy', { kind: 'copy-dir', as: 'A' }],
     ['Torn write', { kind: 'torn-write' }],
     ['Stop cleanly', { kind: 'stop' }],
-    ['Wipe the dir', { kind: 'wipe' }],
-    ['Put copy A back', { kind: 'restore-dir', copy: 'A' }],
+    ['Wipe data dir', { kind: 'wipe' }],
+    ['Restore copy A', { kind: 'restore-dir', copy: 'A' }],
     ['Restart', { kind: 'restart' }],
   ] as const) {
     await faults.getByRole('button', { name, exact: true }).click()

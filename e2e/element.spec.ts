@@ -61,9 +61,9 @@ test('the snippet from the Embed dialog shows the same moment in another page', 
   await expect(page.locator('[data-story=here]')).toBeVisible()
   const caption = (await page.locator('[data-caption]').textContent()) ?? ''
   await page.getByRole('button', { name: 'Embed', exact: true }).click()
-  const dialog = page.getByRole('dialog', { name: 'Put this into your page' })
+  const dialog = page.getByRole('dialog', { name: 'Embed in your page' })
   await expect(dialog.frameLocator('iframe').locator('[data-caption]')).toHaveText(caption)
-  await dialog.getByRole('checkbox', { name: 'Time', exact: true }).check()
+  await dialog.getByRole('checkbox', { name: 'Timeline', exact: true }).check()
   await dialog.getByRole('button', { name: 'Custom element' }).click()
   const code = (await dialog.locator('pre').textContent()) ?? ''
   expect(code).toContain('scene="two-leaders" parts="stage+narration+timeline"')

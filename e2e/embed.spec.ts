@@ -117,7 +117,7 @@ test('a host page can read and seek the frame, but can act only if the URL allow
   await frameIsReady()
   expect((await call('seek', ['2.000s'])).error).toBeUndefined()
   expect((await call('state', [])).result).toMatchObject({ at: expect.stringMatching(/^2\.000s/) })
-  expect((await call('act', ['crash n1'])).error).toContain('not taken from')
+  expect((await call('act', ['crash n1'])).error).toContain('not accepted from')
   await page.goto(trustedHost.url)
   await frameIsReady()
   expect((await call('act', ['crash n1'])).result).toMatchObject({ exit: 0 })

@@ -5,7 +5,7 @@ const BAD_URLS = [
   { what: 'an invalid recording', hash: 'v=1&r=notARecording', says: /r=notARecording/ },
   { what: 'an invalid time', hash: 'v=1&t=soon', says: /"soon" is not a time/ },
   { what: 'an unsupported version', hash: 'v=9', says: /version 1/ },
-  { what: 'an unknown selection', hash: 'v=1&select=moon', says: /names nothing/ },
+  { what: 'an unknown selection', hash: 'v=1&select=moon', says: /does not name anything/ },
   { what: 'malformed percent-encoding', hash: 'v=1&t=%E0%A4', says: /percent/ },
 ]
 

@@ -28,7 +28,7 @@ export async function findExportProblems(page: Page): Promise<readonly string[]>
 }
 
 async function downloadSvg(page: Page): Promise<string> {
-  await page.getByRole('button', { name: /^(Save picture|保存画面)$/ }).click()
+  await page.getByRole('button', { name: /^(Save image|保存画面)$/ }).click()
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('menuitem', { name: 'SVG', exact: true }).click(),

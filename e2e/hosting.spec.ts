@@ -127,7 +127,7 @@ test('a link that replays differently offers to open in the version that created
   const link = await page.evaluate('etcdscope.link()')
   const madeBy = (engine: string): string =>
     String(link).replace(/engine=[^&]+&expect=[^&]+/, `engine=${engine}&expect=n1,9,99`)
-  const notice = page.getByRole('status').filter({ hasText: 'This link is of etcdscope' })
+  const notice = page.getByRole('status').filter({ hasText: 'This link was created with etcdscope' })
   const open = async (url: string): Promise<void> => {
     await page.goto('about:blank')
     await page.goto(url)

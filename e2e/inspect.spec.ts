@@ -84,7 +84,7 @@ test('a directory can be opened, browsed by keyboard and closed again', async ({
   await expect(inspectPanel(page).getByRole('article', { name: 'Verdict' })).toContainText(
     'start on these disks',
   )
-  await expect(inspectPanel(page).getByText('The CRC chain holds')).toBeVisible()
+  await expect(inspectPanel(page).getByText('The CRC chain is valid')).toBeVisible()
 
   await inspectPanel(page).getByRole('tab', { name: 'Records' }).press('Enter')
   const grid = inspectPanel(page).getByRole('grid')
@@ -93,14 +93,14 @@ test('a directory can be opened, browsed by keyboard and closed again', async ({
   await page.keyboard.press('End')
   const last = grid.getByRole('row', { selected: true })
   await expect(last).toHaveCount(1)
-  await expect(inspectPanel(page).getByText('the chain holds')).toBeVisible()
+  await expect(inspectPanel(page).getByText('the chain is valid')).toBeVisible()
   await inspectPanel(page).getByLabel('Kind').selectOption('v3:put')
   await expect(inspectPanel(page).getByRole('status')).toContainText(/^\d+ of \d+ records$/)
   await expect(grid.getByRole('row').nth(1)).toContainText('v3:put')
 
   await inspectPanel(page).getByRole('tab', { name: 'Compare' }).press('Enter')
-  await expect(inspectPanel(page).getByText('they hold the same entries')).toBeVisible()
-  await expect(inspectPanel(page).getByText('Held by a majority (2 of 3): up to index 24.')).toBeVisible()
+  await expect(inspectPanel(page).getByText('The logs match where they overlap')).toBeVisible()
+  await expect(inspectPanel(page).getByText('Stored on a majority (2 of 3): up to index 24.')).toBeVisible()
 
   await inspectPanel(page).getByRole('button', { name: 'Close files' }).press('Enter')
   await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
@@ -125,7 +125,7 @@ test('a flipped byte, a torn tail, garbage, a truncated archive and 50 MB of zer
   await expect(card).toContainText('walpb: crc mismatch')
 
   await drop(page, name, wal.slice(0, 5484))
-  await expect(card).toContainText('after it cut off a torn tail')
+  await expect(card).toContainText('after truncating a torn write')
   await expect(inspectPanel(page).getByText('The last write is torn at offset 5472')).toBeVisible()
 
   await drop(page, 'db', new Uint8Array(9000).fill(7))
@@ -174,7 +174,7 @@ test('links and the postMessage API are disabled while files are open, and work 
     )
   expect(await send()).toEqual({ etcdscope: 1, id: 1, error: 'private data open' })
   await page.getByRole('button', { name: 'Share' }).click()
-  await expect(page.getByText('Links are off: files of yours are open in Inspect')).toBeVisible()
+  await expect(page.getByText('Sharing is off: your files are open in Inspect')).toBeVisible()
   const link = await page.evaluate(() => {
     try {
       return (window as unknown as { etcdscope: { link(): string } }).etcdscope.link()
@@ -205,7 +205,7 @@ test('a data dir opens as a running cluster with its members and keys, which can
   await openInspectPanel(page, site)
   await drop(page, 'b-three.tar.gz', readFileSync(`${FIXTURES}b-three.tar.gz`))
   const replay = inspectPanel(page).getByRole('region', { name: 'Replay in the lab' })
-  await expect(replay).toContainText('The files become the run that is shown', { timeout: 60_000 })
+  await expect(replay).toContainText('The files become the current run', { timeout: 60_000 })
   await inspectPanel(page).getByRole('button', { name: 'Open in the lab: 3.4' }).click()
   for (const name of ['m1', 'm2', 'm3'])
     await expect(page.getByRole('button', { name: new RegExp(`^${name}, `) })).toBeVisible()
@@ -223,7 +223,7 @@ test('a data dir opens as a running cluster with its members and keys, which can
   expect(await send('etcdctl endpoint hashkv')).toMatchObject({ exit: 0 })
 
   await page.getByRole('button', { name: 'Share' }).click()
-  await expect(page.getByText('this run stands on them, and a link would not hold them')).toBeVisible()
+  await expect(page.getByText('this run is based on them, and a link cannot include them')).toBeVisible()
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     replay.getByRole('button', { name: 'Save the run as a file' }).click(),
@@ -259,14 +259,14 @@ test('one member of three starts alone with --force-new-cluster, and a corrupted
   ])
   await chooser.setFiles(root)
   await expect(inspectPanel(page).getByRole('heading', { level: 2 })).toHaveText(
-    'This member alone answers nobody.',
+    'This member cannot serve requests alone.',
   )
   const replay = inspectPanel(page).getByRole('region', { name: 'Replay in the lab' })
-  await expect(replay.getByLabel('Who starts')).toHaveValue('0')
+  await expect(replay.getByLabel('Members to start')).toHaveValue('0')
   await inspectPanel(page).getByRole('button', { name: 'Open in the lab: 3.4' }).press('Enter')
   await expect(page.getByRole('button', { name: /^m2, leader, term/ })).toBeVisible({ timeout: 60_000 })
 
-  const recoveryPlan = inspectPanel(page).getByRole('region', { name: 'The way back, step by step' })
+  const recoveryPlan = inspectPanel(page).getByRole('region', { name: 'Recovery steps' })
   await expect(recoveryPlan).toContainText('it ends with 3 members, revision 15 and 12 keys')
   await recoveryPlan.getByRole('button', { name: 'Play it in the lab' }).press('Enter')
   await expect(page.getByRole('button', { name: /^m1, follower, term/ })).toBeVisible({ timeout: 60_000 })
@@ -296,7 +296,7 @@ test('the upgrade check predicts that 3.7 panics on this data dir, reproduces it
   await drop(page, 'g-35-to-36.tar.gz', readFileSync(archive))
   const card = inspectPanel(page).getByRole('article', { name: 'Verdict' })
   await expect(card.getByRole('heading', { level: 2 })).toHaveText(
-    '3.6 starts on this disk. 3.7.0 to 3.7.3 would die on it.',
+    '3.6 starts on this disk. 3.7.0 to 3.7.3 would crash on it.',
     { timeout: 60_000 },
   )
   await expect(card).toContainText('unmarshal should never fail')
@@ -304,13 +304,13 @@ test('the upgrade check predicts that 3.7 panics on this data dir, reproduces it
   await expect(page.getByRole('button', { name: /^m1, down/ })).toBeVisible({ timeout: 60_000 })
   const stage = page.getByRole('region', { name: 'What just happened' })
   await expect(stage).toContainText('unmarshal should never fail', { timeout: 60_000 })
-  await expect(card.getByRole('status')).toContainText('m1 died on etcd 3.7')
+  await expect(card.getByRole('status')).toContainText('m1 crashed on etcd 3.7')
   await expect(card.getByRole('status')).toBeInViewport()
 
   await expect(card).toContainText('--snapshot-count=1')
   await card.getByRole('button', { name: 'Rehearse the upgrade to 3.7' }).click()
-  await expect(card.getByRole('status')).toContainText('the upgrade goes on by itself: 0 of 1 on 3.7')
-  await expect(card.getByRole('status')).toContainText('has succeeded: 1 member runs it, and m1 leads', {
+  await expect(card.getByRole('status')).toContainText('the upgrade proceeds automatically: 0 of 1 on 3.7')
+  await expect(card.getByRole('status')).toContainText('succeeded: 1 member runs it, and m1 leads', {
     timeout: 60_000,
   })
   await expect(page.getByRole('button', { name: /^m1, leader, term 5/ })).toBeVisible()
@@ -327,9 +327,9 @@ test('pasted endpoint status output is visualized and reproduced with the same n
 10.0.0.2:2379, 91bc3c398fb3c146, 3.5.33, 25 kB, true, false, 4, 942, 942,
 Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
 91bc3c398fb3c146, started, east, http://10.0.0.2:2380, http://10.0.0.2:2379, false`)
-  await inspectPanel(page).getByRole('button', { name: 'Read it' }).click()
+  await inspectPanel(page).getByRole('button', { name: 'Analyze' }).click()
   await expect(inspectPanel(page).getByRole('heading', { level: 2 })).toHaveText(
-    'east leads, and nobody more may fail.',
+    'east leads, and no more members can fail.',
   )
   await expect(inspectPanel(page).getByRole('listitem').first()).toContainText('12 entries behind')
   await inspectPanel(page).getByRole('button', { name: 'Rehearse on this cluster' }).click()
@@ -392,12 +392,12 @@ test('opened files keep their view state while another panel or another input is
   await inspectPanel(page)
     .getByLabel('Or paste what you have')
     .fill('etcdserver: mvcc: database space exceeded')
-  await inspectPanel(page).getByRole('button', { name: 'Read it' }).click()
+  await inspectPanel(page).getByRole('button', { name: 'Analyze' }).click()
   await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
-  await inspectPanel(page).getByLabel('What is open').selectOption('db')
+  await inspectPanel(page).getByLabel('Open items').selectOption('db')
   await expect(space).toBeVisible()
   await inspectPanel(page).getByRole('button', { name: 'Close files' }).click()
   await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
-  await inspectPanel(page).getByRole('button', { name: 'Close the text' }).click()
+  await inspectPanel(page).getByRole('button', { name: 'Close text' }).click()
   await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 })

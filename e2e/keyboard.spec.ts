@@ -132,10 +132,10 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   await test.step('the shortcuts dialog opens and closes, and Home seeks to the start', async () => {
     await tabTo(page, /^n\d, /)
     await page.keyboard.press('?')
-    await expect(page.getByRole('dialog', { name: 'Keys, signs and settings' })).toBeVisible()
+    await expect(page.getByRole('dialog', { name: 'Shortcuts and legend' })).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(page.getByRole('dialog')).toHaveCount(0)
-    await tabTo(page, /^Time timeline$/)
+    await tabTo(page, /^Timeline$/)
     await playOrPause(page, 'Pause')
     await playOrPause(page, 'Play')
     await page.keyboard.press('Home')

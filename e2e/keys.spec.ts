@@ -27,7 +27,7 @@ function readLine(page: Page): Locator {
 }
 
 function reply(page: Page): Locator {
-  return keysPanel(page).getByRole('group', { name: 'Last answer' })
+  return keysPanel(page).getByRole('group', { name: 'Last response' })
 }
 
 /** Matches a cell of the read column: the value, followed by its create and mod revisions if there is room for them. */
@@ -36,7 +36,7 @@ const readCellPattern = (value: string): RegExp => new RegExp(`^${value}(create 
 async function openKeysPanel(page: Page, site: string): Promise<void> {
   await page.goto(`${site}#${RUN}`)
   await waitForLeader(page)
-  await expect(keysPanel(page).getByText(/^No key yet/)).toBeVisible()
+  await expect(keysPanel(page).getByText(/^No keys yet/)).toBeVisible()
 }
 
 /** Sends a request from the panel's form and waits until the response matches `expected`. */
@@ -47,7 +47,7 @@ async function sendRequest(
   expected: RegExp,
 ): Promise<void> {
   const form = keysPanel(page).getByRole('form')
-  await form.getByRole('combobox', { name: 'What to ask' }).selectOption(verb)
+  await form.getByRole('combobox', { name: 'Request type' }).selectOption(verb)
   for (const [name, text] of Object.entries(fields)) await form.getByRole('textbox', { name }).fill(text)
   await form.getByRole('button', { name: 'Send' }).click()
   await advanceTime(page, 1)
@@ -106,7 +106,7 @@ test('deleting and recreating a key gives two generations, dragging the read lin
     /^watch was canceled \(etcdserver: mvcc: required revision has been compacted\)$/,
   )
   await expect(keysPanel(page).getByRole('list', { name: 'Watches' })).toContainText(
-    'cancelled: etcdserver: mvcc: required revision has been compacted',
+    'canceled: etcdserver: mvcc: required revision has been compacted',
   )
 })
 
@@ -156,7 +156,7 @@ test('a transaction writes several keys in one revision, a lease counts down, an
 }) => {
   await openKeysPanel(page, site)
   const form = keysPanel(page).getByRole('form')
-  await form.getByRole('combobox', { name: 'What to ask' }).selectOption('txn')
+  await form.getByRole('combobox', { name: 'Request type' }).selectOption('txn')
   await form.getByRole('group', { name: 'Then' }).getByRole('textbox', { name: 'key' }).fill('a=1 b=2 c=3')
   await form.getByRole('button', { name: 'Send' }).click()
   await advanceTime(page, 1)
@@ -166,14 +166,14 @@ test('a transaction writes several keys in one revision, a lease counts down, an
   await sendRequest(
     page,
     'lease-grant',
-    { 'Seconds to live': '30' },
+    { 'TTL in seconds': '30' },
     /^lease [0-9a-f]+ granted with TTL\(30s\)$/,
   )
   await expect(keysPanel(page).getByRole('list', { name: 'Leases' })).toContainText(/\d+ s of 30 left/)
   expect(await axeViolations(page)).toEqual([])
 
   await keysPanel(page).getByRole('button', { name: 'Pages' }).click()
-  await expect(keysPanel(page).getByRole('region', { name: 'B+tree of bucket key' })).toContainText(
+  await expect(keysPanel(page).getByRole('region', { name: 'B+tree of key bucket' })).toContainText(
     '3 rows in 1 leaf',
   )
   await expect(keysPanel(page).getByRole('rowheader', { name: '2_2' })).toBeVisible()

@@ -33,7 +33,7 @@ test('an introductory exercise shows only the tools that it needs', async ({ pag
   await page.goto(`${site}#exercise=as-many-as-you-can`)
   await expect(page.locator('[data-exercise=trying]')).toBeVisible()
   await expect(page.getByRole('tab')).toHaveCount(0)
-  await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Stop time'])
+  await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Pause time'])
   for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
   await page.getByRole('button', { name: 'Write color red' }).click()
   await expect(page.locator('[data-exercise=solved]')).toBeVisible()
@@ -58,7 +58,7 @@ test.describe('on a phone', () => {
     // Playback continues even while the stage is hidden.
     await page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]').tap()
     await expect(page.locator('[data-story=here]')).toContainText('Green gets row 4')
-    await expect(page.getByRole('group', { name: 'What the story speaks of' })).toContainText('color=green')
+    await expect(page.getByRole('group', { name: 'Story figure' })).toContainText('color=green')
     const small = await page.locator('button:visible').evaluateAll((all) =>
       all
         // Glossary terms inside a caption are only as tall as the line, so they are exempt.
@@ -69,7 +69,7 @@ test.describe('on a phone', () => {
         .map((one) => one.getAttribute('aria-label') ?? one.textContent),
     )
     expect(small).toEqual([])
-    await page.getByRole('button', { name: 'Show the picture' }).tap()
+    await page.getByRole('button', { name: 'Show the stage' }).tap()
     await expect(page.getByTestId('stage')).toBeVisible()
   })
 

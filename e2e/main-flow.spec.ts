@@ -104,7 +104,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   })
 
   await test.step('clicking the timeline seeks to before the write', async () => {
-    const timeline = page.getByRole('slider', { name: 'Time timeline' })
+    const timeline = page.getByRole('slider', { name: 'Timeline' })
     const box = (await timeline.boundingBox())!
     // The timeline's upper row spans the whole run. The lower part shows only the last few seconds.
     await page.mouse.click(box.x + box.width * 0.05, box.y + 24)

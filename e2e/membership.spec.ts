@@ -28,7 +28,7 @@ function plan(page: Page, head: RegExp): Locator {
 
 /** Locates the cluster summary in the header: voters, quorum and failure tolerance. */
 function clusterSummary(page: Page): Locator {
-  return page.getByRole('list', { name: 'The cluster now' })
+  return page.getByRole('list', { name: 'Cluster status' })
 }
 
 /** Asserts that the workload's writes succeed, by checking that the revision rises. */
@@ -84,7 +84,7 @@ test('by pointer: a learner is added, started and promoted', async ({ page, site
   await perform(membersPanel(page).getByRole('button', { name: 'Add n4 as learner' }))
   await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
   await expect(memberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
-  await expect(membersPanel(page).getByText(/100 %; it can be promoted from 90 % on/)).toBeVisible()
+  await expect(membersPanel(page).getByText(/\(100%\); it can be promoted at 90%/)).toBeVisible()
   await expect(clusterSummary(page)).toContainText('3 voters, quorum 2')
   const quorumBar = membersPanel(page).getByRole('img').filter({ hasText: 'n1' }).first()
   await expect(quorumBar).toHaveText('n1n2n3')
@@ -138,7 +138,7 @@ test('by pointer: adding before removing is rejected with a reason, and loses th
   await perform(
     page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
   )
-  await expect(plan(page, /Add n4 first: refused/)).toContainText(
+  await expect(plan(page, /Add n4 first: rejected/)).toContainText(
     new RegExp(`Not connected to n\\d: ${dead}\\.`),
   )
   await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }))
@@ -154,7 +154,7 @@ test('by pointer: adding before removing is rejected with a reason, and loses th
   const card = page.getByRole('article', { name: /refuse to add n4/ })
   await expect(card).toContainText('2 of 3 voters have been connected for 5 s')
   await expect(card).toContainText('etcdserver: unhealthy cluster')
-  await expect(card).toContainText('Older releases wait for every voter before they add anybody')
+  await expect(card).toContainText('Older releases wait for every voter before they add a member')
   await page.keyboard.press('Escape')
   await expect(card).toHaveCount(0)
 
@@ -163,11 +163,11 @@ test('by pointer: adding before removing is rejected with a reason, and loses th
     membersPanel(page).getByRole('checkbox', { name: 'Strict check: off in this run' }),
   ).not.toBeChecked()
   await expect(clusterSummary(page)).toContainText(
-    'Rule off: “no change of members that could stop the cluster”',
+    'Rule off: “reject membership changes that risk quorum loss”',
   )
   // The same run is replayed without the check: the member is now added, and the cluster loses its quorum.
   await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, no majority')
-  await expect(membersPanel(page)).toContainText('no majority: 2 up and in touch, 3 are needed')
+  await expect(membersPanel(page)).toContainText('no majority: 2 up and connected, 3 are needed')
   await advanceTime(page, 3)
   await expect.poll(async () => (await readLeaders(page)).length).toBe(0)
   await expect(plan(page, new RegExp(`Remove ${dead} first: cannot be committed`))).toBeVisible()
@@ -187,7 +187,7 @@ test('by pointer: a member’s peer URL is updated, and leadership is transferre
   await perform(membersPanel(page).getByRole('button', { name: 'Update', exact: true }))
   await expect(membersPanel(page).getByRole('status')).toContainText('updated in cluster')
   await expect(membersPanel(page).getByText('peer URL http://10.0.0.42:2380')).toBeVisible()
-  await perform(membersPanel(page).getByRole('button', { name: `Hand over to ${other}` }))
+  await perform(membersPanel(page).getByRole('button', { name: `Make ${other} leader` }))
   await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(other)
   expect(other).not.toBe(first)
 })
@@ -201,22 +201,22 @@ test('by pointer: changing several members at once uses a joint configuration th
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const removed = await findFollower(page)
   await membersPanel(page).getByText('Several at once (joint consensus)').click()
-  await expect(membersPanel(page)).toContainText('etcd’s API offers one at a time')
-  const voters = membersPanel(page).getByRole('group', { name: 'Voters to be' })
+  await expect(membersPanel(page)).toContainText('etcd’s API changes only one at a time')
+  const voters = membersPanel(page).getByRole('group', { name: 'New voters' })
   for (const name of [removed, 'n4', 'n5']) await voters.getByRole('checkbox', { name }).click()
-  await expect(membersPanel(page).getByText('incoming: 3 of 4 needed, 2 up and in touch')).toBeVisible()
+  await expect(membersPanel(page).getByText('incoming: 3 of 4 needed, 2 up and connected')).toBeVisible()
   await perform(membersPanel(page).getByRole('button', { name: 'Enter the joint configuration' }))
   await expect(clusterSummary(page)).toContainText('joint: majority of 4 and of 3')
   await expect(
-    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 2 up and in touch' }),
+    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 2 up and connected' }),
   ).toBeVisible()
   await expect(
-    membersPanel(page).getByRole('img', { name: 'outgoing: 2 of 3 needed, 3 up and in touch' }),
+    membersPanel(page).getByRole('img', { name: 'outgoing: 2 of 3 needed, 3 up and connected' }),
   ).toBeVisible()
   await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
   await perform(membersPanel(page).getByRole('button', { name: 'Start n5' }))
   await expect(
-    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 4 up and in touch' }),
+    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 4 up and connected' }),
   ).toBeVisible()
   await expectWritesSucceed(page)
   await perform(membersPanel(page).getByRole('button', { name: 'Leave the joint configuration' }))
@@ -277,7 +277,7 @@ test('by keyboard: a learner is added, started and promoted', async ({ page, sit
   await pressButton(page, /^Add n4 as learner$/)
   await expect(membersPanel(page).getByRole('button', { name: 'Start n4' })).toBeVisible()
   await pressButton(page, /^Start n4$/)
-  await expect(membersPanel(page).getByText(/100 %; it can be promoted from 90 % on/)).toBeVisible()
+  await expect(membersPanel(page).getByText(/\(100%\); it can be promoted at 90%/)).toBeVisible()
   await pressButton(page, /^Promote n4$/)
   await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 1')
   await expectCatchUp(page, 'n4')
@@ -327,7 +327,7 @@ test('by keyboard: a peer URL is updated, and the strict check is turned off', a
   await tabTo(page, /^Strict check$/)
   await page.keyboard.press('Space')
   await expect(clusterSummary(page)).toContainText(
-    'Rule off: “no change of members that could stop the cluster”',
+    'Rule off: “reject membership changes that risk quorum loss”',
   )
 })
 
@@ -350,7 +350,7 @@ test('by pointer: a member’s action row opens its server log, and a log line s
   // At that moment no later lines exist, and the first entry of the term is not yet committed.
   await expect(log.getByRole('listitem').filter({ hasText: 'published' })).toHaveCount(0)
   await expect(memberButton(page, leader)).toHaveAccessibleName(/leader, term 2/)
-  await page.getByRole('combobox', { name: 'of' }).selectOption('everybody')
+  await page.getByRole('combobox', { name: 'of' }).selectOption('all members')
   await expect(
     page
       .getByRole('list', { name: 'Server logs' })
@@ -370,7 +370,7 @@ test('by keyboard: the server logs can be filtered and can show names instead of
   await page.keyboard.press('Enter')
   const all = page.getByRole('list', { name: 'Server logs' })
   await expect(all.getByRole('listitem').filter({ hasText: 'became leader at term 2' })).toHaveCount(1)
-  await tabTo(page, /^names for ids$/)
+  await tabTo(page, /^names instead of IDs$/)
   await page.keyboard.press('Enter')
   await expect(all.getByText(`${leader} became leader at term 2`)).toBeVisible()
   await page.keyboard.press('Shift+Tab')

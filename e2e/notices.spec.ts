@@ -42,12 +42,12 @@ for (const { on, viewport } of [
         await page.keyboard.press('k')
         await page.keyboard.press(leader.slice(1))
       }
-      const errorNotice = page.getByRole('status').filter({ hasText: `${leader} is down already` })
+      const errorNotice = page.getByRole('status').filter({ hasText: `${leader} is already down` })
 
       await test.step('it closes when the user steps', async () => {
         await crashAgain()
         await expect(errorNotice).toBeVisible()
-        expect(await findCoveredMembers(page, /is down already/)).toEqual([])
+        expect(await findCoveredMembers(page, /is already down/)).toEqual([])
         await playbackControls(page).getByRole('button', { name: 'Step', exact: true }).click()
         await expect(errorNotice).toHaveCount(0)
       })

@@ -23,7 +23,7 @@ test('Space toggles playback after a tab is clicked, and popovers stay on screen
   await expect(pauseButton).toHaveCount(0)
 
   await page.setViewportSize({ width: 940, height: 620 })
-  for (const name of ['Jump to', 'Save picture']) {
+  for (const name of ['Jump to', 'Save image']) {
     await page.getByRole('button', { name }).click()
     await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
     await page.keyboard.press('Escape')
@@ -52,7 +52,7 @@ test.describe('in presentation mode', () => {
   }) => {
     await page.goto(`${site}#scene=later-term&step=3&motion=reduced`)
     await expect(page.locator('[data-story=here]')).toBeVisible()
-    await page.getByRole('button', { name: 'Full screen' }).click()
+    await page.getByRole('button', { name: 'Present', exact: true }).click()
     await expect(caption(page)).toContainText('for its vote')
     expect(await findSmallText(page)).toEqual([])
 
@@ -111,7 +111,7 @@ test.describe('in presentation mode', () => {
       await page.keyboard.press('x')
       await page.getByRole('toolbar').getByRole('button', { name: 'Crash' }).click()
       await page.locator('button[data-member=n1]').click()
-      await expect(page.getByText('PageDown leads back')).toBeVisible()
+      await expect(page.getByText('Press PageDown to return')).toBeVisible()
       await page.keyboard.press('Escape')
       await expect(page.getByRole('toolbar')).toHaveCount(0)
       await page.keyboard.press('PageDown')

@@ -16,7 +16,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
 }) => {
   await page.goto(`${site}#v=1&seed=7`)
   await expect(memberButtons(page)).toHaveCount(5)
-  const timeline = page.getByRole('slider', { name: 'Time timeline' })
+  const timeline = page.getByRole('slider', { name: 'Timeline' })
   const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
   const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
 
@@ -27,7 +27,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
   await expect(note).toBeVisible()
 
   await test.step('after seeking to the start, the marks remain but the note about the crash is hidden', async () => {
-    await playbackControls(page).getByRole('button', { name: 'To the start' }).click()
+    await playbackControls(page).getByRole('button', { name: 'Go to start' }).click()
     await expect.poll(now).toBe(0)
     await expect(crash).toBeVisible()
     const seenTo = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuemax'))
@@ -69,15 +69,15 @@ test('playback runs until there is a leader and then pauses, and a member campai
   await expect(memberButtons(page)).toHaveCount(5)
   const until = async (what: string): Promise<void> => {
     await page.keyboard.press('j')
-    await page.getByRole('group', { name: 'Go on until' }).getByRole('button', { name: what }).click()
+    await page.getByRole('group', { name: 'Run until' }).getByRole('button', { name: what }).click()
   }
-  await until('somebody leads')
+  await until('a leader is elected')
   const first = await waitForLeader(page)
   await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   const other = first === 'n2' ? 'n3' : 'n2'
   await memberButton(page, other).click()
-  await page.getByRole('button', { name: `Let ${other} stand for election now` }).click()
-  await until('everybody has caught up')
+  await page.getByRole('button', { name: `Start an election on ${other}` }).click()
+  await until('all members catch up')
   await expect(memberButton(page, other)).toHaveAccessibleName(/term [3-9]/)
 })
 
@@ -87,7 +87,7 @@ test('Step and Step back move by the chosen unit', async ({ page, site }) => {
   const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
   const reached = new Set<string>()
   for (const unit of ['caption', 'event', 'message']) {
-    await playbackControls(page).getByRole('combobox', { name: 'One step' }).first().selectOption(unit)
+    await playbackControls(page).getByRole('combobox', { name: 'Step size' }).first().selectOption(unit)
     for (const [name, direction] of [
       ['Step', 1],
       ['Step back', -1],
@@ -108,7 +108,7 @@ test('the timeline’s keys move backward and forward within the played range', 
   await page.goto(`${site}#v=1&seed=7&t=30s&play=0`)
   await expect(memberButtons(page)).toHaveCount(5)
   const seconds = (): Promise<number> => page.evaluate('parseFloat(etcdscope.state().at)')
-  const timeline = page.getByRole('slider', { name: 'Time timeline' })
+  const timeline = page.getByRole('slider', { name: 'Timeline' })
   const KEYS = {
     Home: -1,
     PageUp: 1,

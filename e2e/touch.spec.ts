@@ -54,7 +54,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
     await tapButton('Partition')
     await memberButton(page, second).tap()
     await memberButton(page, first).tap()
-    await tapButton('Draw wall')
+    await tapButton('Apply')
     await write('stuck', 'here', second)
     await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
     await advanceTime(page, 3)
@@ -79,7 +79,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   })
 
   await test.step('tapping the timeline seeks to before the write', async () => {
-    const timeline = page.getByRole('slider', { name: 'Time timeline' })
+    const timeline = page.getByRole('slider', { name: 'Timeline' })
     const box = (await timeline.boundingBox())!
     await timeline.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
     await expect(logEntries(page, 'tea=green')).toHaveCount(0)
@@ -99,7 +99,7 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
 }) => {
   await page.goto(`${site}#v=1&play=0`)
   await expect(memberButtons(page)).toHaveCount(5)
-  const handle = page.getByRole('separator', { name: 'Height of the panel' })
+  const handle = page.getByRole('separator', { name: 'Panel height' })
   const before = Number(await handle.getAttribute('aria-valuenow'))
   await handle.press('ArrowUp')
   await handle.press('ArrowUp')

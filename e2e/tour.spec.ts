@@ -48,11 +48,11 @@ test('the tour has a new user write a value and crash the leader, then opens the
     'Three of five is enough',
     'I am here.',
     'that is its log.',
-    'A new leader, a new colour: term 3.',
+    'A new leader, a new color: term 3.',
   ])
     expect(sentences).toContain(caption)
   await expect(tour(page)).toContainText('Can you make them forget jam?')
-  await expect(tour(page).getByRole('button', { name: /^(Lessons|Make a task)$/ })).toHaveCount(2)
+  await expect(tour(page).getByRole('button', { name: /^(Lessons|Create an assignment)$/ })).toHaveCount(2)
   await expect(memberButtons(page)).toHaveCount(5)
   await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible()
   await page.goto('about:blank')
@@ -67,9 +67,9 @@ test('crashing three servers explains the lost quorum, and E toggles the full vi
 }) => {
   await page.goto(site)
   for (const name of ['n1', 'n2', 'n4']) await page.getByRole('button', { name: `Crash ${name}` }).click()
-  await expect(tour(page)).toContainText('Now nobody answers, and nothing is lost.')
+  await expect(tour(page)).toContainText('Now no server answers, and nothing is lost.')
   await press(page, 'Start one again')
-  await expect(tour(page)).not.toContainText('nobody answers')
+  await expect(tour(page)).not.toContainText('no server answers')
   await page.keyboard.press('e')
   await expect(memberButtons(page)).toHaveCount(5)
   await page.keyboard.press('e')
@@ -86,8 +86,8 @@ test('the first screen links to the first lesson', async ({ page, site }) => {
 
 test('the first screen links to the assignment editor', async ({ page, site }) => {
   await page.goto(site)
-  await page.getByRole('button', { name: 'Make a task' }).click()
-  await expect(page.getByRole('heading', { name: 'What shall they find out?' })).toBeVisible()
+  await page.getByRole('button', { name: 'Create an assignment' }).click()
+  await expect(page.getByRole('heading', { name: 'Create an assignment' })).toBeVisible()
   await expect(memberButtons(page)).toHaveCount(5)
 })
 

@@ -289,7 +289,7 @@ start m2 --force-new-cluster
     )
     expect(out[8]).toBe('kept\n1\n')
     expect(out[9]).toBe('OK\n')
-    expect(out[10]).toBe('m2 is running already\n')
+    expect(out[10]).toBe('m2 is already running\n')
     expect(sim.leader()?.name).toBe('m2')
   })
 })

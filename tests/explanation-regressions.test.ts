@@ -71,7 +71,7 @@ test('the why-card of a timed-out write names the logs that had it, even long af
   expect(card.relatedFacts).toContainEqual(
     expect.objectContaining({ kind: 'write', status: 'uncommitted', members: ['n1', 'n2'] }),
   )
-  expect(textOf(card)).toContain('struck out by n4’s term 4')
+  expect(textOf(card)).toContain('overwritten by n4’s term 4')
   // The outcome is after the playhead here, but the card simulates ahead to find it.
   const { relatedFacts } = whyCardFor(then, lastEvent(then, 'client-done'))
   expect(relatedFacts.find(({ kind }) => kind === 'write')).toEqual(
@@ -84,7 +84,7 @@ test('an entry left uncommitted by a deposed leader may still commit, and its wh
   const put = 'as c1 etcdctl --endpoints=http://127.0.0.1:2379 --command-timeout=300ms put a x &\n'
   const seekable = runScript(`${others('crash')}${put}wait 2s\n${others('restart')}campaign n1\nwait 1s`)
   const card = whyCardFor(seekable, lastEvent(seekable, 'quorum-lost'))
-  expect(textOf(card)).toContain('whoever leads next decides')
+  expect(textOf(card)).toContain('the next leader decides')
   expect(textOf(whyCardFor(seekable, lastEvent(seekable, 'client-done')))).toContain(
     'committed after all, revision 2',
   )
@@ -106,21 +106,23 @@ test('an entry stored on a majority is not committed until the leader knows that
     index,
     term,
   })
-  expect(textOf(card!)).toBe('5 of 5 disks have it. Stored is not enough: n1 must know.')
+  expect(textOf(card!)).toBe(
+    '5 of 5 disks have it. Storing it is not enough: n1 must know that it is stored.',
+  )
 })
 
 test("a candidate's own vote is not counted until it is on disk", () => {
   const seekable = runScript('slow-disk n2 50ms\ncrash n1\ncampaign n2\nwait 10ms')
   expect(worldOf(seekable).members[1]?.ballots?.votes).toEqual([])
   expect(partsToPlainText(formatEventCaption(lastEvent(seekable, 'campaign'), 'en')!)).toBe(
-    'n2 stands for leader in term 3: it needs 3 of 5 votes.',
+    'n2 starts an election for term 3: it needs 3 of 5 votes.',
   )
 })
 
 test('while two members campaign, the caption does not say that anyone is waiting for a timeout', () => {
   const seekable = runScript('crash n1\ncampaign n2\ncampaign n3\nwait 5ms')
   expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
-    'Nobody leads: n2 and n3 ask for votes, and no majority has answered yet.',
+    'No leader: n2 and n3 ask for votes, and no majority has answered yet.',
   )
 })
 

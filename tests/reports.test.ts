@@ -130,7 +130,7 @@ test('stop-then-wipe: the disk is wiped once the process has exited', () => {
 
 test('a-backup-cut-short: it is reported as truncated, with no advice to skip the hash check', async () => {
   const { text, exit } = await runInspect('a-backup-cut-short.db')
-  expect([exit, /was cut short/.test(text), /skip-hash|copied from a data dir/.test(text)]).toEqual([
+  expect([exit, /is truncated/.test(text), /skip-hash|copied from a data dir/.test(text)]).toEqual([
     1,
     true,
     false,
@@ -139,7 +139,7 @@ test('a-backup-cut-short: it is reported as truncated, with no advice to skip th
 
 test('voters-that-the-db-calls-learners: the mismatch is reported, along with the fatal error on 3.6', async () => {
   const { text } = await runInspect('voters-that-the-db-calls-learners.tar.gz')
-  expect(text).toContain('a3 and a2 vote, and are still called learners there')
+  expect(text).toContain('a3 and a2 are voters, but are still listed as learners there')
   expect(text).toMatch(/3\.6 .*\n.*too many learner members in cluster/)
 })
 

@@ -120,9 +120,9 @@ test("a membership request is labeled with the member's name and its resulting s
     .at(-1)!
     .world.clients.flatMap((one) => one.requests)
   expect(requests.map((one) => `${describe.request(one)}: ${describe.state(one, 0)}`)).toEqual([
-    'member add n4 --learner: ok · no vote yet',
+    'member add n4 --learner: ok · learner',
     'put color=red: ok · revision 2',
-    'member promote n4: ok · has a vote',
+    'member promote n4: ok · voter',
   ])
 })
 

@@ -32,8 +32,8 @@ export const CODE_BLOCK_MESSAGES_EN: CodeBlockMessages = {
   stop: 'Stop',
   startOver: 'Start over',
   seeHow: 'See how',
-  closePicture: 'Close the picture',
-  nothing: 'It printed nothing.',
+  closePicture: 'Close the cluster view',
+  nothing: 'No output.',
   waiting: 'Still running. You can run other blocks meanwhile.',
   input: 'Type a line, then press Enter',
   password: 'Type a password, then press Enter',
@@ -47,24 +47,24 @@ export const CODE_BLOCK_MESSAGES_EN: CodeBlockMessages = {
   note(note) {
     switch (note.kind) {
       case 'lacks':
-        if (note.what === '') return 'This line is not complete, so it was left out.'
+        if (note.what === '') return 'This line is incomplete, so it was skipped.'
         return note.passed
-          ? `This page has no “${note.what}”. You see what it would have read.`
-          : `This page has no “${note.what}”, so that was left out.`
+          ? `This page has no “${note.what}”. Its input is shown instead.`
+          : `This page has no “${note.what}”, so that part was skipped.`
       case 'substituted':
-        return `Here ${note.written} stands for ${note.own}.`
+        return `Using ${note.own} in place of ${note.written}.`
       case 'supposed':
-        return `Done first, as the page supposes: ${note.lines}`
+        return `Ran first, because the page assumes it: ${note.lines}`
       case 'fill-in':
-        return `What shall stand for ${note.placeholder}?`
+        return `What value should replace ${note.placeholder}?`
       case 'quota':
         return `The members were restarted with this page’s quota of ${mebibytes(note.bytes)}.`
       case 'joined':
-        return `The member that was added runs now, as ${note.member}. Its log is not shown.`
+        return `The member that was added is now running as ${note.member}. Its log is not shown.`
       case 'running':
-        return 'This page’s three members are running already, so no server was started.'
+        return 'This page’s three members are already running, so no server was started.'
       case 'endless':
-        return 'The loop was stopped here: it would go on for too long.'
+        return 'The loop was stopped here: it would run too long.'
     }
   },
 }

@@ -36,7 +36,7 @@ export function parseAutoCompaction(mode: AutoCompactionMode, retention: string)
     const problem = /^[-+]?\d+(\.\d*)?$/.test(retention) ? 'missing unit in' : 'invalid'
     return err(`error parsing CompactionRetention: time: ${problem} duration "${retention}"`)
   }
-  if (mode === 'revision') return err('a retention in revisions is a whole number')
+  if (mode === 'revision') return err('a retention in revisions must be an integer')
   return inBounds(
     parts.reduce((sum, [, number, unit = '']) => sum + Number(number) * (UNIT_MICROS[unit] ?? 0), 0),
     retention,
@@ -46,5 +46,5 @@ export function parseAutoCompaction(mode: AutoCompactionMode, retention: string)
 function inBounds(period: number, text: string): Result<AutoCompaction> {
   return period > 0 && period <= MAX_PERIOD_MICROS
     ? ok({ mode: 'periodic', period: Math.round(period) })
-    : err(`"${text}" is no period to compact by`)
+    : err(`"${text}" is not a valid compaction period`)
 }

@@ -35,12 +35,12 @@ export function formatFingerprint({ leader, term, commit }: LinkFingerprint): st
 
 export function parseFingerprint(text: string): Result<LinkFingerprint> {
   const match = /^([\w.-]{1,64}),(\d{1,15}),(\d{1,15})$/.exec(text)
-  if (match === null) return err('it is a name, a term and an index, like n4,2,15')
+  if (match === null) return err('expected a name, a term and an index, like n4,2,15')
   const [, leader = '', term, commit] = match
   return ok({ leader: leader === '-' ? null : leader, term: Number(term), commit: Number(commit) })
 }
 
 /** Describes a link fingerprint in English. */
 export function describeFingerprint({ leader, term, commit }: LinkFingerprint): string {
-  return `${leader === null ? 'nobody led' : `${leader} led`} in term ${term}, with entries up to ${commit} committed`
+  return `${leader === null ? 'there was no leader' : `${leader} led`} in term ${term}, with entries up to ${commit} committed`
 }

@@ -33,7 +33,7 @@ export function parseSettingChange(text: string): Result<SettingChange> {
   const colon = text.indexOf(':')
   return colon > 0
     ? ok({ key: text.slice(0, colon), value: text.slice(colon + 1) })
-    : err('it is a setting with its value, like preVote:true')
+    : err('expected a setting and its value, like preVote:true')
 }
 
 /** Returns the setting changes to offer the user for a comparison run, excluding the current values. */

@@ -38,7 +38,7 @@ test("a script's leading set lines are applied to the config in order", () => {
   })
   expect(parseScriptHeader('\nset members=12', CONFIG)).toEqual({
     ok: false,
-    error: 'line 2: members is a whole number from 1 to 9, not "12"',
+    error: 'line 2: members must be an integer from 1 to 9, not "12"',
   })
 })
 
@@ -58,11 +58,11 @@ test("initialCluster uses etcd's format, with client ports one below the peer po
 test.each([
   ['colour', 'red', 'the settings are members, release'],
   ['autoCompactionMode', 'daily', 'is periodic or revision'],
-  ['electionMs', '-1', 'whole number'],
-  ['electionMs', '1e3', 'whole number'],
+  ['electionMs', '-1', 'an integer'],
+  ['electionMs', '1e3', 'an integer'],
   ['preVote', 'yes', 'true or false'],
   ['rulesOff', 'gravity', 'there is no rule "gravity"'],
-  ['initialCluster', 'n1', 'is not of that form'],
+  ['initialCluster', 'n1', 'must look like'],
 ])('rejects --set %s=%s', (key, value, expectedError) => {
   expect(applySetting(CONFIG, key, value)).toMatchObject({
     ok: false,

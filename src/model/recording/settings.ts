@@ -122,7 +122,7 @@ export function applySetting(config: ClusterConfig, key: string, text: string): 
   if (key === 'members') {
     return /^[1-9]$/.test(text)
       ? ok({ ...config, initialCluster: defaultConfig(Number(text)).initialCluster })
-      : err(`members is a whole number from 1 to 9, not "${text}"`)
+      : err(`members must be an integer from 1 to 9, not "${text}"`)
   }
   const setting: Setting<unknown> | undefined = isField(key) ? SETTINGS[key] : undefined
   if (setting?.parse === undefined)
@@ -180,11 +180,12 @@ export function validateConfig(config: ClusterConfig): string | null {
   }
   const compaction = parseAutoCompaction(config.autoCompactionMode, config.autoCompactionRetention)
   if (!compaction.ok) return compaction.error
-  if (members.length < 1 || members.length > 9) return `a cluster has 1 to 9 members, not ${members.length}`
+  if (members.length < 1 || members.length > 9)
+    return `a cluster must have 1 to 9 members, not ${members.length}`
   const names = new Set(members.map(({ name }) => name))
   if (names.size < members.length) return 'two members of initialCluster have the same name'
   const wrong = members.find(({ name }) => !isMemberName(name))
-  if (wrong !== undefined) return `"${wrong.name}" cannot be a member's name`
+  if (wrong !== undefined) return `"${wrong.name}" is not a valid member name`
   const urls = members.flatMap(({ peerURLs }) => peerURLs)
   if (new Set(urls).size < urls.length) return 'two members of initialCluster have the same peer URL'
   if (members.some(({ peerURLs, clientURLs }) => peerURLs.length === 0 || clientURLs.length === 0)) {
@@ -223,7 +224,7 @@ function integerSetting(
     parse(text, key) {
       const number = /^\d{1,15}$/.test(text) ? Number(text) : -1
       return number < min || number > max
-        ? err(`${key} is a whole number from ${min} to ${max}, not "${text}"`)
+        ? err(`${key} must be an integer from ${min} to ${max}, not "${text}"`)
         : ok(number)
     },
   }
@@ -235,7 +236,7 @@ function booleanSetting(): Setting<boolean> {
     parse: (text, key) =>
       text === 'true' || text === 'false'
         ? ok(text === 'true')
-        : err(`${key} is true or false, not "${text}"`),
+        : err(`${key} must be true or false, not "${text}"`),
   }
 }
 
@@ -248,7 +249,7 @@ function parseMembers(value: string): Result<readonly ConfiguredMember[]> {
   for (const part of value.split(',')) {
     const match = /^([^=]+)=(https?:\/\/[^\s/:,]+):(\d{2,5})$/.exec(part.trim())
     if (match === null) {
-      return err(`initialCluster is written n1=http://10.0.0.1:2380,n2=…; "${part}" is not of that form`)
+      return err(`initialCluster must look like n1=http://10.0.0.1:2380,n2=…; "${part}" does not`)
     }
     const [, name = '', host = '', port = ''] = match
     const known = members.find((member) => member.name === name)

@@ -4,25 +4,25 @@ import type { UrlError } from './user-error.ts'
 export function formatUrlError(p: UrlError): string {
   switch (p.is) {
     case 'not-one-of':
-      return `it is one of ${p.options.join(', ')}.`
+      return `expected one of ${p.options.join(', ')}.`
     case 'not-integer':
-      return `it is a whole number from ${p.min} to ${p.max}.`
+      return `expected an integer from ${p.min} to ${p.max}.`
     case 'no-parts':
-      return `after "stage" each part is one of ${p.parts.join(', ')}.`
+      return `each part after "stage" must be one of ${p.parts.join(', ')}.`
     case 'no-origin':
       return `"${p.origin}" is not an origin like https://example.org.`
     case 'other-version':
-      return 'this page reads version 1.'
+      return 'this page supports only version 1.'
     case 'no-speed':
-      return 'it is "director" or a number from 0.001 to 100.'
+      return 'expected "director" or a number from 0.001 to 100.'
     case 'no-selection':
-      return 'it names nothing that this page can select.'
+      return 'it does not name anything selectable.'
     case 'no-stage':
-      return 'it begins with "stage".'
+      return 'it must start with "stage".'
     case 'broken-link':
-      return 'This link is broken: what it carries is not a recording, perhaps it was cut short.'
+      return 'This link is broken: it does not contain a valid recording, and may have been truncated.'
     case 'large-link':
-      return 'This link is refused: what it carries is larger than 1 MB.'
+      return 'This link is too large: its content exceeds 1 MB.'
     case 'words':
       return p.text.endsWith('.') ? p.text : `${p.text}.`
   }

@@ -2,7 +2,7 @@ import { formatUrlError } from './url-error-text.ts'
 import { describeFingerprint } from './link-fingerprint.ts'
 import type { PlainErrorCode, UserError } from './user-error.ts'
 
-const REJECTED_VOTE_HINT = 'To see one: choose a follower, then Campaign.'
+const REJECTED_VOTE_HINT = 'To see one: select a follower, then choose Campaign.'
 
 /**
  * Formats a user error in English. Action errors have no final period, because they follow a line number or file name.
@@ -14,83 +14,83 @@ export function formatUserError(r: UserError): string {
     case 'down':
       return `${r.member} is down`
     case 'down-already':
-      return `${r.member} is down already`
+      return `${r.member} is already down`
     case 'paused':
       return `${r.member} is paused`
     case 'paused-already':
-      return `${r.member} is paused already`
+      return `${r.member} is already paused`
     case 'running-already':
-      return `${r.member} is running already`
+      return `${r.member} is already running`
     case 'not-paused':
       return `${r.member} is not paused`
     case 'not-down':
       return `${r.member} is running: crash or stop it first`
     case 'nothing-written':
-      return `${r.member} is down, nothing is written there`
+      return `${r.member} is down, so nothing is being written there`
     case 'leads-already':
-      return `${r.member} leads already`
+      return `${r.member} is already the leader`
     case 'no-vote':
-      return `${r.member} does not vote`
+      return `${r.member} is not a voter`
     case 'in-no-group':
-      return `${r.member} is in no group`
+      return `${r.member} is not in any group`
     case 'never-started':
       return `${r.member} was never started`
     case 'no-wal':
-      return `${r.member} has no WAL to make a new cluster of`
+      return `${r.member} has no WAL to create a new cluster from`
     case 'was-removed':
       return `${r.member} was removed from the cluster`
     case 'removed-runs':
-      return `${r.member} was removed and still runs`
+      return `${r.member} was removed but is still running`
     case 'no-member-name':
-      return `"${r.name}" is not a member's name`
+      return `"${r.name}" is not a valid member name`
     case 'name-taken':
-      return `there is a ${r.name} already`
+      return `${r.name} already exists`
     case 'no-client-name':
-      return `"${r.name}" is not a client's name`
+      return `"${r.name}" is not a valid client name`
     case 'no-file':
       return `${r.member} has no file "${r.file}"`
     case 'file-ends':
-      return `${r.file} has ${r.bytes} bytes`
+      return `${r.file} has only ${r.bytes} bytes`
     case 'no-copy':
       return `there is no copy "${r.copy}"`
     case 'foreign-copy':
-      return `the copy "${r.copy}" is ${r.member}'s`
+      return `the copy "${r.copy}" belongs to ${r.member}`
     case 'no-link':
       return `${r.member} has no link to itself`
     case 'cut-already':
-      return `the link from ${r.from} to ${r.to} is cut already`
+      return `the link from ${r.from} to ${r.to} is already cut`
     case 'not-cut':
       return `the link from ${r.from} to ${r.to} is not cut`
     case 'no-message':
-      return `no message ${r.message} is under way`
+      return `message ${r.message} is not in flight`
     case 'message-lost':
       return `message ${r.message} will not arrive anyway`
     case 'message-there':
-      return `message ${r.message} has arrived and waits for its process`
+      return `message ${r.message} has already arrived and is waiting to be processed`
     case 'no-request':
       return `${r.client} has no request ${r.request}`
     case 'request-ended':
-      return `request ${r.request} has ended`
+      return `request ${r.request} has already finished`
     case 'no-span':
-      return `${r.micros} µs is not a whole number from 0 to ${r.max}`
+      return `${r.micros} µs is not an integer from 0 to ${r.max}`
     case 'none-ahead':
       return r.what === 'refusal'
-        ? `No refused vote comes within two virtual minutes. ${REJECTED_VOTE_HINT}`
-        : `No ${r.what} comes within two virtual minutes.`
+        ? `No rejected vote occurs within two virtual minutes. ${REJECTED_VOTE_HINT}`
+        : `No ${r.what} occurs within two virtual minutes.`
     case 'none-behind':
       return r.what === 'refusal'
-        ? `There was no refused vote before this moment. ${REJECTED_VOTE_HINT}`
+        ? `There was no rejected vote before this moment. ${REJECTED_VOTE_HINT}`
         : `There was no ${r.what} before this moment.`
     case 'worker-stopped':
       return `The worker stopped: ${r.claim}.`
     case 'bad-recording':
       return r.problem
     case 'replay-mismatch':
-      return `This link is of etcdscope ${r.engine}, where at this moment ${describeFingerprint(r.was)}. Here the same run takes another course.`
+      return `This link was created with etcdscope ${r.engine}, where at this moment ${describeFingerprint(r.was)}. In this version, the same run plays out differently.`
     case 'bad-url':
-      return `The address says ${r.key}=${r.value}: ${formatUrlError(r.problem)}`
+      return `The URL has an invalid parameter ${r.key}=${r.value}: ${formatUrlError(r.problem)}`
     case 'bad-escape':
-      return `The address has a broken percent sign in "${r.part}".`
+      return `The URL has an invalid percent-encoding in "${r.part}".`
     case 'several':
       return r.all.map(formatUserError).join(' ')
     case 'etcd':
@@ -105,30 +105,29 @@ const PLAIN_MESSAGES: Readonly<Record<PlainErrorCode, string>> = {
   'no-machine': 'there is no machine left',
   'client-message-delayed': "a client's messages cannot be delayed",
   'client-message-dropped': "a client's messages cannot be dropped",
-  'not-partitioned': 'the network is whole',
-  'no-leader': 'nobody leads',
-  'joint-already': 'the configuration is joint already',
+  'not-partitioned': 'the network is not partitioned',
+  'no-leader': 'there is no leader',
+  'joint-already': 'the configuration is already joint',
   'not-joint': 'the configuration is not joint',
-  'no-voters': 'somebody must vote',
-  'voter-twice': 'a voter is named twice',
-  'same-voters': 'these are the voters already',
-  'no-target': 'a request goes to at least one member',
-  'bad-loss': 'a loss is 0 to 1000 permille',
-  'group-twice': 'a member stands in one group only',
-  'group-empty': 'a group has at least one member',
-  'one-group': 'a partition has at least two groups',
+  'no-voters': 'at least one voter is required',
+  'voter-twice': 'a voter is listed twice',
+  'same-voters': 'these are already the voters',
+  'no-target': 'a request needs at least one target member',
+  'bad-loss': 'loss must be 0 to 1000 permille',
+  'group-twice': 'a member can be in only one group',
+  'group-empty': 'a group needs at least one member',
+  'one-group': 'a partition needs at least two groups',
   'no-run': 'No run is loaded.',
-  'too-costly': 'That moment takes more work to reach than a link may ask for.',
+  'too-costly': 'That moment takes more computation to reach than a link is allowed.',
   'too-late': 'That moment is more than an hour into the run.',
-  'run-ends':
-    'The run stands still here: a page follows it for one virtual hour. Go back in it, or reload to begin again.',
-  'not-loaded': 'A part of the program could not be loaded; try again.',
-  'nothing-undone': 'Nothing was undone.',
-  'nothing-to-undo': 'Nothing of yours is left to undo.',
+  'run-ends': 'The run stops here, at the limit of one virtual hour. Rewind, or reload to start over.',
+  'not-loaded': 'Part of the app could not be loaded; try again.',
+  'nothing-undone': 'Nothing to redo.',
+  'nothing-to-undo': 'Nothing to undo.',
   'at-start': 'This is the start of the run.',
   'nothing-more': 'Nothing more happens within two virtual minutes.',
-  'no-key': 'A key is needed.',
-  'nobody-runs': 'No member is running: nobody could take it.',
+  'no-key': 'A key is required.',
+  'nobody-runs': 'No member is running to receive the request.',
   'act-locked': 'Actions are locked here.',
   'seek-locked': 'Moving through time is locked here.',
   'no-worker': 'The worker is not running.',

@@ -78,7 +78,7 @@ export interface StoryErrorInfo {
   readonly text: string
 }
 
-/** Formats a story error, such as `line 7: n2 is running already`. */
+/** Formats a story error, such as `line 7: n2 is already running`. */
 export function formatStoryError({ line, text }: StoryErrorInfo): string {
   return `line ${line}: ${text}`
 }

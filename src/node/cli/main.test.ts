@@ -355,7 +355,7 @@ test('link --html includes a poster of the linked moment in the frame’s aspect
     '--html',
   )
   expect(own.out).toMatch(
-    /select="member:n2">\n {2}<img width="720" height="618" .*leads in term 2. n2 is marked." src="data:image\/svg\+xml,.*\n {2}<p>.*3.0 seconds/,
+    /select="member:n2">\n {2}<img width="720" height="618" .*leads in term 2. n2 is selected." src="data:image\/svg\+xml,.*\n {2}<p>.*3.0 seconds/,
   )
   const named = await etcdscope('link', '--scene', 'two-leaders', '--step', '2', '--base', '/e/', '--html')
   expect(named.out).toMatch(
@@ -367,7 +367,7 @@ test('link prints a one-line error for invalid arguments', async () => {
   for (const [argv, why] of [
     [['--scene', 'nothing'], 'there is no scene "nothing"'],
     [['--seed', '1', '--at', 'after line 2'], 'the run has no line 2'],
-    [['--scene', 'figure-8', '--embed', 'stage+foo'], 'The address says embed=stage+foo'],
+    [['--scene', 'figure-8', '--embed', 'stage+foo'], 'The URL has an invalid parameter embed=stage+foo'],
     [[], 'link needs --script FILE'],
   ] as const) {
     const { err, exit } = await etcdscope('link', ...argv)

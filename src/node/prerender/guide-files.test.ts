@@ -82,6 +82,6 @@ test('a bug gets a card with both releases in one image and its catalog text', (
     (end) => card.find(({ path }) => path === `guide/en/bug-lone-write-card.${end}`)?.text,
   )
   expect(picture).toMatch(/>etcd 3\.5\.4<[^]*>etcd 3\.5\.5</)
-  expect(picture).toContain('>still waits<')
+  expect(picture).toContain('>still waiting<')
   expect(words).toMatch(/Saved, said the only server.*3\.5\.0 to 3\.5\.4.*14370/)
 })

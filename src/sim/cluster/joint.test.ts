@@ -169,21 +169,21 @@ describe('changing several members at once', () => {
   it('is rejected without a leader, in a joint configuration, and for an unchanged or invalid voter list', () => {
     const sim = createCluster(3)
     expect(inputErrorMessage(sim, { kind: 'reconfigure', voters: ['n1'], explicit: false })).toBe(
-      'nobody leads',
+      'there is no leader',
     )
     runUntilLeader(sim)
     runFor(sim, 6)
     const names = sim.members.map(({ name }) => name)
     const errorFor = (voters: readonly Name[]): string | null =>
       inputErrorMessage(sim, { kind: 'reconfigure', voters, explicit: true })
-    expect(errorFor(names)).toBe('these are the voters already')
-    expect(errorFor([])).toBe('somebody must vote')
-    expect(errorFor(['n1', 'n1'])).toBe('a voter is named twice')
-    expect(errorFor(['n1', 'c7'])).toBe('"c7" is not a member\'s name')
+    expect(errorFor(names)).toBe('these are already the voters')
+    expect(errorFor([])).toBe('at least one voter is required')
+    expect(errorFor(['n1', 'n1'])).toBe('a voter is listed twice')
+    expect(errorFor(['n1', 'c7'])).toBe('"c7" is not a valid member name')
     expect(inputErrorMessage(sim, { kind: 'leave-joint' })).toBe('the configuration is not joint')
     sim.apply({ kind: 'reconfigure', voters: [leaderOf(sim).name], explicit: true })
     runUntil(sim, () => eventsOf(sim, 'joint').length > 0)
-    expect(errorFor(['n1', 'n2'])).toBe('the configuration is joint already')
+    expect(errorFor(['n1', 'n2'])).toBe('the configuration is already joint')
   })
 
   it('violates no invariant, and a clone runs identically', () => {

@@ -119,7 +119,7 @@ describe('an input', () => {
     const player = Player.start(createRecording([{ pos: at, input: { kind: 'restart', member: 'n1' } }]))
     const plain = Player.start(createRecording([]))
     for (const each of [player, plain]) each.runTo(at)
-    expect(inputErrorMessage(player.sim, { kind: 'restart', member: 'n1' })).toBe('n1 is running already')
+    expect(inputErrorMessage(player.sim, { kind: 'restart', member: 'n1' })).toBe('n1 is already running')
     expect(player.sim.hash()).toBe(plain.sim.hash())
     expect(player.sim.pos.seq).toBe(1)
   })

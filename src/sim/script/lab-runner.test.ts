@@ -97,7 +97,7 @@ test('leader and follower are resolved when the line runs', () => {
   )
   expect(results[0]).toMatchObject({ stderr: 'there is no leader now\n', exit: 1 })
   expect(runner.inputs.map(({ input }) => input.kind)).toEqual(['crash', 'restart'])
-  expect(results.slice(4).filter(({ stdout }) => stdout.endsWith('is running already\n'))).toHaveLength(2)
+  expect(results.slice(4).filter(({ stdout }) => stdout.endsWith('is already running\n'))).toHaveLength(2)
 })
 
 test('without a quorum a write times out after 5 s, and a wait after 60 s', () => {
@@ -268,7 +268,7 @@ test('an invalid line is rejected with its line number, while an already satisfi
   )
   expect(results.map(({ exit, refused }) => [exit, refused])).toEqual([
     [0, undefined],
-    [1, 'line 2: n1 is running already'],
+    [1, 'line 2: n1 is already running'],
     [0, undefined],
     [0, undefined],
     [0, undefined],

@@ -95,7 +95,7 @@ test.each([
     [['crash n1 ', 'set members=5\ncrash n1 ']],
     'line 13: "set" is allowed only at the start of a run: in its first block, under an answer, or after "lab again"',
   ],
-  ['an invalid line', [['crash n1 ', 'restart n2\ncrash n1 ']], 'line 13: n2 is running already'],
+  ['an invalid line', [['crash n1 ', 'restart n2\ncrash n1 ']], 'line 13: n2 is already running'],
   [
     'a wait that is already true',
     [['the leader has color=red', 'n1 is down']],

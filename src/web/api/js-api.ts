@@ -59,8 +59,8 @@ export function createApi(session: Session): Etcdscope {
     },
     pause: () => session.pause(),
     step: (n = 1, unit = 'event') => {
-      if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('A step is a whole number up to 1000.')
-      if (!STEP_UNITS.includes(unit)) return reject('A step is by "caption", "event" or "message".')
+      if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('The step must be an integer up to 1000.')
+      if (!STEP_UNITS.includes(unit)) return reject('The step unit must be "caption", "event" or "message".')
       return runOrThrow(session, () => session.step(n, unit))
     },
     undo: () => runOrThrow(session, () => session.undo()),
@@ -86,14 +86,14 @@ function reject(reason: string): Promise<never> {
 }
 
 function expectString(value: unknown, what: string): string {
-  if (typeof value !== 'string') throw new Error(`${what} is text.`)
+  if (typeof value !== 'string') throw new Error(`${what} must be a string.`)
   return value
 }
 
 function parseSpeedChoice(speed: unknown): PlaybackSpeed {
   if (speed === 'director') return speed
   if (typeof speed === 'number' && speed >= 0.001 && speed <= 100) return speed
-  throw new Error('A speed is "director" or a number from 0.001 to 100.')
+  throw new Error('The speed must be "director" or a number from 0.001 to 100.')
 }
 
 /** Runs a session call and throws if it posts an error notice or the simulation halts or fails. */
@@ -138,7 +138,7 @@ function whenStarted(session: Session): Promise<void> {
 const LANDMARKS: readonly Landmark[] = ['election', 'refusal', 'commit', 'fault', 'violation']
 
 function seek(session: Session, at: unknown): Promise<void> {
-  if (typeof at !== 'string') return reject('A moment is text, like 12.480s or next election.')
+  if (typeof at !== 'string') return reject('The moment must be a string, like 12.480s or next election.')
   const mark = /^(next|previous) (\w+)$/.exec(at.trim())
   const what = LANDMARKS.find((known) => known === mark?.[2])
   if (mark !== null && what !== undefined) {
@@ -155,7 +155,8 @@ async function load(
   lines: ClientLine[],
   act: Etcdscope['act'],
 ): Promise<void> {
-  if (typeof source !== 'object' || source === null) throw new Error('What to load is a record.')
+  if (typeof source !== 'object' || source === null)
+    throw new Error('The argument of load must be an object.')
   const { step = 1, recording, seed, script } = source
   const storyKind = (['scene', 'lesson', 'exercise'] as const).find((kind) => source[kind] !== undefined)
   if (storyKind !== undefined) {
@@ -164,13 +165,13 @@ async function load(
     return
   }
   if (recording === undefined && seed === undefined && script === undefined) {
-    throw new Error('Say what to load: scene, lesson, exercise, recording, seed or script.')
+    throw new Error('Specify what to load: scene, lesson, exercise, recording, seed or script.')
   }
   if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
-    throw new Error('A seed is a whole number from 0.')
+    throw new Error('The seed must be a non-negative integer.')
   const scriptText = script === undefined ? '' : expectString(script, 'A script')
   const header = parseScriptHeader(scriptText, defaultConfig(5))
-  if (!header.ok) throw new Error(`The script is refused: ${header.error}.`)
+  if (!header.ok) throw new Error(`The script is invalid: ${header.error}.`)
   const { config, lines: done } = header.value
   const plainRun = { version: RECORDING_VERSION, seed: seed ?? 1, config, inputs: [] }
   await runOrThrow(session, () => session.load(recording ?? plainRun, null))
@@ -186,16 +187,16 @@ async function openStory(
   step: number,
 ): Promise<void> {
   const source = { kind, id: expectString(id, `A ${kind}`) }
-  if (!Number.isSafeInteger(step) || step < 1) throw new Error('A step is a whole number from 1.')
+  if (!Number.isSafeInteger(step) || step < 1) throw new Error('The step must be a positive integer.')
   session.openStory(source, step - 1)
   const { context } = await waitForStoryLoaded(session.story)
   if (context.problem !== null) throw new Error(context.problem.replace(/^there/, 'There'))
 }
 
 function show(session: Session, view: ShowView): void {
-  if (typeof view !== 'object' || view === null) throw new Error('A view is a record.')
+  if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
-    throw new Error('Say what to show: panel, select, theme, lang or present.')
+    throw new Error('Specify what to show: panel, select, theme, lang or present.')
   const { state, errors, warnings } = parseHash(
     Object.entries(view)
       .map(
@@ -206,7 +207,7 @@ function show(session: Session, view: ShowView): void {
   )
   const [bad] = errors
   if (bad?.why === 'bad-url')
-    throw new Error(`The view says ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
+    throw new Error(`The view has an invalid field ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
   if (warnings[0] !== undefined) throw new Error(warnings[0])
   const { panel, theme, lang } = viewStateFromHash(state)
   session.setView({
@@ -223,7 +224,7 @@ function listen<K extends ApiEvent['event']>(
   eventName: K,
   listener: (e: ApiEventOf<K>) => void,
 ): () => void {
-  if (!API_EVENTS.includes(eventName)) throw new Error(`An event is one of ${API_EVENTS.join(', ')}.`)
+  if (!API_EVENTS.includes(eventName)) throw new Error(`The event must be one of ${API_EVENTS.join(', ')}.`)
   const emit = listener as (e: ApiEvent) => void
   if (eventName === 'lessonStep') return listenToLessons(session, emit)
   return session.store.subscribe((state, before) => {

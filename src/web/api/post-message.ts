@@ -38,7 +38,7 @@ const REQUEST = v.object(
     ),
     args: v.nullish(
       v.pipe(
-        v.array(v.unknown(), 'args must be a list.'),
+        v.array(v.unknown(), 'args must be an array.'),
         v.maxLength(3, 'args may have at most three values.'),
       ),
       [],
@@ -71,7 +71,7 @@ export type PostMessageReply =
 export function servePostMessageApi(api: Etcdscope, page: Window, options: PostMessageOptions): () => void {
   let waiting = 0
   const blockedReason = (): string | null =>
-    waiting > MAX_PENDING_CALLS ? `${MAX_PENDING_CALLS} calls wait already.` : options.blockedReason()
+    waiting > MAX_PENDING_CALLS ? `${MAX_PENDING_CALLS} calls are already pending.` : options.blockedReason()
   const onMessage = (event: MessageEvent<unknown>): void => {
     if (event.source === page || !isApiRequest(event.data)) return
     const source = event.source as Window | null
@@ -138,7 +138,7 @@ export async function handleApiRequest(
   const { call, args } = request.output
   const trusted = origin === options.ownOrigin || options.allow.includes(origin)
   if (!trusted && !PUBLIC_CALLS.some((free) => free === call)) {
-    return fail(`"${call}" is not taken from ${origin}: the address of the frame does not allow it.`)
+    return fail(`"${call}" is not accepted from ${origin}: the frame's URL does not allow it.`)
   }
   try {
     return { etcdscope: 1, id, result: (await invoke(api, call, args)) ?? null }

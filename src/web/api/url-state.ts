@@ -74,7 +74,7 @@ export function parseHash(hash: string): ParsedHash {
       (Object.hasOwn(KEY_PARSERS, key) ? KEY_PARSERS[key] : null) ??
       (key.startsWith('set.') ? setting(key.slice(4)) : null)
     if (read === null) {
-      warnings.push(`"${key.slice(0, 40)}" in the address is unknown and was ignored.`)
+      warnings.push(`"${key.slice(0, 40)}" in the URL is unknown and was ignored.`)
       continue
     }
     const problem = read(draft, value)
@@ -107,7 +107,7 @@ export function resolveRunFromHash(state: HashState): {
   if (state.recording !== null) {
     if (isCustom)
       warnings.push(
-        '"release", "seed", "members" and "set" in the address were ignored: its recording decides.',
+        '"release", "seed", "members" and "set" in the URL were ignored, because its recording takes precedence.',
       )
     return { recording: state.recording, at: state.at, warnings, errors }
   }
@@ -226,7 +226,9 @@ function integerIn(low: number, high: number): (text: string) => UrlParseResult<
 
 /** Validates the syntax of a guide page id. Whether the page exists is checked once the guide has loaded. */
 function parseName(text: string): UrlParseResult<string> {
-  return /^[\w-]{1,80}$/.test(text) ? ok(text) : err({ is: 'words', text: 'it is a name, like two-leaders' })
+  return /^[\w-]{1,80}$/.test(text)
+    ? ok(text)
+    : err({ is: 'words', text: 'expected a name, like two-leaders' })
 }
 
 function parseNames(text: string): UrlParseResult<string> {
@@ -258,7 +260,9 @@ function withUrlError<T>(parse: (text: string) => Result<T>): (text: string) => 
 }
 
 function parseEngine(text: string): UrlParseResult<string> {
-  return /^[\w.+-]{1,40}$/.test(text) ? ok(text) : err({ is: 'words', text: 'it is a version, like 0.1.0' })
+  return /^[\w.+-]{1,40}$/.test(text)
+    ? ok(text)
+    : err({ is: 'words', text: 'expected a version, like 0.1.0' })
 }
 
 export function parseSelection(text: string): UrlParseResult<AppSelection> {

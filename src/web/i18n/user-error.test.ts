@@ -141,7 +141,7 @@ test("a notice is displayed in the user's language", async () => {
   await loadTranslations('zh')
   const error = ONE_OF_EACH['nothing-to-undo']
   const text = formatUserError(error)
-  expect(getTranslator('en')('shell.refusal', { text, error })).toBe('Nothing of yours is left to undo.')
+  expect(getTranslator('en')('shell.refusal', { text, error })).toBe('Nothing to undo.')
   expect(getTranslator('zh')('shell.refusal', { text, error })).toBe('你没有操作可以撤销。')
   expect(getTranslator('zh')('shell.refusal', { text: '链接已复制', error: null })).toBe('链接已复制')
 })

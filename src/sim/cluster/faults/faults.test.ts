@@ -62,12 +62,12 @@ describe('an invalid input is rejected with an error message', () => {
   const flight = flightFrom(sim, leaderName, up)
   it.each<[Input, string]>([
     [{ kind: 'crash', member: 'n9' }, 'there is no member n9'],
-    [{ kind: 'crash', member: down }, `${down} is down already`],
-    [{ kind: 'restart', member: up }, `${up} is running already`],
+    [{ kind: 'crash', member: down }, `${down} is already down`],
+    [{ kind: 'restart', member: up }, `${up} is already running`],
     [{ kind: 'pause', member: down }, `${down} is down`],
     [{ kind: 'resume', member: up }, `${up} is not paused`],
-    [{ kind: 'campaign', member: leaderName }, `${leaderName} leads already`],
-    [{ kind: 'heal' }, 'the network is whole'],
+    [{ kind: 'campaign', member: leaderName }, `${leaderName} is already the leader`],
+    [{ kind: 'heal' }, 'the network is not partitioned'],
     [{ kind: 'cut', from: 'n1', to: 'n1' }, 'n1 has no link to itself'],
     [{ kind: 'restore-link', from: 'n1', to: 'n2' }, 'the link from n1 to n2 is not cut'],
     [
@@ -78,20 +78,20 @@ describe('an invalid input is rejected with an error message', () => {
           ['n2', 'n3'],
         ],
       },
-      'a member stands in one group only',
+      'a member can be in only one group',
     ],
-    [{ kind: 'partition', groups: [['n1'], ['n2']] }, 'n3 is in no group'],
-    [{ kind: 'partition', groups: [['n1', 'n2', 'n3']] }, 'a partition has at least two groups'],
-    [{ kind: 'drop', message: 0 }, 'no message 0 is under way'],
-    [{ kind: 'delay', message: flight.id, micros: -1 }, '-1 µs is not a whole number from 0 to 60000000'],
-    [{ kind: 'loss', permille: 1001 }, 'a loss is 0 to 1000 permille'],
+    [{ kind: 'partition', groups: [['n1'], ['n2']] }, 'n3 is not in any group'],
+    [{ kind: 'partition', groups: [['n1', 'n2', 'n3']] }, 'a partition needs at least two groups'],
+    [{ kind: 'drop', message: 0 }, 'message 0 is not in flight'],
+    [{ kind: 'delay', message: flight.id, micros: -1 }, '-1 µs is not an integer from 0 to 60000000'],
+    [{ kind: 'loss', permille: 1001 }, 'loss must be 0 to 1000 permille'],
     [
       { kind: 'client', client: 'c1', request: { verb: 'del', key: 'a' }, to: [] },
-      'a request goes to at least one member',
+      'a request needs at least one target member',
     ],
     [
       { kind: 'client', client: 'n1', request: { verb: 'del', key: 'a' }, to: ['n1'] },
-      '"n1" is not a client\'s name',
+      '"n1" is not a valid client name',
     ],
   ])('%j', (input, message) => {
     expect(inputErrorMessage(sim, input)).toBe(message)

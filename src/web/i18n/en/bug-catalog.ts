@@ -2,36 +2,36 @@ import { pluralize } from './phrases.ts'
 
 /** Texts for the bug catalog, which shows the etcd releases affected by each bug. */
 export const bugCatalogTexts = {
-  title: 'Which of etcd’s bugs do you run?',
+  title: 'Which etcd bugs affect you?',
   yourEtcd: 'Your etcd',
   empty: (p: { of: number }) =>
-    `Type your release to see which of these ${p.of} it has. “etcd --version” prints it.`,
-  partial: 'A release has three numbers, like 3.5.17.',
+    `Enter your version to see which of these ${p.of} bugs it has. “etcd --version” prints it.`,
+  partial: 'Enter a full version, such as 3.5.17.',
   unknown: (p: { newest: readonly string[] }) =>
-    `This page knows the releases from 3.4.0 up to ${p.newest.join(', ')}, and no others.`,
+    `This page covers only the releases from 3.4.0 up to ${p.newest.join(', ')}.`,
   has: (p: { n: number; of: number; release: string }) =>
     p.n === 0 ? `${p.release} has none of these ${p.of}.` : `${p.release} has ${p.n} of these ${p.of}.`,
   upgradeTo: 'An upgrade to',
   mends: (p: { n: number; of: number }) =>
     p.n === p.of
-      ? `mends ${pluralize(p.of, 'it', 'them all')}.`
+      ? `fixes ${pluralize(p.of, 'it', 'them all')}.`
       : p.n === 0
-        ? `does not mend ${pluralize(p.of, 'it', 'any of them')}.`
-        : `mends ${p.n} of them, and ${pluralize(p.of - p.n, '1 stays', `${p.of - p.n} stay`)}.`,
-  byWayOf: (p: { minors: readonly string[] }) => `Go by way of ${p.minors.join(' and ')}.`,
-  hit: 'Have I been hit?',
+        ? `does not fix ${pluralize(p.of, 'it', 'any of them')}.`
+        : `fixes ${p.n} of them, and ${pluralize(p.of - p.n, '1 remains', `${p.of - p.n} remain`)}.`,
+  byWayOf: (p: { minors: readonly string[] }) => `Upgrade through ${p.minors.join(' and ')}.`,
+  hit: 'Am I affected?',
 
   yours: 'yours',
   upTo: (p: { patch: number }) => `to .${p.patch}`,
   open: 'still open',
-  inReleases: (p: { releases: string }) => `Releases that have it: ${p.releases}`,
-  inReleasesOrPart: (p: { releases: string }) => `Releases that have it, or a part of it: ${p.releases}`,
-  mended: (p: { release: string }) => `You have it until ${p.release} mends it`,
+  inReleases: (p: { releases: string }) => `Affected releases: ${p.releases}`,
+  inReleasesOrPart: (p: { releases: string }) => `Fully or partly affected releases: ${p.releases}`,
+  mended: (p: { release: string }) => `You are affected. Fixed in ${p.release}`,
   stays: (p: { target: string; release: string | null }) =>
-    `${p.target} still has it${p.release === null ? '' : `, only ${p.release} mends it`}`,
+    `${p.target} still has it${p.release === null ? '' : `; fixed in ${p.release}`}`,
   notYours: (p: { release: string }) => `Not in ${p.release}`,
-  hatched: 'A hatched bar: in these releases only a part of the bug is left.',
+  hatched: 'A hatched bar marks releases in which the bug is partly fixed.',
   whatNow: 'What can I do?',
   play: 'Play',
-  issue: (p: { issue: number }) => `etcd’s issue ${p.issue}, on GitHub`,
+  issue: (p: { issue: number }) => `etcd issue ${p.issue} on GitHub`,
 } as const

@@ -14,61 +14,61 @@ export interface AltTextFacts {
 }
 
 export const embedDialogTexts = {
-  title: 'Put this into your page',
+  title: 'Embed in your page',
   close: 'Close',
 
-  shows: 'Shows',
-  narration: 'Words',
-  timeline: 'Time',
-  beside: 'Beside the picture',
-  nothing: 'nothing',
+  shows: 'Show',
+  narration: 'Captions',
+  timeline: 'Timeline',
+  beside: 'Side panel',
+  nothing: 'none',
 
-  opens: 'Opens at',
+  opens: 'Open at',
   exercise: 'The exercise',
   step: (p: { step: number; steps: number }) => `Step ${p.step} of ${p.steps}`,
   moment: 'This moment',
   start: 'Start of the run',
 
   size: 'Size',
-  asText: 'As wide as the text',
+  asText: 'Full width',
   fixed: 'Fixed',
-  ratio: 'Width to height',
+  ratio: 'Aspect ratio',
 
-  colours: 'Colours',
-  asSite: 'As the page',
+  colours: 'Theme',
+  asSite: 'Match page',
   light: 'Light',
   dark: 'Dark',
   language: 'Language',
 
-  keys: 'Buttons',
+  keys: 'Controls',
   keysNone: 'None',
   keysPlay: 'Play and step',
   keysFull: 'All',
-  may: 'Your reader may',
+  may: 'Allow readers to',
   moves: 'move in time',
   breaks: 'break things',
 
-  still: 'Still picture',
+  still: 'Static image',
   stillWhat: 'for print and slides',
-  copyAlt: 'Copy its description',
+  copyAlt: 'Copy alt text',
 
-  width: 'Width of your text',
+  width: 'Preview width',
   code: 'Code',
   element: 'Custom element',
   copy: 'Copy',
   copied: 'Copied',
   notCopied: 'Select and copy it',
 
-  frame: 'An etcd cluster, live',
-  run: (p: { seconds: string }) => `A simulated etcd cluster, ${p.seconds} seconds after its start.`,
+  frame: 'A live etcd cluster',
+  run: (p: { seconds: string }) => `A simulated etcd cluster, ${p.seconds} seconds after startup.`,
   picture: (p: AltTextFacts) =>
     [
       p.leader === null
         ? `An etcd cluster of ${p.members} without a leader.`
-        : `An etcd cluster of ${p.members}: ${p.leader} leads in term ${p.term}${p.alone ? ', and no majority follows it' : ''}.`,
+        : `An etcd cluster of ${p.members}: ${p.leader} leads in term ${p.term}${p.alone ? ', without a majority' : ''}.`,
       p.down.length > 0 && `${formatList(p.down)} ${pluralize(p.down.length, 'is', 'are')} down.`,
       p.sides.length > 1 && `A partition separates ${p.sides.map(formatList).join(' from ')}.`,
-      p.selected !== null && `${p.selected} is marked.`,
+      p.selected !== null && `${p.selected} is selected.`,
     ]
       .filter((sentence) => sentence !== false)
       .join(' '),

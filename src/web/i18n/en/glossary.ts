@@ -11,212 +11,223 @@ export interface GlossaryEntry {
 export const glossaryEntries: Readonly<Record<TermId, GlossaryEntry>> = {
   member: {
     term: 'member',
-    definition: 'One of the servers that keep the same data; it stays one while it is off.',
+    definition: 'One of the servers that store the same data. It remains a member while it is down.',
     forms: ['member', 'members'],
   },
   leader: {
     term: 'leader',
-    definition: 'The member that puts writes in order, for the others to copy.',
+    definition: 'The member that orders writes and replicates them to the others.',
     forms: ['leader', 'leaders'],
   },
   follower: {
     term: 'follower',
-    definition: 'Copies the leader, and may take over when the leader falls silent.',
+    definition: 'A member that replicates the leader’s log, and may take over if the leader goes silent.',
     forms: ['follower', 'followers'],
   },
   candidate: {
     term: 'candidate',
-    definition: 'A member that wants to lead, and is asking the others for their votes.',
+    definition: 'A member that has started an election and is requesting votes from the others.',
     forms: ['candidate', 'candidates'],
   },
   vote: {
     term: 'vote',
-    definition: 'A member’s yes to a candidate, to be given once in each election, so that two cannot win.',
+    definition:
+      'A member’s support for a candidate. Each member votes at most once per term, so two cannot win.',
     forms: ['vote', 'votes'],
   },
   heartbeat: {
     term: 'heartbeat',
-    definition: 'The leader’s regular sign of life, so that nobody elects another.',
+    definition: 'A periodic message from the leader that keeps followers from starting an election.',
     forms: ['heartbeat', 'heartbeats'],
   },
   'election-timeout': {
     term: 'election timeout',
-    definition: 'How long a follower waits for a sign of life before it wants to lead itself.',
+    definition: 'How long a follower waits to hear from a leader before it starts an election.',
     forms: ['election timeout'],
   },
   'pre-vote': {
     term: 'pre-vote',
-    definition: 'Asking would you elect me? before an election, so that whoever cannot win disturbs nobody.',
+    definition:
+      'A trial round before an election, so that a member that cannot win does not disrupt the cluster.',
     forms: ['pre-vote'],
   },
   'check-quorum': {
-    term: 'check-quorum',
+    term: 'CheckQuorum',
     definition:
-      'Makes a leader give up when too few members answer it, so that its clients can go elsewhere.',
-    forms: ['check-quorum'],
+      'Makes a leader step down when it stops hearing from a majority, so that its clients can go elsewhere.',
+    forms: ['CheckQuorum', 'check-quorum'],
   },
   majority: {
     term: 'majority',
-    definition:
-      'A group, not a number: more than half of the voters; two such groups always have one in common.',
+    definition: 'Any group of more than half of the voters. Two majorities always share at least one member.',
     forms: ['majority', 'majorities'],
   },
   quorum: {
     term: 'quorum',
-    definition: 'A number, not a group: how many it takes to be more than half, 3 of 5 for example.',
+    definition: 'The number of voters needed for a majority, such as 3 of 5.',
     forms: ['quorum'],
   },
   term: {
     term: 'term',
-    definition: 'Numbers the elections, to tell an old leader from a new one; writes leave it alone.',
+    definition:
+      'A counter of elections that distinguishes an old leader from a new one. Writes do not change it.',
     forms: ['term', 'terms'],
   },
   revision: {
     term: 'revision',
     definition:
-      'Numbers the changes, whichever key they touch, to find old values again; elections leave it alone.',
+      'A counter of changes across all keys, used to look up old values. Elections do not change it.',
     forms: ['revision', 'revisions'],
   },
   version: {
     term: 'version',
-    definition: 'Counts the writes to one key since it was created, whatever happens to other keys.',
+    definition: 'The number of writes to one key since it was created. Other keys do not affect it.',
     forms: ['version', 'versions'],
   },
   'raft-index': {
     term: 'raft index',
-    definition: 'An entry’s place in the log; entries that change no key have one too.',
+    definition: 'An entry’s position in the log. Entries that change no key have one too.',
     forms: ['raft index'],
   },
   log: {
     term: 'log',
-    definition: 'What happened, in order, so that every member can do the same.',
+    definition: 'The ordered list of operations that every member applies.',
     forms: ['log'],
   },
   entry: {
     term: 'entry',
-    definition: 'One line of the log, such as a write or a new member.',
+    definition: 'One item in the log, such as a write or a membership change.',
     forms: ['entry', 'entries'],
   },
   committed: {
     term: 'committed',
-    definition: 'The leader has declared it settled; perhaps no member has carried it out yet.',
+    definition: 'Declared final by the leader. It may not have been applied by any member yet.',
     forms: ['committed'],
   },
   applied: {
     term: 'applied',
-    definition: 'Carried out by this member, once it was settled; others may not be there yet.',
+    definition: 'Executed by this member after it was committed. Other members may still be behind.',
     forms: ['applied', 'apply'],
   },
   truncated: {
-    term: 'truncated, struck out',
-    definition: 'Taken off the end of a log, because a newer leader has something else there.',
+    term: 'truncated',
+    definition: 'Removed from the end of a log, because a newer leader has different entries there.',
     forms: ['struck out', 'truncated'],
   },
   'data-dir': {
     term: 'data dir',
-    definition: 'What a member remembers when it is off: `wal` holds its log, `snap` its keys.',
+    definition: 'The directory where a member persists its state: `wal` holds its log, `snap` its keys.',
     forms: ['data dir', 'data dirs'],
   },
   fsync: {
     term: 'fsync',
-    definition: 'Waiting until a write is really on the disk, not still in memory on the way.',
+    definition: 'A system call that waits until written data is on disk, not just buffered in memory.',
     forms: ['fsync'],
   },
   snapshot: {
     term: 'snapshot',
-    definition: 'What all entries so far have led to, saved so that the old ones can go.',
+    definition: 'The state after all entries up to some index, saved so that old entries can be discarded.',
     forms: ['snapshot', 'snapshots'],
   },
   backup: {
     term: 'backup',
-    definition: 'A copy of all keys that you take and keep elsewhere; etcd makes none by itself.',
+    definition:
+      'A copy of all keys that you save and store elsewhere. etcd does not make backups automatically.',
     forms: ['backup', 'backups'],
   },
   voter: {
     term: 'voter',
-    definition: 'A member that counts whenever more than half must agree, even before it has started.',
+    definition: 'A member that counts toward the quorum, even before it has started.',
     forms: ['voter', 'voters'],
   },
   learner: {
     term: 'learner',
-    definition: 'A member that copies everything but does not count, so that nobody has to wait for it.',
+    definition:
+      'A member that replicates the log but does not count toward the quorum, so writes never wait for it.',
     forms: ['learner', 'learners'],
   },
   'joint-configuration': {
     term: 'joint configuration',
-    definition: 'While several voters change at once, more than half of the old and of the new must agree.',
+    definition:
+      'The transition while several voters change at once. Decisions need a majority of both the old and the new voters.',
     forms: ['joint configuration'],
   },
   tombstone: {
     term: 'tombstone',
-    definition: 'What a delete writes: gone from here on; it does not remove the older values.',
+    definition:
+      'The marker that a delete writes. The key is gone from that revision on, but its older values remain.',
     forms: ['tombstone', 'tombstones'],
   },
   'b-tree': {
     term: 'B+tree',
-    definition: 'Keeps the changes in the file sorted, so that any of them is found in a few steps.',
+    definition:
+      'The structure that keeps changes sorted in the db file, so that any of them is found in a few steps.',
     forms: ['B+tree'],
   },
   transaction: {
     term: 'transaction',
-    definition: 'Several changes made as one, on a condition if you like: nobody sees half of them.',
+    definition:
+      'Several changes applied atomically, optionally on a condition. No client sees a partial result.',
     forms: ['transaction', 'transactions'],
   },
   watch: {
     term: 'watch',
-    definition: 'Reports every change to a key, in order, even earlier ones if they are still kept.',
+    definition:
+      'A stream of every change to a key, in order. It can start in the past if that history is still kept.',
     forms: ['watch', 'watches'],
   },
   compaction: {
     term: 'compaction',
     definition:
-      'Forgets values from before a revision, but never a key’s newest. That makes room inside the file, which does not shrink.',
+      'Discards values from before a revision, but never a key’s latest. This frees space inside the db file, but does not shrink it.',
     forms: ['compaction', 'compacted'],
   },
   defragmentation: {
     term: 'defragmentation',
-    definition: 'Rewrites the file without the empty room, so that it can shrink; it forgets nothing.',
+    definition: 'Rewrites the db file without its free space, so that it can shrink. No data is discarded.',
     forms: ['defrag', 'defragmentation'],
   },
   quota: {
     term: 'quota',
-    definition: 'How large the file may grow; a write that would go beyond it raises an alarm.',
+    definition: 'The size limit of the db file. A write that would exceed it raises an alarm.',
     forms: ['quota'],
   },
   alarm: {
     term: 'alarm',
-    definition: 'Stops all members from taking new values, until a person switches it off.',
+    definition: 'Stops all members from accepting new values until an operator disarms it.',
     forms: ['alarm'],
   },
   lease: {
     term: 'lease',
-    definition: 'A deadline for keys: a living program keeps putting it off, a dead one’s keys disappear.',
+    definition:
+      'A time to live for keys. A client keeps renewing it; if the client dies, its keys are deleted.',
     forms: ['lease', 'leases'],
   },
   'write-ahead-log': {
     term: 'write-ahead log (WAL)',
     definition:
-      'The log on disk: write there first, answer afterwards, and promises outlive a power failure.',
+      'The log on disk. A member writes to it before responding, so acknowledged data survives a power failure.',
     forms: ['write-ahead log', 'WAL'],
   },
   segment: {
     term: 'segment',
-    definition: 'One file of the log; when it is full the next begins, so that old ones can go.',
+    definition: 'One file of the WAL. When it is full a new one starts, so that old ones can be deleted.',
     forms: ['segment', 'segments'],
   },
   hexadecimal: {
     term: 'hexadecimal names',
-    definition: 'Files are numbered in sixteens, not tens: the 29 in `…29.wal` means entry 41.',
+    definition: 'Files are numbered in base 16: the 29 in `…29.wal` means entry 41.',
     forms: ['hexadecimal'],
   },
   'crc-chain': {
     term: 'CRC chain',
-    definition: 'A checksum in each record that covers all records before it too, so that damage shows.',
+    definition:
+      'A checksum in each record that also covers all earlier records, so that corruption is detected.',
     forms: ['CRC chain', 'CRC'],
   },
   'consistent-index': {
     term: 'consistent index',
-    definition: 'How much of the log `db` already holds, so that a restart does nothing twice.',
+    definition: 'The index of the last entry applied to `db`, so that a restart applies nothing twice.',
     forms: ['consistent index', 'consistent_index'],
   },
   'read-line': {
@@ -226,7 +237,7 @@ export const glossaryEntries: Readonly<Record<TermId, GlossaryEntry>> = {
   },
   'create-mod': {
     term: 'create · mod',
-    definition: 'The revisions at which a key was created and last changed.',
+    definition: 'The revisions at which a key was created and last modified.',
     forms: ['create_revision', 'mod_revision'],
   },
   'version-zero': {
@@ -236,29 +247,29 @@ export const glossaryEntries: Readonly<Record<TermId, GlossaryEntry>> = {
   },
   generation: {
     term: 'generation',
-    definition: 'One life of a key, from creation to deletion; each life counts its versions from 1.',
+    definition:
+      'One lifetime of a key, from creation to deletion. Each generation counts its versions from 1.',
     forms: ['generation', 'generations'],
   },
   delta: {
     term: 'delta',
-    definition: 'What a change adds to the file: only what is new, never all keys again.',
+    definition: 'The data that a change adds to the db file: only what changed, never a copy of all keys.',
     forms: ['delta', 'deltas'],
   },
   'main-sub-type': {
     term: '(main, sub, type)',
     definition:
-      'The key of a change in the file: its revision, its number within that revision, and a mark if it deletes. The file is sorted by these bytes.',
+      'The key of a change in the db file: its revision, its position within that revision, and a marker for deletes. The file is sorted by these bytes.',
     forms: ['(main, sub, type)'],
   },
   'tree-index': {
     term: 'treeIndex',
-    definition:
-      'Leads from a key’s name to its places in the file; it lives in memory only, and a compaction thins it out.',
+    definition: 'An in-memory index from each key to its revisions in the db file. Compaction prunes it.',
     forms: ['treeIndex'],
   },
   ok: {
     term: 'ok',
-    definition: 'A promise that the write will last, and not only that it has arrived.',
+    definition: 'A guarantee that the write is durable, not just that it was received.',
     forms: ['ok'],
   },
 }

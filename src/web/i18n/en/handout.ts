@@ -2,9 +2,9 @@ export const handoutTexts = {
   title: 'Handout',
   print: 'Print',
   close: 'Close',
-  preparing: 'Drawing the pictures…',
-  failed: 'The pictures could not be drawn.',
+  preparing: 'Rendering the images…',
+  failed: 'The images could not be rendered.',
   picture: (p: { n: number }) => `The cluster in step ${p.n}`,
   answers: 'Answers',
-  right: 'right',
+  right: 'correct',
 } as const

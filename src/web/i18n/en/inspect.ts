@@ -1,7 +1,8 @@
 import { formatExactBytes, humanBytes } from '../../../base/human-bytes.ts'
 import { formatList, pluralize } from './phrases.ts'
 
-const DEFRAG_BLOCKS = 'While a member is defragmented it answers nobody; --cluster takes one after the other.'
+const DEFRAG_BLOCKS =
+  'A member serves no requests while it is being defragmented; --cluster does one member at a time.'
 
 const countWithNoun = (n: number, one: string, many: string): string => `${n} ${pluralize(n, one, many)}`
 
@@ -10,28 +11,28 @@ export const inspectTexts = {
   inspect: 'Inspect',
   bytes: (p: { bytes: number }) => humanBytes(p.bytes),
 
-  openTitle: 'Open a data dir of a real etcd',
+  openTitle: 'Open a real etcd data dir',
   openWhat:
-    'A data dir, one of its .wal or .snap files, its db, a snapshot save file, or an archive of them (.tar.gz, .zip). Several members at once are compared. A run that was saved here opens too (.json).',
-  openDrop: 'Drop it here, or choose it.',
+    'A data dir, one of its .wal or .snap files, its db, a snapshot save file, or an archive of them (.tar.gz, .zip). Open several members to compare them. You can also open a run saved here (.json).',
+  openDrop: 'Drop it here, or browse for it.',
   chooseDir: 'Choose a directory',
   chooseFiles: 'Choose files',
   staysHere:
-    'Nothing leaves this tab: the files are read by slices in a worker of their own and are not uploaded, stored or shared. While they are open, links and messages to other pages are off.',
+    'Nothing leaves this tab: the files are read in chunks by a separate worker and are not uploaded, stored or shared. While they are open, links and messages to other pages are disabled.',
   stays: 'Private: nothing leaves this tab. Share, links and postMessage are off.',
   close: 'Close files',
-  closeText: 'Close the text',
+  closeText: 'Close text',
   another: 'Open another',
-  openChoice: 'What is open',
+  openChoice: 'Open items',
   stillOpen: 'Still open:',
   reading: (p: { names: string; bytes: number }) => `Reading ${p.names}, ${humanBytes(p.bytes)}…`,
   stop: 'Stop reading',
   nothing: 'There is no .wal, .snap or db among these files.',
-  refused: 'This cannot be inspected:',
-  died: 'The worker that read the files stopped. The simulation is untouched.',
+  refused: 'Cannot inspect this:',
+  died: 'The worker that was reading the files stopped. The simulation is not affected.',
   asking: 'Reading…',
 
-  pages: 'Pages of Inspect',
+  pages: 'Inspect pages',
   verdictPage: 'Verdict',
   recordsPage: 'Records',
   keysPage: 'Key history',
@@ -40,173 +41,176 @@ export const inspectTexts = {
   memberChoice: 'Member',
 
   startsOn: (p: { opens: readonly string[]; dies: readonly string[]; disks: number }) =>
-    `${formatList(p.opens)} ${pluralize(p.opens.length, 'starts', 'start')} on ${pluralize(p.disks, 'this disk', 'these disks')}.${p.dies.length === 0 ? '' : ` ${formatList(p.dies)} would die on ${pluralize(p.disks, 'it', 'them')}.`}`,
+    `${formatList(p.opens)} ${pluralize(p.opens.length, 'starts', 'start')} on ${pluralize(p.disks, 'this disk', 'these disks')}.${p.dies.length === 0 ? '' : ` ${formatList(p.dies)} would crash on ${pluralize(p.disks, 'it', 'them')}.`}`,
   startsNowhere: (p: { disks: number; older: readonly string[] }) =>
     `${p.older.length === 0 ? 'No etcd starts' : 'Its own release does not start'} on ${pluralize(p.disks, 'this disk', 'these disks')}.`,
   oneByOne: (p: { next: string }) => `Upgrade one release at a time: ${p.next} is next.`,
-  bootsAnew: 'It starts, but as a new cluster: there is no WAL.',
-  noLeader: (p: { release: string }) => `${p.release} starts here, but nobody can lead: requests time out.`,
+  bootsAnew: 'It starts, but as a new cluster, because there is no WAL.',
+  noLeader: (p: { release: string }) =>
+    `${p.release} starts here, but no leader can be elected: requests time out.`,
   nothingLost: (p: { revision: number }) =>
-    `Nothing is lost: every write that was answered is here, up to revision ${p.revision}.`,
-  goingBack: 'Going back to an older one',
+    `Nothing is lost: every acknowledged write is here, up to revision ${p.revision}.`,
+  goingBack: 'Downgrading to an older release',
   starts: 'starts',
   startsAt: (p: { revision: number; repaired: boolean }) =>
-    `starts${p.repaired ? ', after it cut off a torn tail' : ''}, at revision ${p.revision}`,
-  startsReads: 'starts, but takes no writes',
-  startsMute: 'starts, but answers nobody',
-  diesWith: 'dies with',
-  diesAt: (p: { index: number }) => `dies at entry ${p.index}, with`,
+    `starts${p.repaired ? ' after truncating a torn write' : ''}, at revision ${p.revision}`,
+  startsReads: 'starts, but accepts no writes',
+  startsMute: 'starts, but serves no requests',
+  diesWith: 'crashes with',
+  diesAt: (p: { index: number }) => `crashes at entry ${p.index}, with`,
   patches: (p: { minor: string; last: string }) => `${p.minor}.0 to ${p.last}`,
   diesUpTo: (p: { last: string; index: number }) =>
-    `starts in its newest patch; up to ${p.last} it dies at entry ${p.index}, with`,
+    `starts on its latest patch; up to ${p.last} it crashes at entry ${p.index}, with`,
   openHere: 'Open in the lab',
   upgradeHere: 'Upgrade it here',
   rehearse: (p: { to: string }) => `Rehearse the upgrade to ${p.to}`,
   runsHere: (p: { release: string }) =>
-    `Your files run here now, on etcd ${p.release}. Break what you like: the files themselves stay as they are.`,
+    `Your files are now running here, on etcd ${p.release}. Break anything you like: the original files are not modified.`,
   upgradeGoes: (p: { to: string; done: number; of: number }) =>
-    `Your files run here now, and the upgrade goes on by itself: ${p.done} of ${p.of} on ${p.to}.`,
+    `Your files are now running here, and the upgrade proceeds automatically: ${p.done} of ${p.of} on ${p.to}.`,
   upgradeWaits: (p: { to: string; done: number; of: number }) =>
-    `${p.done} of ${p.of} on ${p.to}. Nobody leads at this moment.`,
+    `${p.done} of ${p.of} on ${p.to}. There is currently no leader.`,
   upgradeDone: (p: { to: string; n: number; leader: string }) =>
-    `The upgrade to ${p.to} has succeeded: ${countWithNoun(p.n, 'member runs', 'members run')} it, and ${p.leader} leads.`,
+    `The upgrade to ${p.to} succeeded: ${countWithNoun(p.n, 'member runs', 'members run')} it, and ${p.leader} leads.`,
   upgradeNext:
-    'Next, on your own machines: save a backup (etcdctl snapshot save), then replace one member after the other, the leader last.',
-  sameNext: 'Next, the same on your own machines, with the commands below.',
+    'Next, on your own machines: save a backup (etcdctl snapshot save), then replace one member at a time, the leader last.',
+  sameNext: 'Next, do the same on your own machines with the commands below.',
   diedHere: (p: { name: string; release: string }) =>
-    `${p.name} died on etcd ${p.release}, as yours would. Its last words:`,
+    `${p.name} crashed on etcd ${p.release}, as yours would. Its last log output:`,
   copy: 'Copy',
   copied: 'Copied',
-  ownFlags: 'Put in your own data dir, addresses and TLS flags: those here come from the opened files.',
+  ownFlags:
+    'Substitute your own data dir, addresses and TLS flags. The values here come from the opened files.',
   copyAll: 'Copy all commands',
 
-  trap: 'Take 3.7.4 or newer. For an older 3.7, let 3.6 write a snapshot first.',
+  trap: 'Use 3.7.4 or newer. For an older 3.7, let 3.6 write a snapshot first.',
   trapHow: (p: { entry: number; release: string }) =>
-    `Entry ${p.entry} is in a form that 3.7.0 to 3.7.3 cannot read, and a snapshot makes them pass over it. Take a backup first. Then ${
+    `Entry ${p.entry} is in a format that 3.7.0 to 3.7.3 cannot read, and a snapshot makes them skip it. Take a backup first. Then ${
       p.release === '3.6'
         ? 'start 3.6 once more like this'
         : `upgrade to ${p.release === '3.4' ? '3.5, then to 3.6' : '3.6'}, start it like this`
-    }, and write one key. Every member needs this, one after the other. Then upgrade to 3.7, and leave --snapshot-count=1 out again.`,
+    }, and write one key. Do this on every member, one at a time. Then upgrade to 3.7 and remove --snapshot-count=1.`,
   alone: (p: { here: number }) =>
     p.here === 0
-      ? 'Without its voters it answers nobody.'
+      ? 'Without its voters it cannot serve requests.'
       : pluralize(
           p.here,
-          'This member alone answers nobody.',
-          `These ${p.here} members alone answer nobody.`,
+          'This member cannot serve requests alone.',
+          `These ${p.here} members cannot serve requests alone.`,
         ),
   noQuorum: (p: { here: number; voters: number; quorum: number }) =>
     p.here === 0
       ? 'Start them first: only they can elect a leader.'
       : `It takes ${p.quorum} of ${p.voters} voters to elect a leader: start ${p.quorum - p.here} more.`,
-  othersGone: 'Are the others lost for good?',
+  othersGone: 'Are the others permanently lost?',
   noQuorumHow: (p: { name: string; revision: number }) =>
-    `Then ${p.name} can go on alone with all that it has, up to revision ${p.revision}. The others join anew, on empty disks:`,
+    `Then ${p.name} can continue alone with all its data, up to revision ${p.revision}. The others rejoin with empty disks:`,
   dbKept: 'Do not start it: the end of its log is missing.',
-  noLog: 'Do not start it: its log, the WAL, is missing.',
+  noLog: 'Do not start it: its WAL is missing.',
   keptReads: (p: { index: number }) =>
     `If it started like this, its next writes would time out and be lost, up to entry ${p.index}.`,
-  keptMute: 'If it started like this, it would answer nobody.',
+  keptMute: 'If it started like this, it would serve no requests.',
   useDb: (p: { revision: number }) =>
-    `Its db is whole, with everything up to revision ${p.revision}. Begin anew with it.`,
-  useAnother: 'Take the data dir of another member, or restore a backup.',
+    `Its db is intact, with everything up to revision ${p.revision}. Rebuild the cluster from it.`,
+  useAnother: 'Use another member’s data dir, or restore a backup.',
   someDie: (p: { dirs: readonly string[]; rest: boolean }) =>
-    `${formatList(p.dirs)} would die at the start.${p.rest ? ' The others go on.' : ''}`,
+    `${formatList(p.dirs)} would crash on startup.${p.rest ? ' The others keep running.' : ''}`,
   logCut: (p: { dirs: readonly string[] }) =>
     `Do not start ${formatList(p.dirs)}: ${pluralize(p.dirs.length, 'its log has', 'their logs have')} lost entries.`,
   logCutHow:
-    'With such a member the others can lose writes that were answered, or die. Let it join anew, on an empty disk:',
-  joinAnew: 'Whoever dies can join anew, on an empty disk:',
+    'Such a member can make the others crash or lose acknowledged writes. Have it rejoin with an empty disk:',
+  joinAnew: 'A member that crashes can rejoin with an empty disk:',
   otherClusters: (p: {
     clusters: readonly { readonly cluster: string; readonly dirs: readonly string[] }[]
   }) =>
-    `These directories are of ${p.clusters.length} clusters: ${p.clusters.map(({ cluster, dirs }) => `${formatList(dirs)} of ${cluster}`).join('; ')}.`,
-  otherClustersHow: 'They never talk to each other. Look at each cluster alone.',
-  sameMember: (p: { dirs: readonly string[] }) => `${formatList(p.dirs)} are of one and the same member.`,
-  sameMemberHow: 'Only one of them may ever run: the newer one.',
-  wasRemoved: (p: { dir: string }) => `The member of ${p.dir} was removed from its cluster.`,
-  wasRemovedHow: 'The others will not let it in again. Add a new member, and start it on an empty disk.',
-  votersDiffer: (p: { dir: string }) => `The db in ${p.dir} does not belong to its log.`,
+    `These directories belong to ${p.clusters.length} clusters: ${p.clusters.map(({ cluster, dirs }) => `${formatList(dirs)} to ${cluster}`).join('; ')}.`,
+  otherClustersHow: 'They never communicate. Inspect each cluster separately.',
+  sameMember: (p: { dirs: readonly string[] }) => `${formatList(p.dirs)} belong to the same member.`,
+  sameMemberHow: 'Only ever run one of them: the newer one.',
+  wasRemoved: (p: { dir: string }) => `The member in ${p.dir} was removed from its cluster.`,
+  wasRemovedHow: 'The others will not let it rejoin. Add a new member, and start it on an empty disk.',
+  votersDiffer: (p: { dir: string }) => `The db in ${p.dir} does not match its log.`,
   votersDifferHow: (p: { db: readonly string[]; log: readonly string[] }) =>
-    `Members are ${formatList(p.db)} by the db, and ${formatList(p.log)} by the log: it came from another cluster, or from another time. Put the right one back.`,
-  oldMembers: (p: { dir: string }) => `Do not go to 3.6 yet: the db in ${p.dir} has old members.`,
+    `The db lists the members ${formatList(p.db)}, but the log lists ${formatList(p.log)}. The db comes from another cluster or another point in time. Restore the correct one.`,
+  oldMembers: (p: { dir: string }) =>
+    `Do not upgrade to 3.6 yet: the db in ${p.dir} has stale membership data.`,
   oldMembersHow: (p: { learners: readonly string[]; removed: readonly string[] }) =>
     `${[
       ...(p.learners.length === 0
         ? []
         : [
-            `${formatList(p.learners)} ${pluralize(p.learners.length, 'votes, and is', 'vote, and are')} still called ${pluralize(p.learners.length, 'a learner', 'learners')} there.`,
+            `${formatList(p.learners)} ${pluralize(p.learners.length, 'is a voter, but is', 'are voters, but are')} still listed as ${pluralize(p.learners.length, 'a learner', 'learners')} there.`,
           ]),
       ...(p.removed.length === 0
         ? []
         : [
-            `${formatList(p.removed)} ${pluralize(p.removed.length, 'was removed, and still stands', 'were removed, and still stand')} there.`,
+            `${formatList(p.removed)} ${pluralize(p.removed.length, 'was removed, but is still listed', 'were removed, but are still listed')} there.`,
           ]),
     ].join(
       ' ',
-    )} Older releases of 3.5 forgot to write it down. 3.5 does not read these lines, 3.6 does. First run the newest 3.5 on all members together: each puts its own line right.`,
-  noSpace: 'It is full: writes are refused.',
-  noSpaceHow: `A restart does not lift the alarm NOSPACE. Make room, then disarm it. ${DEFRAG_BLOCKS}`,
+    )} Older 3.5 releases failed to record the change. 3.5 ignores these records, but 3.6 reads them. First run the latest 3.5 on all members together: each corrects its own record.`,
+  noSpace: 'The db is full: writes are rejected.',
+  noSpaceHow: `A restart does not clear the NOSPACE alarm. Free up space, then disarm it. ${DEFRAG_BLOCKS}`,
 
   backupIs: (p: { revision: number; keys: number }) =>
     `This backup can be restored: revision ${p.revision}, ${countWithNoun(p.keys, 'key', 'keys')}.`,
-  backupWhole: 'It is whole: its hash fits.',
+  backupWhole: 'It is intact: its hash matches.',
   backupOpened:
-    'Its data are whole, but its hash fits no more: somebody opened it, as etcdutl hashkv does. Restore it without the hash.',
-  backupChanged: 'This backup is damaged: restore refuses it.',
-  backupChangedHow: 'Take another backup. What can still be read of this one is under Space and Key history.',
-  backupCut: 'This backup was cut short: restore refuses it.',
+    'Its data is intact, but its hash no longer matches: a tool such as etcdutl hashkv opened it. Restore it without the hash check.',
+  backupChanged: 'This backup is corrupt: restore rejects it.',
+  backupChangedHow: 'Use another backup. The readable parts of this one are under Space and Key history.',
+  backupCut: 'This backup is truncated: restore rejects it.',
   backupCutHow: (p: { bytes: number; declaredBytes: number }) =>
-    `It has ${formatExactBytes(p.bytes)} bytes, and its db alone had ${formatExactBytes(p.declaredBytes)}: copying it stopped half-way. Copy it again, or take another backup.`,
-  backupNoHash: 'It has no hash: it was copied from a data dir, not saved. Restore it without the hash.',
+    `It has ${formatExactBytes(p.bytes)} bytes, but its db alone had ${formatExactBytes(p.declaredBytes)}: the copy was interrupted. Copy it again, or use another backup.`,
+  backupNoHash:
+    'It has no hash: it was copied from a data dir, not saved. Restore it without the hash check.',
 
-  'way-start':
-    'Enough data dirs are here to agree. Start them; new members take the place of any that are missing.',
+  'way-start': 'These data dirs form a majority. Start them; new members replace any that are missing.',
   'way-alone':
-    'Fewer than a majority are here. The one with the newest log goes on alone, and the others join it anew.',
+    'These data dirs are not a majority. The one with the most up-to-date log continues alone, and the others rejoin it.',
   'way-restore': 'Every member gets a copy of it, then all start as one new cluster.',
-  lost: (p: { revision: number }) => `What is lost: whatever was written after revision ${p.revision}.`,
+  lost: (p: { revision: number }) => `Data loss: everything written after revision ${p.revision}.`,
   onMachine: (p: { name: string }) => `On ${p.name}`,
-  'does-keep': (p: { member: string }) => `Keep a copy of what ${p.member} has`,
+  'does-keep': (p: { member: string }) => `Back up the data of ${p.member}`,
   'does-start': (p: { member: string }) => `Start ${p.member}`,
-  'does-alone': (p: { member: string }) => `Start ${p.member} as a cluster of its own`,
-  'does-again': (p: { member: string }) => `Stop ${p.member}, and start it again without that flag`,
+  'does-alone': (p: { member: string }) => `Start ${p.member} as a single-member cluster`,
+  'does-again': (p: { member: string }) => `Restart ${p.member} without that flag`,
   'does-remove': (p: { member: string }) => `${p.member} is gone: remove it first`,
   'does-add': (p: { member: string }) =>
     `Add ${p.member}, once all others have been connected for five seconds`,
-  'does-aside': (p: { member: string }) => `Put the old files of ${p.member} aside`,
+  'does-aside': (p: { member: string }) => `Move the old files of ${p.member} aside`,
   'does-join': (p: { member: string }) => `Start ${p.member} on an empty data dir`,
-  'does-restore': (p: { member: string }) => `Make a new data dir for ${p.member}`,
+  'does-restore': (p: { member: string }) => `Create a new data dir for ${p.member}`,
   tellsOfLoss:
-    '--bump-revision and --mark-compacted are for clients that remember what is lost: their watches end, and they read everything anew.',
+    '--bump-revision and --mark-compacted are for clients that have cached the lost data: their watches are canceled, and they reload everything.',
   planEnds: (p: { members: number; revision: number; keys: number }) =>
-    `Played here, it ends with ${countWithNoun(p.members, 'member', 'members')}, revision ${p.revision} and ${countWithNoun(p.keys, 'key', 'keys')}.`,
-  planFails: (p: { problem: string }) => `Played here, it does not end well: ${p.problem}`,
-  planComes: 'The commands that bring it back are tried on a simulated cluster first…',
+    `In simulation, it ends with ${countWithNoun(p.members, 'member', 'members')}, revision ${p.revision} and ${countWithNoun(p.keys, 'key', 'keys')}.`,
+  planFails: (p: { problem: string }) => `In simulation, it fails: ${p.problem}`,
+  planComes: 'Testing the recovery commands on a simulated cluster first…',
   planPlay: 'Play it in the lab',
-  planGoes: 'Your files run here now, and the commands below are played one after the other.',
+  planGoes: 'Your files are now running here, and the commands below run one at a time.',
   planDone: (p: { n: number; leader: string }) =>
     `The cluster is back: ${countWithNoun(p.n, 'member runs', 'members run')}, and ${p.leader} leads.`,
-  planSteps: 'The way back, step by step',
+  planSteps: 'Recovery steps',
 
-  noVerdict: 'A file alone cannot be started. This is what it says.',
+  noVerdict: 'A single file cannot be started. This is what it contains.',
   after: (p: { revision: number; compact: number; keys: number; leases: number }) =>
     `Then: revision ${p.revision}, ${p.compact === 0 ? 'never compacted' : `compacted at ${p.compact}`}, ${countWithNoun(p.keys, 'key', 'keys')}, ${countWithNoun(p.leases, 'lease', 'leases')}`,
   hash: (p: { hash: number }) => `hashkv ${p.hash}`,
 
   replay: 'Replay in the lab',
-  replayHow: 'Who starts',
+  replayHow: 'Members to start',
   replayAll: (p: { n: number; of: number }) =>
     p.n === p.of ? `all ${p.of} as they are` : `${p.n} of ${p.of}, as they are`,
   replayAlone: (p: { name: string }) => `${p.name} alone, --force-new-cluster`,
   replayMissing: (p: { missing: number; quorum: number; leads: boolean }) =>
     p.missing === 0
-      ? 'The files become the run that is shown, with their keys, ids and addresses.'
-      : `${pluralize(p.missing, 'One member is', `${p.missing} members are`)} not among the files: down, and still counted for the quorum of ${p.quorum}.${p.leads ? '' : ' Without them nobody is elected.'}`,
+      ? 'The files become the current run, with their keys, IDs and addresses.'
+      : `${pluralize(p.missing, 'One member is', `${p.missing} members are`)} not among the files: down, and still counted toward the quorum of ${p.quorum}.${p.leads ? '' : ' Without them no leader can be elected.'}`,
   replayForced:
-    'It drops what it had not committed, removes everybody else from its cluster, and goes on alone with its keys.',
-  replayAuth: 'Its auth is on, and stays on: in the console, --user says who asks.',
-  notReplayed: (p: { reason: string }) => `These files cannot be played: ${p.reason}.`,
+    'It discards its uncommitted entries, removes all other members from its cluster, and continues alone with its keys.',
+  replayAuth: 'Auth is enabled and stays enabled. In the console, pass --user to authenticate.',
+  notReplayed: (p: { reason: string }) => `These files cannot be replayed: ${p.reason}.`,
   saveRun: 'Save the run as a file',
 
   member: 'member',
@@ -236,36 +240,36 @@ export const inspectTexts = {
   auth: 'auth',
   authOn: 'enabled',
   none: 'none',
-  notThere: 'not there',
+  notThere: 'missing',
 
-  checks: 'Does it fit together?',
-  fits: 'fits',
-  doesNotFit: 'does not fit',
+  checks: 'Consistency checks',
+  fits: 'passed',
+  doesNotFit: 'failed',
   crcChain: (p: { records: number; files: number }) =>
-    `The CRC chain holds over ${countWithNoun(p.records, 'record', 'records')} in ${countWithNoun(p.files, 'segment', 'segments')}.`,
+    `The CRC chain is valid across ${countWithNoun(p.records, 'record', 'records')} in ${countWithNoun(p.files, 'segment', 'segments')}.`,
   broken: (p: { message: string; offset: number }) =>
     `${p.message} at offset ${p.offset}: etcd does not read past it.`,
   torn: (p: { offset: number }) =>
-    `The last write is torn at offset ${p.offset}, as by a power cut: etcd keeps a copy as .broken and cuts the file there.`,
+    `The last write is torn at offset ${p.offset}, as after a power failure: etcd keeps a copy as .broken and truncates the file there.`,
   restNotZero: (p: { offset: number }) =>
     `After the last record, at offset ${p.offset}, the file is not all zeros: etcd overwrites it.`,
-  missingSegment: 'The segment after it is missing.',
+  missingSegment: 'The next segment is missing.',
   commit: (p: { commit: number; last: number }) =>
-    `Commit ${p.commit} lies within the log, which ends at ${p.last}.`,
+    `Commit ${p.commit} is within the log, which ends at ${p.last}.`,
   commitOut: (p: { commit: number; last: number }) =>
-    `Commit ${p.commit} lies beyond the log, which ends at ${p.last}: entries are missing.`,
+    `Commit ${p.commit} is beyond the log, which ends at ${p.last}: entries are missing.`,
   snapshot: (p: { index: number }) => `It starts from this snapshot, at index ${p.index}.`,
   snapshotLost: (p: { index: number; term: number }) =>
-    `The WAL names a snapshot at index ${p.index}, term ${p.term}, and no readable .snap file holds it.`,
-  snapshotBroken: (p: { message: string }) => `etcd renames it to .broken and passes over it: ${p.message}`,
+    `The WAL refers to a snapshot at index ${p.index}, term ${p.term}, but no readable .snap file contains it.`,
+  snapshotBroken: (p: { message: string }) => `etcd renames it to .broken and skips it: ${p.message}`,
   dbBehind: (p: { applied: number; last: number; again: number }) =>
-    `The db has applied up to ${p.applied} of ${p.last}: ${countWithNoun(p.again, 'entry is', 'entries are')} applied again at the start.`,
+    `The db has applied up to ${p.applied} of ${p.last}: ${countWithNoun(p.again, 'entry is', 'entries are')} replayed on startup.`,
   dbAhead: (p: { applied: number; last: number }) =>
-    `The db has applied up to ${p.applied}, and the log ends at ${p.last}: they are not of one moment.`,
-  dbLevel: (p: { applied: number }) => `The db has applied all of the log, up to ${p.applied}.`,
+    `The db has applied up to ${p.applied}, but the log ends at ${p.last}: they are from different points in time.`,
+  dbLevel: (p: { applied: number }) => `The db has applied the entire log, up to ${p.applied}.`,
   dbUnreadable: (p: { message: string }) => `The db cannot be opened: ${p.message}`,
 
-  members: 'Members of the cluster',
+  members: 'Cluster members',
   name: 'name',
   id: 'ID',
   peerUrls: 'peer URLs',
@@ -273,15 +277,15 @@ export const inspectTexts = {
   voter: 'voter',
   learner: 'learner',
   unstarted: '(not started)',
-  removed: (p: { ids: readonly string[] }) => `Removed for good: ${p.ids.join(', ')}`,
+  removed: (p: { ids: readonly string[] }) => `Permanently removed: ${p.ids.join(', ')}`,
   files: 'Files',
   file: 'file',
   size: 'size',
-  holds: 'holds',
+  holds: 'contents',
   walHolds: (p: { records: number; used: number }) =>
     `${countWithNoun(p.records, 'record', 'records')} in ${humanBytes(p.used)}`,
   snapHolds: (p: { index: number; term: number }) => `index ${p.index}, term ${p.term}`,
-  snapUnnamed: 'no WAL record names it',
+  snapUnnamed: 'no WAL record refers to it',
 
   filterKind: 'Kind',
   filterAll: 'all records',
@@ -294,21 +298,21 @@ export const inspectTexts = {
   index: 'index',
   term: 'term',
   kind: 'kind',
-  says: 'says',
+  says: 'content',
   offset: 'offset',
   replaced: 'replaced',
-  noRecords: 'No record is like that.',
+  noRecords: 'No matching records.',
   noWal: 'There is no WAL among these files.',
 
   historyOf: 'Key',
   historyShow: 'Show',
-  historyHint: 'A key as it is stored; bytes that are no text as 0x…',
+  historyHint: 'The key as stored; enter binary data as 0x…',
   revisionsOf: (p: { n: number; key: string }) =>
     `${countWithNoun(p.n, 'revision', 'revisions')} of ${p.key} in the db`,
-  entriesOf: (p: { n: number }) => `${countWithNoun(p.n, 'entry', 'entries')} of the WAL name it`,
+  entriesOf: (p: { n: number }) => `${countWithNoun(p.n, 'WAL entry mentions', 'WAL entries mention')} it`,
   compactedBelow: (p: { n: number }) =>
-    `Older than revision ${p.n}, only the newest was kept: the key space was compacted there.`,
-  near: 'Keys that begin so:',
+    `The key space was compacted at revision ${p.n}: of the older revisions, only the latest was kept.`,
+  near: 'Keys with this prefix:',
   noKey: 'The db has no revision of this key.',
   noDb: 'There is no db among these files.',
   put: 'put',
@@ -317,46 +321,46 @@ export const inspectTexts = {
   value: 'value',
   lease: 'lease',
   pending: 'not yet in the db',
-  mayNot: 'A txn does only one of its branches.',
+  mayNot: 'A txn executes only one of its branches.',
 
-  depth: 'Parts of a key',
+  depth: 'Prefix depth',
   prefix: 'prefix',
   keys: 'keys',
   revisions: 'revisions',
   allBytes: 'bytes',
-  living: 'living',
+  living: 'live',
   byResource: 'by resource',
   eats: (p: { prefix: string; percent: number; old: boolean }) =>
-    `${p.prefix} takes ${p.percent < 1 ? 'less than 1' : p.percent} % of the db${p.old ? ', most of it history' : ''}.`,
+    `${p.prefix} takes ${p.percent < 1 ? 'less than 1' : p.percent}% of the db${p.old ? ', most of it history' : ''}.`,
   mostlyFree: (p: { percent: number }) =>
-    `${p.percent} % of the db is free pages: only defragmentation gives that back.`,
-  emptyDb: 'There is nothing in it.',
-  fileIs: (p: { size: number }) => `The db has ${humanBytes(p.size)}:`,
-  livingBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} living`,
+    `${p.percent}% of the db is free pages, which only defragmentation reclaims.`,
+  emptyDb: 'It is empty.',
+  fileIs: (p: { size: number }) => `The db is ${humanBytes(p.size)}:`,
+  livingBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} live`,
   historyBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} history`,
   freeBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} free pages`,
   otherBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} half-empty pages and etcd’s own records`,
-  dbIs: (p: { size: number; eaten: string }) => `The db has ${humanBytes(p.size)}. ${p.eaten}`,
+  dbIs: (p: { size: number; eaten: string }) => `The db is ${humanBytes(p.size)}. ${p.eaten}`,
   defragBlocks: DEFRAG_BLOCKS,
   givesBack: (p: { least: number }) =>
-    `Compaction forgets the history, defragmentation gives the room back: then it has about ${humanBytes(p.least)}.`,
+    `Compaction discards the history, and defragmentation reclaims the space, leaving about ${humanBytes(p.least)}.`,
   showValue: 'Show all',
   hideValue: 'Hide',
   morePrefixes: (p: { n: number }) => `and ${p.n} smaller ones`,
-  largest: 'Keys that take most',
+  largest: 'Largest keys',
   historyOfKey: (p: { key: string }) => `History of ${p.key}`,
 
-  ahead: (p: { names: readonly string[] }) => `The most advanced log: ${p.names.join(', ')}.`,
-  otherCluster: 'These files are of different clusters: their logs cannot be compared.',
-  noDivergence: 'Where the logs overlap they hold the same entries.',
-  divergent: (p: { index: number }) => `The logs first disagree at index ${p.index}:`,
+  ahead: (p: { names: readonly string[] }) => `Most up-to-date log: ${p.names.join(', ')}.`,
+  otherCluster: 'These files belong to different clusters: their logs cannot be compared.',
+  noDivergence: 'The logs match where they overlap.',
+  divergent: (p: { index: number }) => `The logs diverge at index ${p.index}:`,
   noEntry: 'no entry',
   quorumHolds: (p: { index: number; quorum: number; voters: number }) =>
-    `Held by a majority (${p.quorum} of ${p.voters}): up to index ${p.index}.`,
+    `Stored on a majority (${p.quorum} of ${p.voters}): up to index ${p.index}.`,
   quorumAbsent: (p: { quorum: number; voters: number }) =>
-    `Fewer than the quorum of ${p.quorum} are here, of ${p.voters} voters: what was committed cannot be told from these files.`,
+    `These files cover fewer than ${p.quorum} of the ${p.voters} voters, so they do not show what was committed.`,
   hashesDiffer: 'Two members have different keys at the same revision.',
   hashesDifferHow: (p: { dirs: readonly string[] }) =>
-    `${formatList(p.dirs)} do not agree: one of them is damaged. Ask endpoint hashkv who stands alone, remove it, and let it join anew.`,
+    `${formatList(p.dirs)} disagree: one of them is corrupt. Find the outlier with endpoint hashkv, remove it, and have it rejoin.`,
   sideBySide: 'Members side by side',
 } as const

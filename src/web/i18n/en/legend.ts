@@ -1,8 +1,8 @@
 export const legendTexts = {
-  title: 'Signs',
-  rim: 'The rim of a dial is the log, an entry a slot, the same slot on every member: filled is committed, outlined is on the disk, hatched is not yet. The needle is the commit index; the hue is the term. Those of term 1 say who the members are. A grey band is a snapshot, in the place of entries that were dropped. “last 2·5”: the last entry is of term 2 and has index 5.',
-  ring: 'The ring outside it runs out: a follower’s until it stands for leader, a lonely leader’s until it steps down. A candidate’s fills with ballots toward the notch, the quorum.',
-  filled: 'Messages: filled asks, hollow answers, a cross refuses.',
+  title: 'Legend',
+  rim: 'The rim of a member is its log, one slot per entry, in the same position on every member. Filled is committed, outlined is on disk, hatched is not yet on disk. The needle is the commit index, and color shows the term. The entries of term 1 define the membership. A gray band is a snapshot that replaces compacted entries. “last 2·5” means that the last entry has term 2 and index 5.',
+  ring: 'The outer ring is a timer. When it runs out, a follower starts an election, and a leader without a majority steps down. A candidate’s ring fills with votes toward the notch, which marks the quorum.',
+  filled: 'Messages: filled is a request, hollow a response, a cross a rejection.',
   leader: 'leader',
   alone: 'leader, no majority',
   follower: 'follower',

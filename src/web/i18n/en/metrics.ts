@@ -14,34 +14,34 @@ export interface AlertTextParams {
 
 const charts: Readonly<Record<ChartId, string>> = {
   leader: 'Has a leader',
-  writes: 'Writes a second',
-  failed: 'Failures a second',
+  writes: 'Writes per second',
+  failed: 'Failures per second',
   puts: 'Put, 99th percentile',
-  fsync: 'Log fsync, 99th percentile',
-  sends: 'Failed sends a second',
-  size: 'Size of the db',
+  fsync: 'WAL fsync, 99th percentile',
+  sends: 'Failed sends per second',
+  size: 'DB size',
 }
 
 const alerts: Readonly<Record<AlertName, (p: AlertTextParams) => string>> = {
   etcdMembersDown: (p) =>
-    `${p.value} ${pluralize(p.n, 'member does', 'members do')} not answer. Writes go on while more than half do.`,
+    `${p.value} ${pluralize(p.n, 'member does', 'members do')} not respond. Writes continue as long as a majority does.`,
   etcdInsufficientMembers: (p) =>
-    `Only ${p.value} ${pluralize(p.n, 'member answers', 'members answer')}: too few to agree on any write.`,
+    `Only ${p.value} ${pluralize(p.n, 'member responds', 'members respond')}: too few to commit any write.`,
   etcdNoLeader: (p) =>
-    `${p.who} ${pluralize(p.n, 'knows', 'know')} no leader, so nothing can be written there.`,
+    `${p.who} ${pluralize(p.n, 'has', 'have')} no leader, so nothing can be written there.`,
   etcdHighNumberOfLeaderChanges: (p) =>
-    `The leader changed ${p.value} times within 15 minutes: a slow disk or a bad network keeps it from its heartbeats.`,
-  etcdHighNumberOfFailedGRPCRequests: (p) => `${p.value} % of the ${p.method} requests to ${p.who} fail.`,
+    `The leader changed ${p.value} times within 15 minutes: a slow disk or a bad network is delaying its heartbeats.`,
+  etcdHighNumberOfFailedGRPCRequests: (p) => `${p.value}% of the ${p.method} requests to ${p.who} fail.`,
   etcdGRPCRequestsSlow: (p) => `The 99th percentile of the ${p.method} requests to ${p.who} is ${p.value}.`,
   etcdMemberCommunicationSlow: (p) =>
-    `The 99th percentile of the way from ${p.who} to ${p.peer} and back is ${p.value}.`,
-  etcdHighNumberOfFailedProposals: (p) => `${p.value} writes a second come to nothing at ${p.who}.`,
+    `The 99th percentile of the round-trip time from ${p.who} to ${p.peer} is ${p.value}.`,
+  etcdHighNumberOfFailedProposals: (p) => `${p.value} proposals per second fail on ${p.who}.`,
   etcdHighFsyncDurations: (p) =>
-    `The 99th percentile of the log’s fsync at ${p.who} is ${p.value}. Whoever leads waits for its own disk.`,
-  etcdHighCommitDurations: (p) => `The 99th percentile of the db’s commits at ${p.who} is ${p.value}.`,
+    `The 99th percentile of WAL fsyncs on ${p.who} is ${p.value}. A leader waits for its own disk.`,
+  etcdHighCommitDurations: (p) => `The 99th percentile of db commits on ${p.who} is ${p.value}.`,
   etcdBackendQuotaLowSpace: (p) =>
-    `The db of ${p.who} has filled ${p.value} % of its quota. Once it is full, writes are refused.`,
-  etcdExcessiveDatabaseGrowth: (p) => `At this pace the db of ${p.who} is full within four hours.`,
+    `The db of ${p.who} is at ${p.value}% of its quota. Once it is full, writes are rejected.`,
+  etcdExcessiveDatabaseGrowth: (p) => `At this rate the db of ${p.who} will be full within four hours.`,
 }
 
 export const metrics = {
@@ -53,17 +53,17 @@ export const metrics = {
   }),
 
   charts: 'Charts',
-  leads: 'thick: it leads itself',
+  leads: 'thick: it is the leader',
   alerts: 'Alerts',
   critical: 'critical',
   warning: 'warning',
-  calm: 'No alert rings.',
-  rings: (p: { at: string }) => `rings since ${p.at}`,
-  holds: (p: { since: string; left: string }) => `since ${p.since}; rings if it lasts ${p.left} more`,
-  goOn: (p: { at: string }) => `Go on until ${p.at}`,
-  rules: 'All rules, as your Prometheus has them',
+  calm: 'No alerts are firing.',
+  rings: (p: { at: string }) => `firing since ${p.at}`,
+  holds: (p: { since: string; left: string }) => `since ${p.since}; fires if it lasts ${p.left} more`,
+  goOn: (p: { at: string }) => `Run until ${p.at}`,
+  rules: 'All Prometheus alert rules',
   lasts: (p: { minutes: number }) => `for ${p.minutes} min`,
   save: 'Save /metrics of',
-  silent: (p: { member: string }) => `${p.member} does not answer.`,
+  silent: (p: { member: string }) => `${p.member} does not respond.`,
   between: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
 } as const

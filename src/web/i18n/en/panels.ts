@@ -14,14 +14,14 @@ export const panelTexts = {
   console: 'Console',
   metrics: 'Metrics',
   inspect: 'Inspect',
-  covered: 'It would give the answer away.',
+  covered: 'Hidden, because it would reveal the answer.',
 
   leader: 'leader',
   follower: 'follower',
   candidate: 'candidate',
   preCandidate: 'pre-candidate',
   learner: 'learner',
-  down: 'its disk',
+  down: 'down',
   paused: 'paused',
 
   commit: 'commit',
@@ -32,7 +32,7 @@ export const panelTexts = {
     `on ${p.held} of ${p.voters} disks, quorum ${p.quorum}`,
   boot: (p: { n: number }) => `boot · ${p.n}`,
   bootOpen: (p: { n: number }) => `Show the first ${p.n} entries: members, no-op, attributes, version`,
-  bootClose: 'Fold the first entries',
+  bootClose: 'Collapse the first entries',
   compacted: 'not in log',
   newest: 'Newest',
 
@@ -47,19 +47,19 @@ export const panelTexts = {
   progressWhy: (p: { peer: string; match: number; next: number; state: string }) =>
     `${p.peer}: match ${p.match}, next ${p.next}, ${p.state}. Why?`,
   idle: 'idle',
-  progressOf: (p: { leader: string }) => `What ${p.leader} believes of the others`,
+  progressOf: (p: { leader: string }) => `Follower progress, as ${p.leader} sees it`,
 
   buffered: 'buffered',
   durable: 'durable',
   committed: 'committed',
   applied: 'applied',
-  hueIsTerm: 'hue and figure: the term',
+  hueIsTerm: 'color and number: term',
   cell: (p: { member: string; index: number; term: number; label: string; state: string }) =>
     `${p.member}, entry ${p.index}, term ${p.term}, ${p.label}, ${p.state}`,
   votersHold: (p: { acked: number; stored: number; quorum: number }) =>
     `${p.acked} counted, ${p.stored} stored and not counted, quorum ${p.quorum}`,
 
-  empty: 'No log has an entry yet. The first ones are the members themselves.',
+  empty: 'The logs are still empty. The first entries will define the membership.',
   emptyAction: 'Play',
   loading: 'The cluster is starting.',
 } as const

@@ -6,7 +6,7 @@ export const phrases = createPhrases(locale, {
   you: 'you',
   your: 'your',
   possessive: (name) => `${name}’s`,
-  nobody: 'nobody',
+  nobody: 'no member',
   term: (n) => `term ${n}`,
   logPoint: (term, index) => p`${term}, index ${index}`,
   entryOfTerm: (at) => `entry ${at.index} of term ${at.term}`,

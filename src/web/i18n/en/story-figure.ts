@@ -1,21 +1,21 @@
 /** English strings of the figures that stories display with `show`. */
 export const storyFigure = {
   members: 'Members',
-  showPicture: 'Show the picture',
-  hidePicture: 'Hide the picture',
-  figure: 'What the story speaks of',
-  picture: 'Picture',
+  showPicture: 'Show the stage',
+  hidePicture: 'Hide the stage',
+  figure: 'Story figure',
+  picture: 'Stage',
   member: (p: { name: string; leads: boolean; down: boolean }) =>
     `${p.name}${p.down ? ', down' : p.leads ? ', leader' : ''}`,
-  cut: 'The network is cut here',
+  cut: 'Network partition',
   isDown: (p: { name: string }) => `${p.name} is down.`,
   down: 'down',
   done: 'done',
   nothing: 'nothing',
   earlier: (p: { n: number }) => `+ ${p.n} earlier`,
 
-  keys: 'What each member has',
-  noKeys: 'No key is stored.',
+  keys: 'Keys on each member',
+  noKeys: 'No keys are stored.',
   moreKeys: (p: { n: number }) => `+ ${p.n} more keys`,
   revision: 'revision',
   version: 'version',
@@ -31,8 +31,8 @@ export const storyFigure = {
 
   treeOf: (p: { name: string }) => `B+ tree of ${p.name}`,
   page: (p: { n: number }) => `page ${p.n}`,
-  beginAt: 'its leaves begin at',
-  rowKey: 'A row’s key is revision_place in the change; t marks a deletion.',
+  beginAt: 'its leaves start at',
+  rowKey: 'A row’s key is revision_sub-revision; t marks a tombstone.',
 
   fileOf: (p: { name: string }) => `Data file of ${p.name}`,
   kB: (p: { n: number }) => `${p.n} kB`,
@@ -44,7 +44,7 @@ export const storyFigure = {
   leases: 'Leases',
   secondsLeft: 'seconds left',
   noLease: 'no lease',
-  notCounting: 'does not count',
+  notCounting: 'not counting',
   leaseOf: (p: { ttl: number; keys: string }) => `${p.keys} · lease of ${p.ttl} s`,
 
   diskOf: (p: { name: string }) => `On the disk of ${p.name}`,
@@ -60,8 +60,8 @@ export const storyFigure = {
   halfEntry: 'half an entry',
 
   logs: 'Logs',
-  logsKey: 'Small figure: the term. Filled: known to be committed.',
-  noWrites: 'No write stands in these logs.',
+  logsKey: 'Small number: the term. Filled: known to be committed.',
+  noWrites: 'These logs contain no writes.',
   newLeader: 'new leader',
   empty: 'empty',
   snapshot: 'snapshot',
@@ -69,10 +69,10 @@ export const storyFigure = {
   endOf: (p: { name: string }) => `the log of ${p.name}`,
   believed: (p: { leader: string; name: string }) => `what ${p.leader} believes ${p.name} has`,
 
-  listOf: (p: { names: string }) => `The list of ${p.names}`,
+  listOf: (p: { names: string }) => `Member list of ${p.names}`,
   releases: 'Releases',
   clusterVersion: (p: { version: string }) => `cluster version ${p.version}`,
-  listOfAll: 'The list of members',
+  listOfAll: 'Member list',
   needs: (p: { n: number; of: number }) => `${p.n} of ${p.of} must agree`,
   newNeeds: (p: { n: number; of: number }) => `new list: ${p.n} of ${p.of}`,
   oldNeeds: (p: { n: number; of: number }) => `old list: ${p.n} of ${p.of}`,
@@ -85,9 +85,9 @@ export const storyFigure = {
   unstarted: 'not started',
 
   terminal: 'Terminal',
-  clients: 'What the clients heard',
-  noRequests: 'Nobody has asked for anything.',
-  waits: 'waits …',
-  listens: 'listens …',
-  noAnswer: 'no answer',
+  clients: 'What the clients received',
+  noRequests: 'No requests yet.',
+  waits: 'waiting …',
+  listens: 'watching …',
+  noAnswer: 'no response',
 } as const

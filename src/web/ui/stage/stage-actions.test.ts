@@ -66,7 +66,7 @@ test("a link's first action cuts both directions, and a cut link can be restored
   const half = aWorld(connected.members, {
     links: { groups: null, cuts: [{ from: 'n1', to: 'n3' }], lossPermille: 0 },
   })
-  expect(labels(link, half, t, 4000)).toEqual(['Mend', 'Mend n1 → n3', 'Cut n3 → n1'])
+  expect(labels(link, half, t, 4000)).toEqual(['Restore link', 'Restore n1 → n3', 'Cut n3 → n1'])
 })
 
 test('a partition separates the picked members from all the others', () => {

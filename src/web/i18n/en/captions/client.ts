@@ -32,7 +32,7 @@ export const clientCaptions = {
       case 'lost':
         return p`${b`${clientWithVerb(e.client, 'loses the connection', 'lose the connection')}`} before an answer to ${request} comes: the outcome is unknown.`
       case 'unavailable':
-        return p`${b`${clientWithVerb(e.client, 'finds nobody', 'find nobody')} there`} for ${request}.`
+        return p`${b`${clientWithVerb(e.client, 'finds no member', 'find no member')} there`} for ${request}.`
       case 'error':
         if (e.text === INTERRUPTED) return null
         return p`${b`${clientWithVerb(e.client, 'gets an error', 'get an error')}`} for ${request}: ${e.text}`
@@ -49,7 +49,7 @@ export const clientCaptions = {
   'client-retry': (e) => {
     const request = codePart(formatClientCommand(e.what))
     if (e.to === null)
-      return p`${b`${clientWithVerb(e.client, 'reaches', 'reach')} nobody`} for ${request}, and ${e.client === USER_CLIENT ? 'try' : 'tries'} again every second.`
+      return p`${b`${clientWithVerb(e.client, 'reaches', 'reach')} no member`} for ${request}, and ${e.client === USER_CLIENT ? 'try' : 'tries'} again every second.`
     if (e.noLeader)
       return p`${b`${clientWithVerb(e.client, 'asks', 'ask')} ${memberPart(e.to)} again`} for ${request}: it knows no leader, and could not even propose it.`
     return e.to === e.from
@@ -80,7 +80,7 @@ export const clientCaptions = {
   },
   'read-index': (e) =>
     e.stage === 'confirmed'
-      ? p`${b`${memberPart(e.member)} may answer a read`} once it has applied entry ${e.index}: ${e.unconfirmed === true ? 'the leader believes that it still leads, and asks nobody' : e.byHalf === true ? 'the leader needs no majority to go on believing that it leads' : 'a majority just confirmed the leader (ReadIndex)'}.`
+      ? p`${b`${memberPart(e.member)} may answer a read`} once it has applied entry ${e.index}: ${e.unconfirmed === true ? 'the leader believes that it still leads, and does not check' : e.byHalf === true ? 'the leader needs no majority to go on believing that it leads' : 'a majority just confirmed the leader (ReadIndex)'}.`
       : null,
 } satisfies EventCaptionTable
 

@@ -13,8 +13,8 @@ export const diskCaptions = {
   },
   'snapshot-sent': (e) =>
     e.ahead === true
-      ? p`${b`${memberPart(e.member)} sends ${memberPart(e.to)} its whole state`}: ${memberPart(e.to)} has confirmed entries that the leader’s log does not have. The snapshot stands at ${entryPart(e.index, e.term)}.`
-      : p`${b`${memberPart(e.member)} sends ${memberPart(e.to)} its whole state`}: what ${memberPart(e.to)} needs next is no longer in the log, which begins at ${e.first}. The snapshot stands at ${entryPart(e.index, e.term)}.`,
+      ? p`${b`${memberPart(e.member)} sends ${memberPart(e.to)} its whole state`}: ${memberPart(e.to)} has confirmed entries that the leader’s log does not have. The snapshot is at ${entryPart(e.index, e.term)}.`
+      : p`${b`${memberPart(e.member)} sends ${memberPart(e.to)} its whole state`}: what ${memberPart(e.to)} needs next is no longer in the log, which begins at ${e.first}. The snapshot is at ${entryPart(e.index, e.term)}.`,
   'snapshot-received': (e) =>
     p`${b`${memberPart(e.member)} has ${memberPart(e.from)}’s snapshot on its disk`}, at entry ${entryPart(e.index, e.term)}, beside its own key space.`,
   'snapshot-restored': (e) =>

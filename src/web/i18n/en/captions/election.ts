@@ -12,9 +12,9 @@ export const electionCaptions = {
       case 'pre':
         return p`${b`${memberPart(e.member)} asks whether it could win ${termPart(e.term)}:`} a pre-vote, no term has begun yet.`
       case 'election':
-        return p`${b`${memberPart(e.member)} stands for leader in ${termPart(e.term)}:`} ${needs}.`
+        return p`${b`${memberPart(e.member)} starts an election for ${termPart(e.term)}:`} ${needs}.`
       case 'transfer':
-        return p`${b`${memberPart(e.member)} is told to take over and stands in ${termPart(e.term)}:`} ${needs}.`
+        return p`${b`${memberPart(e.member)} is told to take over and campaigns in ${termPart(e.term)}:`} ${needs}.`
     }
   },
   election: (e) => {
@@ -23,7 +23,7 @@ export const electionCaptions = {
       : p`${e.grants} ${pluralize(e.grants, 'vote', 'votes')}, quorum ${e.quorum}`
     if (e.pre) {
       return e.result === 'won'
-        ? p`${b`${memberPart(e.member)} would win ${termPart(e.term)}`} (${grants}) and now really stands.`
+        ? p`${b`${memberPart(e.member)} would win ${termPart(e.term)}`} (${grants}) and starts the election.`
         : p`${b`${memberPart(e.member)} would not win ${termPart(e.term)}`} and stays quiet: its term does not grow.`
     }
     return e.result === 'won'

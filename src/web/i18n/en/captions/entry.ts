@@ -12,7 +12,7 @@ function formatEntryStatus(s: CaptionData<EntryStatus>): readonly TextPart[] {
   const otherTerm = s.other === null ? p`` : termPart(s.other.term)
   switch (s.fate) {
     case 'committed':
-      return p`${b`Committed`}: ${disks}; ${s.applied.length === 0 ? 'nobody who runs has applied it' : p`applied on ${memberListParts(s.applied)}`}.`
+      return p`${b`Committed`}: ${disks}; ${s.applied.length === 0 ? 'no running member has applied it' : p`applied on ${memberListParts(s.applied)}`}.`
     case 'struck':
       return p`${b`Struck out`}: ${otherTerm} has committed another entry here, made by ${other}. It is still ${disks}, until they hear of it.`
     case 'lost':

@@ -20,10 +20,10 @@ export const idleCaption: FactTemplate<IdleStatus> = (c) => {
     case 'lonely':
       return p`${b`${memberPart(c.leader)} leads ${termPart(c.term)} without a majority:`} with itself it has ${c.followers} of ${c.voters} voters, and ${c.quorum} ${pluralize(c.quorum, 'is', 'are')} needed.`
     case 'asked':
-      return p`${b`Nobody leads:`} ${memberListParts(c.candidates)} ${pluralize(c.candidates.length, 'asks', 'ask')} for votes, and no majority has answered yet.`
+      return p`${b`No leader:`} ${memberListParts(c.candidates)} ${pluralize(c.candidates.length, 'asks', 'ask')} for votes, and no majority has answered yet.`
     case 'waiting':
       if (c.stuck.length > 0)
-        return p`${b`Nobody leads:`} an election begins when a timer runs out. But no timer runs on ${memberListParts(c.stuck)}, while ${pluralize(c.stuck.length, 'it waits', 'they wait')} for the disk.`
-      return p`${b`Nobody leads:`} each follower waits for its election timer, and whose runs out first stands for leader.`
+        return p`${b`No leader:`} an election begins when a timer runs out. But no timer runs on ${memberListParts(c.stuck)}, while ${pluralize(c.stuck.length, 'it waits', 'they wait')} for the disk.`
+      return p`${b`No leader:`} each follower waits for its election timer, and the first to time out starts an election.`
   }
 }

@@ -8,20 +8,20 @@ export const keySpaceCaptions = {
   compacted: (e) =>
     p`${b`The key space is compacted at revision ${e.revision}`}${e.auto ? p`, as ${memberPart(e.member)} does by itself` : ''}: reads of earlier revisions are refused from now on.`,
   'leases-restarted': (e) =>
-    p`${b`${memberPart(e.member)} gives ${pluralize(e.leases, 'a lease its', `${e.leases} leases their`)} whole time again`}: only a leader counts it, and a new one begins anew.`,
+    p`${b`${memberPart(e.member)} gives ${pluralize(e.leases, 'a lease its', `${e.leases} leases their`)} whole time again`}: only a leader counts it, and a new one starts over.`,
   alarm: (e) => {
     if (e.subject === '')
       return e.raised
-        ? p`${b`Alarm: the members’ data differ.`} Until somebody switches it off, no write is taken.`
+        ? p`${b`Alarm: the members’ data differ.`} Until it is disarmed, no write is taken.`
         : p`${b`The alarm is switched off`}${e.left === 0 ? ': members take new values again' : ', another one is still on'}.`
     if (!e.raised)
       return p`${b`The alarm of ${memberPart(e.subject)} is switched off`}${e.left === 0 ? ': members take new values again' : ', another one is still on'}.`
     return e.alarm === 'NOSPACE'
-      ? p`${b`Alarm: the file db of ${memberPart(e.subject)} has reached its quota.`} No member takes new values until somebody switches it off.`
-      : p`${b`Alarm: the data of ${memberPart(e.subject)} differ from the others’.`} Until somebody switches it off, no write is taken.`
+      ? p`${b`Alarm: the file db of ${memberPart(e.subject)} has reached its quota.`} No member takes new values until it is disarmed.`
+      : p`${b`Alarm: the data of ${memberPart(e.subject)} differ from the others’.`} Until it is disarmed, no write is taken.`
   },
   defragmented: (e) =>
     e.stage === 'begun'
-      ? p`${b`${memberPart(e.member)} writes its file db anew`}, without the free room in it: until that is done, reads there wait.`
+      ? p`${b`${memberPart(e.member)} rewrites its db file`}, without the free room in it: until that is done, reads there wait.`
       : p`${b`${memberPart(e.member)} has defragmented its file db`}: ${humanBytes(e.before)} before, ${humanBytes(e.after)} now.`,
 } satisfies EventCaptionTable

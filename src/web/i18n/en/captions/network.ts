@@ -8,7 +8,7 @@ export const networkCaptions = {
     p`${b`The link from ${memberPart(e.from)} to ${memberPart(e.to)} is cut`}, in this direction only.`,
   'link-restored': (e) =>
     e.stillPartitioned
-      ? p`${b`The link from ${memberPart(e.from)} to ${memberPart(e.to)} is mended`}, but the partition still lies between them.`
+      ? p`${b`The link from ${memberPart(e.from)} to ${memberPart(e.to)} is restored`}, but the partition still lies between them.`
       : p`${b`The link from ${memberPart(e.from)} to ${memberPart(e.to)} works again.`}`,
   /**
    * Only messages dropped by the user or sent from another cluster get a caption. Other losses are evident on the

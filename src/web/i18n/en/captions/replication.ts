@@ -76,7 +76,7 @@ function formatWereCommitted(entries: CaptionData<readonly EntrySummary[]>): rea
   const were = entries.filter(({ committed }) => committed === true).length
   const one = entries.length === 1
   if (were === 0) return p`${one ? 'It was' : 'They were'} not committed.`
-  return p`${b`${one ? 'It was' : were === entries.length ? 'They were' : 'Some were'} committed:`} what was promised is lost.`
+  return p`${b`${one ? 'It was' : were === entries.length ? 'They were' : 'Some were'} committed:`} acknowledged data is lost.`
 }
 
 /** Names the first client write among the truncated entries, such as `, c1’s a=1`. */

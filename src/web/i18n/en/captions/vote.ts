@@ -32,6 +32,6 @@ function formatReason(e: CaptionData<TraceEventOf<'vote'>>): readonly TextPart[]
       return p`${termPart(e.term)} is over, it lives in a later one`
     case 'in-lease':
       if (e.leads) return p`it leads ${termPart(e.ownTerm)} itself`
-      return p`its own timer has not run out since it heard its leader, so it listens to nobody else`
+      return p`its own timer has not run out since it heard its leader, so it ignores other candidates`
   }
 }

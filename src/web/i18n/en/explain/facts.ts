@@ -12,19 +12,19 @@ import {
 
 /** Lists the leader's matchIndex values and the index that a majority has reached. */
 export const matchIndexFact: FactTemplate<ClaimOf<'reached'>> = (f) =>
-  p`The logs reach, as ${memberPart(f.leader)} knows, ${f.logs.join(', ')}: the ${ordinal(f.position)} highest is ${f.to}.`
+  p`${memberPart(f.leader)}’s matchIndex values are ${f.logs.join(', ')}: the ${ordinal(f.position)} highest is ${f.to}.`
 
 export const timerRestartedFact: FactTemplate<ClaimOf<'timer-restarted'>> = (f) =>
-  p`${memberPart(f.member)} restarts its election timer all the same, because the request brought a higher term.`
+  p`${memberPart(f.member)} restarts its election timer anyway, because the request carried a higher term.`
 
 export const uncommittedEntriesFact: FactTemplate<ClaimOf<'left-open'>> = (f) =>
-  p`${f.from === f.to ? 'Its entry' : 'Its entries'} ${entryRangeParts(f.from, f.to, f.term)} ${f.from === f.to ? 'is' : 'are'} not committed: whoever leads next decides about ${f.from === f.to ? 'it' : 'them'}.`
+  p`${f.from === f.to ? 'Its entry' : 'Its entries'} ${entryRangeParts(f.from, f.to, f.term)} ${f.from === f.to ? 'is' : 'are'} not committed: the next leader decides what happens to ${f.from === f.to ? 'it' : 'them'}.`
 
 export const clientWaitFact: FactTemplate<ClaimOf<'waited'>> = (f) =>
   p`${clientPart(f.client, true)} asked ${memberPart(f.to)} and ${f.client === USER_CLIENT ? 'have' : 'has'} waited ${formatLocalizedDuration(f.micros)}.`
 
 export const runningVotersFact: FactTemplate<ClaimOf<'running'>> = (f) =>
-  p`${f.running} of ${f.voters} ${pluralize(f.running, 'runs', 'run')}.`
+  p`${f.running} of ${f.voters} ${pluralize(f.running, 'is running', 'are running')}.`
 
 export const transferProgressFact: FactTemplate<ClaimOf<'handover'>> = (f) =>
   p`${memberPart(f.to)} has ${f.match} of ${f.last} entries now.`
@@ -33,30 +33,30 @@ export const readAppliedIndexFact: FactTemplate<ClaimOf<'read-waits'>> = (f) =>
   p`It has applied ${f.applied}.`
 
 export const blockedOnDiskFact: FactTemplate<ClaimOf<'loop-stuck'>> = (f) =>
-  p`${memberPart(f.member)} is waiting for its disk, and counts no ticks meanwhile, however long that takes.`
+  p`${memberPart(f.member)} is waiting for its disk, and its timers do not tick until the disk responds.`
 
 export const deposedLeaderFact: FactTemplate<ClaimOf<'replaced'>> = (f) =>
-  p`But ${memberPart(f.by)} leads ${termPart(f.term)} by now. ${memberPart(f.member)} still believes that it leads, and sees no renewal that goes to ${memberPart(f.by)}.`
+  p`But ${memberPart(f.by)} leads ${termPart(f.term)} now. ${memberPart(f.member)} still thinks it is the leader, and does not see the renewals sent to ${memberPart(f.by)}.`
 
 export const clockSkewFact: FactTemplate<ClaimOf<'own-clock'>> = (f) =>
-  p`${memberPart(f.member)} counts by its own clock, which runs at ${f.percent} % of the true speed.`
+  p`${memberPart(f.member)} uses its own clock, which runs at ${f.percent}% of real speed.`
 
 export const forwardedProposalFact: FactTemplate<ClaimOf<'passed-on'>> = (f) =>
   f.to === null
-    ? p`${memberPart(f.member)} had kept it, for it knew no leader to pass it on to.`
+    ? p`${memberPart(f.member)} had held it, because it had no leader to forward it to.`
     : f.lost
-      ? p`${memberPart(f.member)} had passed it on to ${memberPart(f.to)}. That message was lost, and nobody sends it again.`
-      : p`${memberPart(f.member)} took ${memberPart(f.to)} for the leader, so it had to go there first.`
+      ? p`${memberPart(f.member)} had forwarded it to ${memberPart(f.to)}. That message was lost, and it is not retried.`
+      : p`${memberPart(f.member)} thought ${memberPart(f.to)} was the leader, so the write had to go there first.`
 
 /** States whether a write was in no log, uncommitted or committed when its client stopped waiting. */
 export const writeStatusFact: FactTemplate<ClaimOf<'write'>> = (f) => {
   switch (f.status) {
     case 'nowhere':
-      return p`At that moment the write stood in no log.`
+      return p`At that moment the write was not in any log.`
     case 'uncommitted':
-      return p`At that moment the write stood as entry ${f.index} in the ${pluralize(f.members.length, 'log', 'logs')} of ${memberListParts(f.members)}, and was not committed.`
+      return p`At that moment the write was entry ${f.index} in the ${pluralize(f.members.length, 'log', 'logs')} of ${memberListParts(f.members)}, and was not committed.`
     case 'committed':
-      return p`At that moment the write was committed, as entry ${f.index}; only the answer did not come.`
+      return p`At that moment the write was committed, as entry ${f.index}; only the response did not arrive.`
   }
 }
 
@@ -64,11 +64,11 @@ export const writeStatusFact: FactTemplate<ClaimOf<'write'>> = (f) => {
 export const droppedWriteFact: FactTemplate<ClaimOf<'dropped-write'>> = (f) => {
   switch (f.why) {
     case 'handover':
-      return p`${memberPart(f.member)} had dropped it, while it handed over to ${f.to === null ? 'another' : memberPart(f.to)}.`
+      return p`${memberPart(f.member)} had dropped it while transferring leadership to ${f.to === null ? 'another member' : memberPart(f.to)}.`
     case 'no-leader':
-      return p`${memberPart(f.member)} had dropped it, for it knew no leader to pass it on to.`
+      return p`${memberPart(f.member)} had dropped it, because it had no leader to forward it to.`
     case 'removed':
-      return p`${memberPart(f.member)} had dropped it, for it was no member any more.`
+      return p`${memberPart(f.member)} had dropped it, because it was no longer a member.`
   }
 }
 
@@ -77,9 +77,9 @@ export const writeOutcomeFact: FactTemplate<ClaimOf<'came'>> = (f) => {
   const leader = f.leader === null ? p`another leader` : memberPart(f.leader)
   if (f.outcome === 'committed')
     return f.revision === 0
-      ? p`${b`What came of it:`} committed after all; it changed no key.`
-      : p`${b`What came of it:`} committed after all, revision ${f.revision}.`
-  return p`${b`What came of it:`} struck out by ${leader}’s ${termPart(f.leaderTerm)}, which has another entry at ${f.index}.`
+      ? p`${b`Outcome:`} committed after all; it changed no key.`
+      : p`${b`Outcome:`} committed after all, revision ${f.revision}.`
+  return p`${b`Outcome:`} overwritten by ${leader}’s ${termPart(f.leaderTerm)}, which has another entry at ${f.index}.`
 }
 
 function ordinal(n: number): string {

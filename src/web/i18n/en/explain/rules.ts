@@ -3,127 +3,129 @@ import type { RuleText } from '../../explain/explanation-template.ts'
 
 export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, RuleText>> = {
   'one-vote': {
-    rule: 'One vote a term, first come first served, and only for a log that is not behind the voter’s own. It is on disk before the answer leaves, so a restart cannot make anybody vote twice.',
+    rule: 'A member grants one vote per term, first come first served, and only to a log at least as up to date as its own. The vote is persisted before the response is sent, so a restart cannot make it vote twice.',
   },
   'pre-vote': {
-    rule: 'A pre-vote binds nobody: a new term begins only once a majority has said that it would vote.',
+    rule: 'A pre-vote is not binding: a new term starts only once a majority has said that it would vote.',
   },
   'up-to-date': {
-    rule: 'A voter says no to a candidate whose log is behind its own: first the last terms are compared, then the last indexes. So no leader lacks what was committed.',
+    rule: 'A voter rejects a candidate whose log is behind its own: first the last terms are compared, then the last indexes. This ensures that every leader has all committed entries.',
   },
   'known-leader': {
-    rule: 'Who knows the leader of a term votes for nobody else in it.',
-    etcdDifference: 'The paper looks only at the vote that was given; etcd also at the leader that is known.',
+    rule: 'A member that knows the leader of a term votes for no other candidate in that term.',
+    etcdDifference: 'The paper checks only votedFor; etcd also checks whether a leader is known.',
   },
-  'old-term': { rule: 'What is asked in an older term has no effect.' },
+  'old-term': { rule: 'A request from an older term has no effect.' },
   'leaders-lease': {
-    rule: 'Who leads, or heard a leader lately, disregards requests for a vote. So a member that was cut off cannot unseat a leader that works.',
-    etcdDifference: 'etcd does this only with check-quorum on, as here.',
+    rule: 'A leader, or a member that heard from one recently, ignores RequestVote. So a member that was partitioned cannot depose a healthy leader.',
+    etcdDifference: 'etcd does this only with CheckQuorum on, as here.',
   },
   'majority-wins': {
-    rule: 'Whoever has the votes of a majority leads the term. Any two majorities share a member, and that one votes only once a term: nobody else can win it.',
+    rule: 'A candidate with votes from a majority becomes leader for the term. Any two majorities share a member, which votes only once per term, so no other candidate can win.',
     etcdDifference: 'The candidate’s own vote counts only once it is on its own disk.',
   },
   'cannot-win': {
-    rule: 'Who cannot reach a majority any more has lost, and follows again.',
-    etcdDifference: 'The paper’s candidate counts no refusals: it waits until its timer fires again.',
+    rule: 'A candidate that can no longer get a majority has lost, and becomes a follower again.',
+    etcdDifference: 'The paper’s candidate does not count rejections: it waits until its timer fires again.',
   },
   'log-matching': {
-    rule: 'Entries are taken only right behind an entry that both logs have, with the same index and term. Then everything before it is the same too.',
+    rule: 'Entries are accepted only directly after an entry that both logs have, with the same index and term. Then everything before it is the same too.',
     etcdDifference:
-      'The paper goes back one entry at a time; etcd’s refusal carries an index and a term, so that whole terms are skipped.',
+      'The paper goes back one entry at a time; etcd’s rejection carries an index and a term, so that whole terms are skipped.',
   },
   'leaders-log': {
-    rule: 'Where two logs differ the leader’s wins. What is committed is never struck, since no leader lacks it.',
+    rule: 'Where two logs conflict, the leader’s wins. Committed entries are never truncated, because every leader has them.',
   },
   commit: {
-    rule: 'A leader commits an entry of its own term once it knows that a majority has stored it, and with it all before. From then on nobody who lacks it is elected.',
+    rule: 'A leader commits an entry of its own term once it knows that a majority has stored it, which also commits all earlier entries. From then on, no member without it can be elected.',
     etcdDifference:
       'A leader sends entries before they are on its own disk, and counts its own copy only after its fsync (thesis §10.2.1).',
   },
   'own-term': {
-    rule: 'Only entries of the leader’s own term are committed by counting copies; older ones come along with them.',
-    etcdDifference: 'This is why etcd’s leader appends an empty entry first.',
+    rule: 'Only entries of the leader’s own term are committed by counting replicas; older entries are committed along with them.',
+    etcdDifference: 'This is why etcd’s leader appends a no-op entry first.',
   },
   'check-quorum': {
-    rule: 'A leader that no majority answers stops leading: behind its back the others may have elected another.',
+    rule: 'A leader that stops hearing from a majority steps down, because the others may have elected a new one.',
     etcdDifference:
-      'The paper’s leader leads on, alone, until it hears of a later term; etcd turns check-quorum on.',
+      'In the paper, an isolated leader stays leader until it sees a higher term; etcd enables CheckQuorum.',
   },
   'later-term': {
-    rule: 'Whoever hears of a later term lives in it, as a follower. So two members may lead at once for a while, but never in one term.',
+    rule: 'A member that sees a higher term adopts it and becomes a follower. So there can be two leaders for a while, but never in the same term.',
   },
-  'fsync-first': { rule: 'Save, fsync, and only then answer: nobody counts on what a crash can take.' },
+  'fsync-first': {
+    rule: 'Write, fsync, and only then respond, so that nothing depends on data that a crash can lose.',
+  },
   'no-answer': {
-    rule: 'An answer says that the write is committed. No answer says neither that it was done nor that it was not: read the key to find out.',
+    rule: 'A successful response means that the write is committed. Without a response, the outcome is unknown: read the key to find out.',
     etcdDifference:
-      'The paper numbers a client’s requests, so that a repeated one is done once. etcd does not: a put that is repeated is done again; a txn that compares is not.',
+      'The paper numbers a client’s requests, so that a retry executes only once. etcd does not: a retried put executes again; a txn guarded by a comparison does not.',
   },
   'an-error': {
-    rule: 'An error says that nothing was written, except when the database was full or the request timed out: then the write may be done.',
+    rule: 'An error means that nothing was written, except when the database was full or the request timed out: then the write may have been applied.',
   },
   'leader-appends': { rule: 'Only a leader appends: every write goes through its log.' },
   'read-index': {
-    rule: 'A read sees at least everything that was committed when it arrived. It costs a round trip, and neither an entry nor an fsync.',
+    rule: 'A read sees at least everything that was committed when it arrived. It costs a round trip, but no log entry or fsync.',
     etcdDifference:
-      'A serializable read (etcdctl --consistency=s) skips all of this and may be old. So may, right after a crash, one by a member that is alone in its cluster: it has nobody to ask.',
+      'A serializable read (etcdctl --consistency=s) skips all of this and may be stale. Right after a crash, so may a read in a single-member cluster, which has no other member to ask.',
   },
   lease: {
     rule: 'A clock only proposes; the log decides. All members delete the lease’s keys when they apply that entry, in one revision.',
   },
-  'leases-refreshed': { rule: 'A lease may live longer than was asked for, never shorter.' },
+  'leases-refreshed': { rule: 'A lease may live longer than its TTL, never shorter.' },
   defragmentation: {
-    rule: 'It forgets nothing, and takes the free room out of one file, that of the member that is asked: so one member after the other.',
+    rule: 'Defragmentation discards no data. It reclaims free space only on the member that you send it to, so run it on one member at a time.',
   },
   quota: {
-    rule: 'A full quota stops every member from taking new values. To end it, make room first: compact, defragment each member, and only then etcdctl alarm disarm.',
+    rule: 'A full quota stops every member from accepting new values. To recover, free up space first: compact, defragment each member, and only then run etcdctl alarm disarm.',
   },
-  'snapshot-replaces-log': { rule: 'A snapshot stands for every entry up to its own.' },
+  'snapshot-replaces-log': { rule: 'A snapshot replaces every entry up to its index.' },
   compaction: {
-    rule: 'The newest value of every living key is kept. The file db does not shrink: its pages become free, and a defragmentation gives them back.',
+    rule: 'The latest value of every live key is kept. The db file does not shrink: its pages become free, and defragmentation reclaims them.',
   },
   'through-the-log': {
-    rule: 'A change of the members is an entry of the log, and counts once that is applied, whether the member’s process runs or not.',
+    rule: 'A membership change is a log entry. It takes effect when it is applied, whether or not the member’s process is running.',
     etcdDifference:
       'In the thesis a server uses a configuration as soon as it is in its log; in etcd only when the entry is applied.',
   },
   learner: {
-    rule: 'A learner gets every entry and counts in no majority, so it may start empty and be slow without harm.',
+    rule: 'A learner receives every entry but does not count toward any majority, so it can start empty and be slow without harm.',
     etcdDifference:
-      'The thesis counts rounds of replication before a newcomer may vote; etcd compares the two logs: 90 %.',
+      'The thesis counts rounds of replication before a new member can vote; etcd compares the two logs: 90%.',
   },
   removed: {
-    rule: 'An id that was removed never comes back: a machine that returns is added as a new member, with an empty data directory.',
+    rule: 'A removed ID is never reused: a machine that returns is added as a new member, with an empty data directory.',
     etcdDifference:
-      'In the thesis a leader that is removed steps down when that is committed; etcd’s goes on without a vote of its own until it stops itself.',
+      'In the thesis a leader that is removed steps down when that is committed; etcd’s keeps leading, without a vote of its own, until it shuts down.',
   },
   'strict-check': {
-    rule: 'Strict reconfiguration check: after the change the voters that have started must be a majority, and so must those connected for 5 s. Older releases wait for every voter before they add anybody.',
+    rule: 'Strict reconfiguration check: after the change the voters that have started must be a majority, and so must those connected for 5 s. Older releases wait for every voter before they add a member.',
   },
   'ready-learner': {
-    rule: 'A learner can be promoted once it has 90 % of the leader’s log: a voter that lags would raise the quorum and could not yet help to reach it.',
+    rule: 'A learner can be promoted once it has 90% of the leader’s log: a voter that lags would raise the quorum and could not yet help to reach it.',
   },
   'valid-change': {
-    rule: 'A change is checked once more when it is applied: ids, addresses, the number of learners.',
+    rule: 'A change is checked again when it is applied: IDs, addresses and the number of learners.',
   },
   joint: {
-    rule: 'In a joint configuration a decision needs a majority of the incoming voters and one of the outgoing ones.',
+    rule: 'In a joint configuration a decision needs a majority of the incoming voters and a majority of the outgoing voters.',
     etcdDifference:
-      'The raft library can do this; etcd’s API offers only one member at a time, and its server stops at such an entry.',
+      'The raft library can do this; etcd’s API changes only one member at a time, and its server stops at such an entry.',
   },
   handover: {
-    rule: 'Only a member with the leader’s whole log is told to campaign. If that takes longer than an election timeout, the leader gives it up and leads on.',
+    rule: 'Only a member with the leader’s entire log is told to campaign. If that takes longer than an election timeout, the leader aborts the transfer and remains leader.',
   },
   'told-to-campaign': {
-    rule: 'A campaign that the leader asked for is marked as such: voters answer it although they hear a leader, and there is no pre-vote.',
+    rule: 'A campaign that the leader requested is marked as a transfer: voters respond even though they have a leader, and there is no pre-vote.',
   },
   probe: {
-    rule: 'Until a follower has accepted an append, it gets one at a time.',
+    rule: 'Until a follower has accepted an AppendEntries request, it gets only one at a time.',
     etcdDifference:
-      'The paper steps nextIndex back one by one; a refusal in etcd carries a hint and skips whole terms.',
+      'The paper steps nextIndex back one by one; a rejection in etcd carries a hint and skips whole terms.',
   },
   replicate: {
-    rule: 'Entries are sent ahead of their answers, as far as the window of unanswered appends goes. A refusal or a lost connection brings the leader back to probing.',
+    rule: 'Entries are sent without waiting for responses, up to the limit on in-flight requests. A rejection or a lost connection sends the leader back to probing.',
     etcdDifference:
       'The paper’s leader has no such states; pipelining is in the thesis, the window is etcd’s.',
   },
@@ -134,16 +136,16 @@ export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, RuleText>> = {
     rule: 'What a member has acknowledged stays on its disk. A data dir that was lost or is old must not be used again: remove the member, and add it as a new one.',
   },
   'empty-dir': {
-    rule: 'A member that forgot its vote could vote twice in one term. So an empty dir is for a new member with an id of its own: remove the old one, then add it again.',
+    rule: 'A member that forgot its vote could vote twice in one term. So an empty dir is for a new member with its own ID: remove the old one, then add it again.',
   },
   'no-room': {
-    rule: 'What cannot be written down must not be promised. Make room, and start the member again.',
+    rule: 'A member must not acknowledge what it cannot persist. Free up space, and start the member again.',
   },
   'only-copy': {
     rule: 'After a snapshot, db is the only copy of the key space that a member has: the log no longer reaches back to the start.',
   },
-  'hard-state': { rule: 'The commit index never exceeds the last entry on the disk.' },
+  'hard-state': { rule: 'The commit index never exceeds the last entry on disk.' },
   'torn-end': {
-    rule: 'Every record carries a checksum over all records up to it. Only a torn end of the last segment is cut off and repaired; a bad record anywhere else ends the start.',
+    rule: 'Every record carries a checksum over all records up to it. Only a torn end of the last segment is truncated and repaired; a bad record anywhere else aborts startup.',
   },
 }

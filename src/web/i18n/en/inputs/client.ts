@@ -20,19 +20,19 @@ export const clientInputTexts = {
     done: (i) => p`${clientPart(i.client)}: ${codePart(formatRequest(i.request))}`,
   },
   stall: {
-    label: (i) => `${i.client} ${i.stalled ? 'stalls' : 'goes on'}`,
+    label: (i) => `${i.client} ${i.stalled ? 'stalls' : 'resumes'}`,
     done: (i) =>
-      p`${clientPart(i.client)} ${conjugate(i, i.stalled ? ['stall', 'stalls'] : ['go on', 'goes on'])}`,
+      p`${clientPart(i.client)} ${conjugate(i, i.stalled ? ['stall', 'stalls'] : ['resume', 'resumes'])}`,
     caption: (i) =>
       i.stalled
-        ? p`${b`${clientPart(i.client, true)} ${conjugate(i, ['stall', 'stalls'])}:`} nothing is sent, renewed or heard, and the clock goes on.`
-        : p`${b`${clientPart(i.client, true)} ${conjugate(i, ['go on', 'goes on'])}`} as if no time had passed.`,
+        ? p`${b`${clientPart(i.client, true)} ${conjugate(i, ['stall', 'stalls'])}:`} nothing is sent, renewed or received, but the clock keeps running.`
+        : p`${b`${clientPart(i.client, true)} ${conjugate(i, ['resume', 'resumes'])}`} as if no time had passed.`,
   },
   interrupt: {
     label: (i) => `${i.client}: cancel`,
     done: (i) => p`${clientPart(i.client)}: cancel a request`,
     caption: (i) =>
-      p`${b`${clientPart(i.client, true)} ${i.client === USER_CLIENT ? 'stop' : 'stops'} waiting:`} the request is cancelled.`,
+      p`${b`${clientPart(i.client, true)} ${i.client === USER_CLIENT ? 'stop' : 'stops'} waiting:`} the request is canceled.`,
   },
   'restore-files': {
     label: (i) => `snapshot restore ${i.path}`,

@@ -12,47 +12,48 @@ type Damaged = CaptionData<Pick<InputOf<'flip-byte'>, 'member' | 'file'>>
 
 export const diskInputTexts = {
   'slow-disk': {
-    label: (i) => `${isSlow(i) ? 'slow' : 'quick'} disk ${i.member}`,
-    done: (i) => p`${memberPart(i.member)} disk ${isSlow(i) ? 'slowed' : 'is quick'}`,
+    label: (i) => `${isSlow(i) ? 'slow' : 'fast'} disk ${i.member}`,
+    done: (i) => p`${memberPart(i.member)} disk ${isSlow(i) ? 'slowed' : 'is fast'}`,
     caption: (i) =>
-      p`${b`${memberPart(i.member)}’s disk is ${isSlow(i) ? 'slow' : 'quick'}:`} an fsync takes ${formatLocalizedDuration(i.micros)}.`,
+      p`${b`${memberPart(i.member)}’s disk is ${isSlow(i) ? 'slow' : 'fast'}:`} an fsync takes ${formatLocalizedDuration(i.micros)}.`,
   },
   'torn-write': {
     label: (i) => `torn write ${i.member}`,
     done: (i) => p`${memberPart(i.member)} write torn`,
     caption: (i) =>
-      p`${b`${memberPart(i.member)}’s next write will be torn:`} the power goes while only half of it is on the disk.`,
+      p`${b`${memberPart(i.member)}’s next write will be torn:`} the power fails when only half of it is on disk.`,
   },
   'fsync-lies': {
     label: (i) => `${i.member} fsync ${i.lies ? 'lies' : 'works'}`,
     done: (i) => p`${memberPart(i.member)}’s fsync ${i.lies ? 'lies' : 'works again'}`,
     caption: (i) =>
       i.lies
-        ? p`${b`${memberPart(i.member)}’s disk lies:`} an fsync says that it is done, and nothing has been written. A power failure will show it.`
-        : p`${b`${memberPart(i.member)}’s disk writes again`} when it says so.`,
+        ? p`${b`${memberPart(i.member)}’s disk lies:`} fsync reports success without writing anything. A power failure will expose it.`
+        : p`${b`${memberPart(i.member)}’s disk is honest again:`} fsync really writes.`,
   },
   'disk-full': {
     label: (i) => `disk ${i.full ? 'full' : 'free'} ${i.member}`,
-    done: (i) => p`${memberPart(i.member)} ${i.full ? 'disk full' : 'disk has room'}`,
+    done: (i) => p`${memberPart(i.member)} ${i.full ? 'disk full' : 'disk has space'}`,
     caption: (i) =>
       i.full
-        ? p`${b`${memberPart(i.member)}’s disk is full:`} no file can grow any more.`
-        : p`${b`${memberPart(i.member)}’s disk has room again`}.`,
+        ? p`${b`${memberPart(i.member)}’s disk is full:`} no file can grow.`
+        : p`${b`${memberPart(i.member)}’s disk has space again`}.`,
   },
   'flip-byte': {
     ...DAMAGED,
     caption: (i) =>
-      p`${b`Byte ${i.offset} of ${memberPart(i.member)}’s ${codePart(i.file)} is no longer what was written.`} Nobody notices before it is read.`,
+      p`${b`Byte ${i.offset} of ${memberPart(i.member)}’s ${codePart(i.file)} is corrupted.`} This goes unnoticed until it is read.`,
   },
   'bit-rot': {
     ...DAMAGED,
     caption: (i) =>
-      p`${b`A bit of ${memberPart(i.member)}’s ${codePart(i.file)} has rotted.`} Nobody notices before it is read.`,
+      p`${b`A bit of ${memberPart(i.member)}’s ${codePart(i.file)} has rotted.`} This goes unnoticed until it is read.`,
   },
   wipe: {
     label: (i) => `wipe ${i.member}`,
     done: (i) => p`${memberPart(i.member)} wiped`,
-    caption: (i) => p`${b`${memberPart(i.member)}’s data dir is gone`}, and with it what it had promised.`,
+    caption: (i) =>
+      p`${b`${memberPart(i.member)}’s data dir is gone`}, along with everything it had acknowledged.`,
   },
   'copy-dir': {
     label: (i) => `copy ${i.member} as ${i.as}`,
@@ -60,9 +61,9 @@ export const diskInputTexts = {
     caption: (i) => p`${b`${memberPart(i.member)}’s data dir is copied`} as ${i.as}.`,
   },
   'restore-dir': {
-    label: (i) => `put back ${i.member} ${i.copy}`,
-    done: (i) => p`${memberPart(i.member)} put back to ${i.copy}`,
+    label: (i) => `restore ${i.member} ${i.copy}`,
+    done: (i) => p`${memberPart(i.member)} restored from ${i.copy}`,
     caption: (i) =>
-      p`${b`${memberPart(i.member)}’s data dir is replaced by the copy ${i.copy}`}: it forgets what it promised since.`,
+      p`${b`${memberPart(i.member)}’s data dir is replaced by the copy ${i.copy}`}: it forgets everything it has acknowledged since.`,
   },
 } satisfies Partial<InputTextsByKind>

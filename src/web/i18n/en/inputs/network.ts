@@ -29,7 +29,7 @@ export const networkInputTexts = {
   },
   'restore-link': {
     label: () => 'heal',
-    done: (i) => p`mended ${memberPart(i.from)} → ${memberPart(i.to)}`,
+    done: (i) => p`restored ${memberPart(i.from)} → ${memberPart(i.to)}`,
   },
   drop: {
     label: () => 'drop',
@@ -42,7 +42,7 @@ export const networkInputTexts = {
   duplicate: {
     label: () => 'duplicate',
     done: () => p`a message duplicated`,
-    caption: () => p`${b`A message arrives twice`}. Whoever gets it must make nothing of the second.`,
+    caption: () => p`${b`A message arrives twice`}. The receiver must handle the duplicate safely.`,
   },
   'duplicate-next': {
     label: () => 'duplicate',

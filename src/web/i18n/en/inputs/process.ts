@@ -8,7 +8,7 @@ export const processInputTexts = {
   },
   restart: {
     label: (i) => `restart ${i.member}`,
-    done: (i) => p`${memberPart(i.member)} ${i.forceNewCluster ? 'made a new cluster' : 'restarted'}`,
+    done: (i) => p`${memberPart(i.member)} ${i.forceNewCluster ? 'forced a new cluster' : 'restarted'}`,
   },
   start: {
     label: (i) => `start ${i.member}`,
@@ -16,7 +16,7 @@ export const processInputTexts = {
   },
   launch: {
     label: (i) => `etcd --name ${i.member}`,
-    done: (i) => p`${memberPart(i.member)} was started by hand`,
+    done: (i) => p`${memberPart(i.member)} was started manually`,
   },
   stop: {
     label: (i) => `stop ${i.member}`,
@@ -24,15 +24,15 @@ export const processInputTexts = {
   },
   upgrade: {
     label: (i) => `${i.member} to ${i.release}`,
-    done: (i) => p`${memberPart(i.member)} goes to etcd ${i.release}`,
+    done: (i) => p`${memberPart(i.member)} switched to etcd ${i.release}`,
   },
   clock: {
     label: (i) => `clock ${i.member}`,
     done: (i) => p`${memberPart(i.member)}’s clock at ${i.percent}%`,
     caption: (i) =>
       i.percent === 100
-        ? p`${b`${memberPart(i.member)}’s clock keeps time again`}.`
-        : p`${b`${memberPart(i.member)}’s clock goes ${i.percent > 100 ? 'too fast' : 'too slowly'}:`} at ${i.percent}% of the others’ speed.`,
+        ? p`${b`${memberPart(i.member)}’s clock is accurate again`}.`
+        : p`${b`${memberPart(i.member)}’s clock runs ${i.percent > 100 ? 'too fast' : 'too slowly'}:`} at ${i.percent}% of the others’ speed.`,
   },
   pause: {
     label: (i) => `pause ${i.member}`,

@@ -6,7 +6,7 @@ export const raftInputTexts = {
     label: (i) => `campaign ${i.member}`,
     done: (i) => p`${memberPart(i.member)} told to campaign`,
     caption: (i) =>
-      p`${b`${memberPart(i.member)} is told to campaign`}: its election timer is taken as fired.`,
+      p`${b`${memberPart(i.member)} is told to campaign`}: it acts as if its election timer had fired.`,
   },
   'long-timers': {
     label: () => 'long timers',
@@ -16,11 +16,11 @@ export const raftInputTexts = {
     label: (i) => `transfer to ${i.member}`,
     done: (i) => p`transfer to ${memberPart(i.member)}`,
     caption: (i) =>
-      p`${b`The leader is to hand over to ${memberPart(i.member)}`}, once that has its whole log.`,
+      p`${b`Leadership will transfer to ${memberPart(i.member)}`}, once it has the leader’s entire log.`,
   },
   reconfigure: {
     label: (i) => `voters ${i.voters.join(' ')}`,
-    done: (i) => p`voters to be ${i.voters.join(' ')}`,
+    done: (i) => p`new voters ${i.voters.join(' ')}`,
   },
   'leave-joint': {
     label: () => 'leave joint',
