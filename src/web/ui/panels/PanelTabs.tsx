@@ -6,6 +6,7 @@ import { useApp, useSession, useStory } from '../../session/session-context.tsx'
 import { selectHiddenByQuiz, isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/panels.ts'
 import { AuthoringPanelContext } from '../kit/authoring-panel-context.ts'
+import { Tab } from '../kit/Tab.tsx'
 import { useSideViewTab } from '../kit/use-side-view.ts'
 import { PANEL_COMPONENTS } from './index.ts'
 import { LazyStoryFigure } from './LazyStoryFigure.tsx'
@@ -42,17 +43,16 @@ export function PanelTabs() {
       {ids.length > 1 && (
         <Tabs.List className={styles.tabs} aria-label={t('panel.panels')}>
           {ids.map((id) => (
-            <Tabs.Trigger
+            <Tab
               key={id}
               value={id}
               aria-controls="panel-body"
-              // A story can switch panels, and focusing the tab last used would switch back.
-              tabIndex={id === activeTab ? 0 : -1}
+              isSelected={id === activeTab}
               className={styles.tab}
               onClick={() => selectTab(id)}
             >
               {titleOf(id)}
-            </Tabs.Trigger>
+            </Tab>
           ))}
         </Tabs.List>
       )}

@@ -6,6 +6,7 @@ import { useSession } from '../../../session/session-context.tsx'
 import type { OpenedFilesView } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
 import { takePendingInspectText } from '../../kit/inspect-handoff.ts'
+import { Tab } from '../../kit/Tab.tsx'
 import { MemberComparison } from './MemberComparison.tsx'
 import styles from './InspectPanel.module.css'
 import { InspectHeader, OpenDocumentsNav } from './InspectHeader.tsx'
@@ -120,9 +121,15 @@ function OpenedFiles({
       <InspectHeader inspector={inspector} note={t('stays')}>
         <Tabs.List className={controls.segments} aria-label={t('pages')}>
           {pages.map((one) => (
-            <Tabs.Trigger key={one} value={one} className={controls.segment} tabIndex={one === page ? 0 : -1}>
+            <Tab
+              key={one}
+              value={one}
+              className={controls.segment}
+              isSelected={one === page}
+              onClick={() => inspector.navigate({ page: one })}
+            >
               {label[one]}
-            </Tabs.Trigger>
+            </Tab>
           ))}
         </Tabs.List>
         {opened.members.length > 1 && page !== 'compare' && (
