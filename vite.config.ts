@@ -9,6 +9,7 @@ import { bundleScript } from './tools/build/bundle-script.ts'
 import { classicChunksPlugin } from './tools/build/classic-chunks.ts'
 import { codeBlocksPlugin } from './tools/build/code-blocks.ts'
 import { bootScriptPlugin } from './tools/build/boot-script.ts'
+import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
 
 /**
  * Keeps everything that an entry needs at startup in one chunk. The default splitting produced 60 chunks, which wasted
@@ -23,7 +24,7 @@ const SINGLE_STARTUP_CHUNK: Rolldown.CodeSplittingOptions = {
  * faster.
  */
 const NODE_NATIVE_MODULES =
-  /\/(?!.*(\.test\.ts|bundled\/|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(i18n|scene)))\/.*\.ts$/
+  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(i18n|scene)))\/.*\.ts$/
 
 /**
  * One build works everywhere: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque
@@ -33,6 +34,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    guideChunksPlugin(),
     classicChunksPlugin(),
     workerFallbackPlugin(),
     customElementPlugin(),
@@ -89,8 +91,11 @@ export default defineConfig({
 
 /** Names a lazy chunk after its entry module, or a language's chunk after its folder. */
 function chunkName(moduleId: string): string {
-  const lang = /\/i18n\/([^/]+)\/index\.ts$/.exec(moduleId)?.[1]
-  return `${moduleId.endsWith('&alone') ? 'story' : 'part'}-${lang ?? '[name]'}`
+  const [, lang] = /\/i18n\/([^/]+)\/index\.ts$/.exec(moduleId) ?? []
+  if (lang !== undefined) return `part-lang-${lang}`
+  const [, guideLang, kind] = /\/guide\/([^/]+)\/index\.md\?(pages|loaders)$/.exec(moduleId) ?? []
+  if (guideLang !== undefined) return `part-${kind}-${guideLang}`
+  return moduleId.endsWith('&alone') ? 'story-[name]' : 'part-[name]'
 }
 
 /**

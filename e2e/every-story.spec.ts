@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { LANGS } from '../src/web/i18n/catalog.ts'
+import { LANGS } from '../src/base/lang.ts'
 import { pageNameToSource } from '../src/model/story/source.ts'
 import { expect, sharedPageTest as test } from './shared-page.ts'
 

@@ -10,7 +10,7 @@ const MAY_IMPORT = {
   etcd: 'base model @noble/hashes fflate',
   sim: 'base model etcd @noble/hashes',
   worker: 'base model etcd sim fflate',
-  embed: 'model',
+  embed: 'base model',
   web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot uqr @fontsource-variable',
   node: '.*',
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 
-import { LANGS } from '../../src/web/i18n/catalog.ts'
+import { LANGS } from '../../src/base/lang.ts'
 import { loadTranslations } from '../../src/web/i18n/translator.ts'
 import { FIRST_SEED, FUZZ_SCALE } from '../support/seeds.ts'
 

@@ -1,6 +1,7 @@
 import type { Plugin } from 'vite'
 
 import { bundleScript, hashedName } from './bundle-script.ts'
+import { DEFAULT_LANG, otherLangs } from '../../src/base/lang.ts'
 
 /** Builds `src/web/boot/main.ts` into a script that runs before the first paint, and adds it and the font preloads to `index.html`. */
 export function bootScriptPlugin(): Plugin {
@@ -24,7 +25,7 @@ export function bootScriptPlugin(): Plugin {
             page: urlOf('page'),
             worker: urlOf('worker'),
             tour: urlOf('part-TourStrip'),
-            chinese: urlOf('part-zh'),
+            ...Object.fromEntries(otherLangs(DEFAULT_LANG).map((lang) => [lang, urlOf(`part-lang-${lang}`)])),
           },
         })
         const fileName = hashedName('assets/first', source)

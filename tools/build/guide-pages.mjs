@@ -18,17 +18,18 @@ const { buildHexPalettes } = await import('../../src/node/prerender/palette.ts')
 const { staticFileName } = await import('../../src/node/prerender/story-pages.ts')
 const { readGuide } = await import('../../src/node/cli/read-guide.ts')
 const { loadGlossary } = await import('../../src/web/i18n/story-texts.ts')
-const { loadTranslations } = await import('../../src/web/i18n/translator.ts')
+const { DEFAULT_LANG, LANGS, LANGUAGES } = await import('../../src/base/lang.ts')
+const { getTranslator } = await import('../../src/web/i18n/translator.ts')
 
 const dist = join(root, 'dist')
 if (!existsSync(join(dist, 'index.html'))) throw new Error('dist/ holds no page yet: run vite build first')
-await loadTranslations('zh')
 const palettes = buildHexPalettes(readFileSync(join(root, 'src/web/app/tokens.css'), 'utf8'))
 const site = process.env.ETCDSCOPE_URL?.replace(/\/*$/, '/') ?? null
-const english = { guide: readGuide('en'), glossary: await loadGlossary('en') }
-const chinese = { guide: readGuide('zh'), glossary: await loadGlossary('zh') }
-const options = { languages: [english, chinese], palettes, site }
-const paged = listPrerenderedStories(english.guide)
+const languages = await Promise.all(
+  LANGS.map(async (lang) => ({ guide: readGuide(lang), glossary: await loadGlossary(lang) })),
+)
+const options = { languages, palettes, site }
+const defaultGuide = readGuide(DEFAULT_LANG)
 
 const began = Date.now()
 let files = 0
@@ -38,16 +39,16 @@ const write = ({ path, text }) => {
   writeFileSync(file, text)
   files++
 }
-for (const name of new Set([...paged, ...listPrerenderedStories(chinese.guide)]))
+for (const name of new Set(languages.flatMap(({ guide }) => listPrerenderedStories(guide))))
   renderStoryFiles(name, options).forEach(write)
 renderIndexFiles(options).forEach(write)
 const font = readdirSync(join(dist, 'assets')).find((name) => /^inter-latin.*woff2$/.test(name))
 write({ path: 'guide/guide.css', text: styles() })
 if (site !== null) {
-  const cards = paged
-    .filter((name) => english.guide.cards.get(name)?.links === null)
+  const cards = listPrerenderedStories(defaultGuide)
+    .filter((name) => defaultGuide.cards.get(name)?.links === null)
     .map(staticFileName)
-    .map((id) => [join(dist, posterPath('en', id, 1)), join(dist, `guide/cards/${id}.png`)])
+    .map((id) => [join(dist, posterPath(DEFAULT_LANG, id, 1)), join(dist, `guide/cards/${id}.png`)])
   if (font === undefined) throw new Error('dist/assets has no Inter for the cards')
   await renderPreviewCards(cards, join(dist, 'assets', font), palettes.light('bg0'))
 }
@@ -71,8 +72,11 @@ function styles() {
 /** Adds guide links to the `<noscript>` section of `index.html`, for crawlers and users without JavaScript. */
 function addNoscriptLinks() {
   const file = join(dist, 'index.html')
-  const links =
-    '<p><a href="guide/en/index.html">Questions and answers</a> <a href="guide/zh/index.html" lang="zh-CN">问答</a></p>'
+  const anchors = LANGS.map(
+    (lang) =>
+      `<a href="guide/${lang}/index.html" lang="${LANGUAGES[lang].tag}">${getTranslator(lang)('guidePages.noscriptLink')}</a>`,
+  )
+  const links = `<p>${anchors.join(' ')}</p>`
   const page = readFileSync(file, 'utf8')
   if (!page.includes(links)) writeFileSync(file, page.replace('</noscript>', `${links}</noscript>`))
 }

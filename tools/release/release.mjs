@@ -24,10 +24,9 @@ const run = (command, args, cwd = root) =>
 
 const texts = join(root, 'src')
 const untranslated = listFilesRecursively(texts).filter((file) =>
-  /: inEnglish\(/.test(readFileSync(join(texts, file), 'utf8')),
+  /: untranslated\(/.test(readFileSync(join(texts, file), 'utf8')),
 )
-if (untranslated.length > 0)
-  console.log(`Partly English on the Chinese page: src/${untranslated.join(', src/')}`)
+if (untranslated.length > 0) console.log(`Partly untranslated: src/${untranslated.join(', src/')}`)
 
 run('npm', ['run', '-s', 'build'])
 const out = join(root, 'release')

@@ -1,5 +1,6 @@
 import type { EtcdScopeElement } from '../element/api.d.ts'
 import type { BlocksWorkerResponse } from '../../model/doc-blocks.ts'
+import type { Lang } from '../../base/lang.ts'
 
 const POLL_INTERVAL_MS = 120
 
@@ -9,11 +10,11 @@ const POLL_INTERVAL_MS = 120
  */
 export function createBlockEmbed(
   { link, until }: NonNullable<BlocksWorkerResponse['picture']>,
-  isChinese: boolean,
+  lang: Lang,
 ): HTMLElement {
   const embed = document.createElement('etcd-scope')
   embed.setAttribute('href', `#${link}`)
-  embed.setAttribute('lang', isChinese ? 'zh' : 'en')
+  embed.setAttribute('lang', lang)
   embed.setAttribute('load', 'now')
   embed.setAttribute('lock', 'act')
   // Wait until the caller has attached the element. Its calls reject if it is removed again.

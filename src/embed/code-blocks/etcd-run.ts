@@ -6,6 +6,8 @@ import {
   readDeclaredRelease,
   type CodeBlock,
 } from './find-code-blocks.ts'
+import { langFromTag, pickByLang, type Lang } from '../../base/lang.ts'
+import type { RunButtonMessages } from './messages.ts'
 
 /**
  * Entry point of `etcd-run.js`, which adds a small Run button below each code block that has an etcd command.
@@ -14,6 +16,11 @@ import {
 
 /** Paths of the lazily loaded scripts, injected by the build. */
 declare const LATE_FILES: { readonly panels: string; readonly cluster: string }
+
+const MESSAGES = import.meta.glob<RunButtonMessages>('../../web/i18n/*/embed.ts', {
+  eager: true,
+  import: 'runButtonMessages',
+})
 
 const script = getCurrentScript()
 const folder = new URL('./', script?.src ?? location.href).href
@@ -54,14 +61,14 @@ function scanPage(): void {
   const release = readDeclaredRelease(document, script)
   // Leave pages about an unsupported etcd release unchanged.
   const blocks = release === null || /^3\.[4-7](\.|$)/.test(release) ? findCodeBlocks(document, script) : []
-  const isChinese = /^zh/i.test(document.documentElement.lang)
+  const lang = langFromTag(document.documentElement.lang)
   const pageKey = location.pathname + blocks.map(({ text }) => text).join()
   if (page === null || pageKey !== lastPageKey) {
     for (const host of page?.hosts.values() ?? []) host.remove()
     const hosts = new Map(
-      blocks.flatMap((block, i) => (block.runnable ? [[i, createRunHost(block, i, isChinese)]] : [])),
+      blocks.flatMap((block, i) => (block.runnable ? [[i, createRunHost(block, i, lang)]] : [])),
     )
-    page = { blocks, hosts, release, isChinese, folder, cluster: LATE_FILES.cluster, load }
+    page = { blocks, hosts, release, lang, folder, cluster: LATE_FILES.cluster, load }
     lastPageKey = pageKey
   }
   const placed = [...page.hosts].map(
@@ -104,11 +111,11 @@ function findBlockWrapper(pre: Element): Element {
   return frame
 }
 
-function createRunHost({ text }: CodeBlock, block: number, isChinese: boolean): HTMLElement {
+function createRunHost({ text }: CodeBlock, block: number, lang: Lang): HTMLElement {
   const host = document.createElement('etcd-run')
   const root = host.attachShadow({ mode: 'open' })
   const button = document.createElement('button')
-  const label = isChinese ? '运行' : 'Run'
+  const { run: label, failed } = pickByLang(MESSAGES, lang)
   root.adoptedStyleSheets = [STYLE]
   button.id = 'run'
   button.textContent = label
@@ -121,7 +128,7 @@ function createRunHost({ text }: CodeBlock, block: number, isChinese: boolean): 
       () => globalThis.etcdscopeRun?.(currentPage, block),
       () => {
         panels = null
-        button.textContent = isChinese ? '加载失败，再试一次' : 'Could not load. Try again'
+        button.textContent = failed
       },
     )
   }

@@ -3,7 +3,13 @@ import { ClusterConnection } from './cluster-connection.ts'
 import type { RunnablePage } from './runnable-page.ts'
 import { OutputPanel } from './output-panel.ts'
 import { createBlockEmbed } from './block-embed.ts'
-import { CODE_BLOCK_MESSAGES_ZH, CODE_BLOCK_MESSAGES_EN } from './messages.ts'
+import type { CodeBlockMessages } from './messages.ts'
+import { pickByLang } from '../../base/lang.ts'
+
+const MESSAGES = import.meta.glob<CodeBlockMessages>('../../web/i18n/*/embed.ts', {
+  eager: true,
+  import: 'codeBlockMessages',
+})
 
 /** Manages the output panels of one page and the cluster that they share. Loaded on the first click on Run. */
 class PagePanels {
@@ -50,21 +56,15 @@ class PagePanels {
   }
 
   private getPanel(block: number): OutputPanel {
-    const { hosts, blocks, isChinese } = this.page
+    const { hosts, blocks, lang } = this.page
     const host = hosts.get(block) as HTMLElement
     const panel =
       this.panels.get(block) ??
-      new OutputPanel(
-        host,
-        blocks[block]?.pre ?? host,
-        block,
-        isChinese ? CODE_BLOCK_MESSAGES_ZH : CODE_BLOCK_MESSAGES_EN,
-        {
-          act: (act) => void this.act(act),
-          startOver: () => this.startOver(host),
-          toggleEmbed: () => void this.showEmbed(this.embedBlock === block ? null : block),
-        },
-      )
+      new OutputPanel(host, blocks[block]?.pre ?? host, block, pickByLang(MESSAGES, lang), {
+        act: (act) => void this.act(act),
+        startOver: () => this.startOver(host),
+        toggleEmbed: () => void this.showEmbed(this.embedBlock === block ? null : block),
+      })
     this.panels.set(block, panel)
     return panel
   }
@@ -90,7 +90,7 @@ class PagePanels {
       customElements.get('etcd-scope') ?? this.page.load('etcd-scope.js').catch(() => undefined),
     ])
     if (picture !== undefined && this.embedBlock === block)
-      this.panels.get(block)?.showEmbed(createBlockEmbed(picture, this.page.isChinese))
+      this.panels.get(block)?.showEmbed(createBlockEmbed(picture, this.page.lang))
   }
 }
 

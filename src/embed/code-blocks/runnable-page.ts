@@ -1,4 +1,5 @@
 import type { CodeBlock } from './find-code-blocks.ts'
+import type { Lang } from '../../base/lang.ts'
 
 /** State that `etcd-run.js` collects about the host page and passes to the script that loads on the first click. */
 export interface RunnablePage {
@@ -6,7 +7,7 @@ export interface RunnablePage {
   /** The `<etcd-run>` element after each runnable block, by block index. Its shadow root contains the Run button. */
   readonly hosts: ReadonlyMap<number, HTMLElement>
   readonly release: string | null
-  readonly isChinese: boolean
+  readonly lang: Lang
   /** URL of the folder that etcdscope is served from. */
   readonly folder: string
   /** Path of the cluster's script, relative to `folder`. */

@@ -5,6 +5,8 @@ import { buildFrameUrl, minEmbedHeight, type FrameUrlOptions } from './frame-url
 import { getCurrentScript } from './current-script.ts'
 import { isInDarkTheme } from './host-theme.ts'
 import { fetchEncodedStory } from './story-file.ts'
+import { langFromTag, pickByLang, type Lang } from '../../base/lang.ts'
+import type { ElementMessages } from './messages.ts'
 
 /**
  * Defines `<etcd-scope scene="two-leaders">`, which embeds a cluster in any page. Built as `dist/etcd-scope.js`, a
@@ -44,14 +46,10 @@ const API_METHODS: Readonly<Record<Call, 1>> = {
 /** Default style for control buttons in the host page's text, since many sites reset button styles. */
 const CONTROL_BUTTON_STYLE = `[data-etcdscope]{padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
 
-const MESSAGES = {
-  en: {
-    start: 'Try it live',
-    title: 'An etcd cluster, running in this page',
-    missing: 'The story could not be loaded.',
-  },
-  zh: { start: '动手试试', title: '在这个页面里运行的 etcd 集群', missing: '故事没能加载。' },
-} as const
+const MESSAGES = import.meta.glob<ElementMessages>('../../web/i18n/*/embed.ts', {
+  eager: true,
+  import: 'elementMessages',
+})
 
 /**
  * How long a newly revealed frame ignores clicks, so that the second half of a double click on the cover does not reach
@@ -100,7 +98,7 @@ class EtcdScope extends HTMLElement {
     const parts = new URLSearchParams(this.frameUrl.split('#')[1]).get('embed')
     this.style.setProperty('--least', `${minEmbedHeight(parts ?? '')}px`)
     this.cleanups = [this.listenToFrame(), this.watchHostTheme(), this.matchTextWidth()]
-    const messages = MESSAGES[this.language]
+    const messages = pickByLang(MESSAGES, this.language)
     this.cover = createCover(this, {
       site: SITE_URL,
       lang: this.language,
@@ -149,10 +147,10 @@ class EtcdScope extends HTMLElement {
     })
   }
 
-  private get language(): 'en' | 'zh' {
+  private get language(): Lang {
     const lang =
       this.getAttribute('lang') ?? this.closest('[lang]')?.getAttribute('lang') ?? navigator.language
-    return lang.toLowerCase().startsWith('zh') ? 'zh' : 'en'
+    return langFromTag(lang)
   }
 
   private get theme(): string {
@@ -238,7 +236,7 @@ class EtcdScope extends HTMLElement {
       this.story = src === null ? null : await fetchEncodedStory(src)
     } catch (error) {
       console.warn(error, this)
-      this.cover?.button.replaceWith(MESSAGES[this.language].missing)
+      this.cover?.button.replaceWith(pickByLang(MESSAGES, this.language).missing)
       for (const { fail } of this.pendingCalls.values()) fail(error as Error)
       return
     }
@@ -250,7 +248,7 @@ class EtcdScope extends HTMLElement {
     if (this.frame !== null || !this.isConnected) return
     const frame = document.createElement('iframe')
     frame.inert = true
-    frame.title = this.getAttribute('title') ?? MESSAGES[this.language].title
+    frame.title = this.getAttribute('title') ?? pickByLang(MESSAGES, this.language).title
     // A cross-origin frame can safely keep its own origin: it keeps its cache and still cannot access the host page.
     if (OWN_ORIGIN !== location.origin)
       frame.setAttribute(

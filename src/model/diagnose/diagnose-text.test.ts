@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it, test } from 'vitest'
 
-import { LANGS } from '../../web/i18n/catalog.ts'
+import { LANGS } from '../../base/lang.ts'
 import { diagnosisTexts as en } from '../../web/i18n/en/diagnosis.ts'
 import { diagnosisTexts as zh } from '../../web/i18n/zh/diagnosis.ts'
 import { reportedMemberName, summarizeCluster, type Diagnosis } from './diagnosis.ts'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 
 import { main } from '../../node/cli/main.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
-import { LANGS } from '../../web/i18n/catalog.ts'
+import { LANGS, detectLang } from '../../base/lang.ts'
 import { glossaryEntries as termsEn } from '../../web/i18n/en/glossary.ts'
 import { glossaryEntries as termsZh } from '../../web/i18n/zh/glossary.ts'
 import { diagnoseText } from '../diagnose/diagnose-text.ts'
@@ -11,7 +11,7 @@ import { KNOWN_ERRORS, matchKnownError } from '../diagnose/known-errors.ts'
 import { pageNameToSource, storyKey } from '../story/source.ts'
 import { searchGuide, type SearchResults } from './search-guide.ts'
 import { SYNONYMS } from './synonyms.ts'
-import { detectLang, toSearchTokens } from './tokenize.ts'
+import { toSearchTokens } from './tokenize.ts'
 
 const search = (query: string): SearchResults => searchGuide(query, readGuide(detectLang(query)))
 const linesOf = (fixture: string): readonly string[] =>

@@ -1,6 +1,5 @@
 import { stemmer } from 'stemmer'
 
-import type { Lang } from '../../base/lang.ts'
 import { SYNONYMS } from './synonyms.ts'
 
 /** Stop words: too common in questions to distinguish one from another. */
@@ -45,11 +44,6 @@ const ETCD_VOCABULARY = new Set([...CANONICAL_WORDS.values()].flat())
 /** Returns whether a search token is etcd vocabulary. Other words may be rare in the guide merely by chance. */
 export function isEtcdVocabulary(word: string): boolean {
   return ETCD_VOCABULARY.has(word)
-}
-
-/** Returns the language in which to search for a text: Chinese if it contains a Han character, otherwise English. */
-export function detectLang(text: string): Lang {
-  return HAN.test(text) ? 'zh' : 'en'
 }
 
 /**

@@ -48,7 +48,7 @@ function linkOf({ prose, blocks }: ListItem): readonly GuideLink[] {
   const name = linkedPageName(prose[0]?.href ?? '')
   if (name === null) return []
   const annotation = proseToText(prose.filter(({ href }) => href === null)).replace(/^\s*·\s*/, '')
-  const minutes = Number(/^(\d+) ?(min|分钟)/.exec(annotation)?.[1] ?? 0)
+  const minutes = Number(/^(\d+) ?\p{L}+/u.exec(annotation)?.[1] ?? 0)
   const [below] = blocks
   return [{ name, annotation, minutes, below: below?.kind === 'say' ? below.prose : null }]
 }

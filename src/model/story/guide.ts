@@ -5,7 +5,7 @@ import type { Prose } from './page.ts'
 import { phraseSimilarity } from './pattern.ts'
 import { sourceToPageName, pageNameToSource, type StorySource } from './source.ts'
 
-/** The built-in guide in one language: the pages in `guide/en` or `guide/zh`, in the order given by `index.md`. */
+/** The built-in guide in one language: the pages in `guide/<lang>`, in the order given by `index.md`. */
 export interface Guide {
   readonly lang: Lang
   /** The pages, keyed by file name. */

@@ -1,4 +1,4 @@
-import type { Lang } from '../../base/lang.ts'
+import { type Lang, LANGS, pickByLang } from '../../base/lang.ts'
 import { ok, type Result } from '../../base/result.ts'
 import {
   findPage,
@@ -10,6 +10,18 @@ import {
 } from './guide.ts'
 import { sourceToPageName, type StorySource } from './source.ts'
 
+type Pages<T> = Readonly<Record<string, T>>
+
+// `tools/build/guide-chunks.ts` generates these modules. Each maps the names of a language's pages to their sources.
+const WHOLE_GUIDES = import.meta.glob<Pages<string>>('../../../guide/*/index.md', {
+  query: '?pages',
+  import: 'default',
+})
+const PAGE_LOADERS = import.meta.glob<Pages<() => Promise<{ readonly default: string }>>>(
+  '../../../guide/*/index.md',
+  { query: '?loaders', import: 'default' },
+)
+
 const LOADED = new Map<Lang, Guide>()
 
 /** Loads the built-in guide in the browser; Node reads the files directly. Rejects if the chunks cannot be loaded. */
@@ -18,11 +30,15 @@ export async function loadGuide(lang: Lang): Promise<Guide> {
   if (cached !== undefined) return cached
   // Import lazily, because this pulls in the Markdown parser. Playing a single story does not need it here, since the
   // worker parses that.
-  const [pages, { buildGuide }] = await Promise.all([pagesOf(lang), import('./build-guide.ts')])
+  const [own, { buildGuide }] = await Promise.all([pagesOf(lang), import('./build-guide.ts')])
+  let pages = own
   let guide = buildGuide(lang, pages)
-  // Fall back to the other language for stories that are not translated.
-  if (guide.groups.some(({ links }) => links.some(({ name }) => !pages.has(name))))
-    guide = buildGuide(lang, new Map([...(await pagesOf(otherLang(lang))), ...pages]))
+  // Fall back to the other languages for stories that are not translated.
+  for (const other of fallbackLangs(lang)) {
+    if (guide.groups.every(({ links }) => links.every(({ name }) => pages.has(name)))) break
+    pages = new Map([...(await pagesOf(other)), ...pages])
+    guide = buildGuide(lang, pages)
+  }
   LOADED.set(lang, guide)
   return guide
 }
@@ -32,8 +48,9 @@ export async function loadPage(source: StorySource, lang: Lang): Promise<Result<
   if (source.kind === 'story') return decodeLinkedStory(source)
   const single = LOADED.has(lang) ? null : await loadSinglePage(source, lang)
   if (single !== null) return ok(single)
-  const found = findPage(await loadGuide(lang), source)
-  return found.ok ? found : findPage(await loadGuide(otherLang(lang)), source)
+  let found = findPage(await loadGuide(lang), source)
+  for (const other of fallbackLangs(lang)) if (!found.ok) found = findPage(await loadGuide(other), source)
+  return found
 }
 
 /**
@@ -43,10 +60,8 @@ export async function loadPage(source: StorySource, lang: Lang): Promise<Result<
 async function loadSinglePage(source: StorySource, lang: Lang): Promise<FoundPage | null> {
   const name = sourceToPageName(source)
   try {
-    const { PAGE_LOADERS } = await (lang === 'zh'
-      ? import('./bundled/zh-one.ts')
-      : import('./bundled/en-one.ts'))
-    const text = await PAGE_LOADERS[`../../../../guide/${lang}/${name}.md`]?.()
+    const loaders = await pickByLang(PAGE_LOADERS, lang)()
+    const text = Object.hasOwn(loaders, name) ? (await loaders[name]?.())?.default : undefined
     return text !== undefined && isStoryPage(text) ? { source: canonicalSource(name, source), text } : null
   } catch {
     return null
@@ -54,12 +69,10 @@ async function loadSinglePage(source: StorySource, lang: Lang): Promise<FoundPag
 }
 
 async function pagesOf(lang: Lang): Promise<ReadonlyMap<string, string>> {
-  const { PAGE_SOURCES } = await (lang === 'zh' ? import('./bundled/zh.ts') : import('./bundled/en.ts'))
-  return new Map(
-    Object.entries(PAGE_SOURCES).map(([path, text]) => [path.replaceAll(/^.*\/|\.md$/g, ''), text]),
-  )
+  return new Map(Object.entries(await pickByLang(WHOLE_GUIDES, lang)()))
 }
 
-function otherLang(lang: Lang): Lang {
-  return lang === 'en' ? 'zh' : 'en'
+/** Returns the other languages in list order, so that the default language comes first. */
+function fallbackLangs(lang: Lang): readonly Lang[] {
+  return LANGS.filter((other) => other !== lang)
 }

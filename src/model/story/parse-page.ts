@@ -12,6 +12,7 @@ import {
   type StoryErrorInfo,
 } from './page.ts'
 import { parseProse } from './parse-prose.ts'
+import { detectLang } from '../../base/lang.ts'
 
 /** The maximum length of a page. Built-in pages have at most ten thousand characters. */
 const MAX_PAGE_LENGTH = 200_000
@@ -48,7 +49,7 @@ function pageOf(source: string): StoryPage {
     throw new StorySyntaxError(title?.line ?? 1, 'a story begins with its title: # The leader dies')
   return {
     title: proseToText(title.prose),
-    lang: /\p{Script=Han}/u.test(proseToText(title.prose)) ? 'zh' : 'en',
+    lang: detectLang(proseToText(title.prose)),
     search: head.search ?? [],
     next: head.next ?? [],
     alert: head.alert?.[0] ?? null,

@@ -1,17 +1,13 @@
 import { readFileSync } from 'node:fs'
 
-import type { Lang } from '../../base/lang.ts'
+import { type Lang, detectLang, LANGS, isLang } from '../../base/lang.ts'
 import { searchGuide } from '../../model/search/search-guide.ts'
-import { detectLang } from '../../model/search/tokenize.ts'
 import { guideTexts } from '../../web/i18n/en/guide.ts'
-import { diagnosisTexts as pastedEn } from '../../web/i18n/en/diagnosis.ts'
-import { glossaryEntries as termsEn } from '../../web/i18n/en/glossary.ts'
-import { diagnosisTexts as pastedZh } from '../../web/i18n/zh/diagnosis.ts'
-import { glossaryEntries as termsZh } from '../../web/i18n/zh/glossary.ts'
 import { BUG_CATALOG_PAGE, pageNameToSource } from '../../model/story/source.ts'
 import { getFlag, type ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
+import { getLanguage } from '../../web/i18n/translator.ts'
 
 /**
  * One search result. `kind` is `saying` (a known error), `term`, `playlist`, or the URL key that opens the story `id`.
@@ -28,7 +24,7 @@ export function findCommand(args: ParsedArgs, io: CommandIo): number {
   const text = given === '-' ? readFileSync(0, 'utf8') : given
   if (text.trim() === '') return usageError(io, 'find needs a text: a question, a flag, or what etcd printed')
   const lang = getFlag(args, 'lang') ?? detectLang(text)
-  if (lang !== 'en' && lang !== 'zh') return usageError(io, `--lang is en or zh, not "${lang}"`)
+  if (!isLang(lang)) return usageError(io, `--lang is ${LANGS.join(' or ')}, not "${lang}"`)
   const rows = searchRows(text, lang)
   if (args.flags.has('json')) io.out(`${JSON.stringify(rows)}\n`)
   else for (const { id, kind, title } of rows) io.out(`${`${kind} ${id}`.padEnd(36)} ${title}\n`)
@@ -43,7 +39,7 @@ export function findCommand(args: ParsedArgs, io: CommandIo): number {
  */
 function searchRows(text: string, lang: Lang): readonly SearchRow[] {
   const found = searchGuide(text, readGuide(detectLang(text)))
-  const [pasted, terms] = lang === 'zh' ? [pastedZh, termsZh] : [pastedEn, termsEn]
+  const { catalogs, glossary: terms } = getLanguage(lang)
   const stories = found.stories.flatMap((name) => {
     const card = readGuide(lang).cards.get(name)
     const { id, kind } = pageNameToSource(name)
@@ -60,7 +56,7 @@ function searchRows(text: string, lang: Lang): readonly SearchRow[] {
   return [
     ...found.terms.map((id) => ({ id, kind: 'term', title: `${terms[id].term}: ${terms[id].definition}` })),
     ...stories.slice(0, 1),
-    ...found.knownErrors.map((id) => ({ id, kind: 'saying', title: pasted[`says-${id}`] })),
+    ...found.knownErrors.map((id) => ({ id, kind: 'saying', title: catalogs.diagnosis[`says-${id}`] })),
     ...stories.slice(1),
   ]
 }

@@ -1,4 +1,3 @@
-import { inspectTexts as en } from '../../web/i18n/en/inspect.ts'
 import {
   type InspectAdvice,
   adviceForWarning,
@@ -13,7 +12,6 @@ import {
   formatReleaseBootResult,
 } from '../../web/i18n/inspect-report.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { inspectTexts as zh } from '../../web/i18n/zh/inspect.ts'
 import type {
   InspectedMember,
   OpenedFilesView,
@@ -24,7 +22,7 @@ import { MINOR_VERSIONS } from '../../model/releases/releases.ts'
 
 /** Formats the Inspect page's findings about a set of data files as plain text. */
 export function formatInspectReport(opened: OpenedFilesView, space: SpaceUsageView | null): string {
-  const t = createCatalogTranslator({ en, zh }, 'en')
+  const t = createCatalogTranslator('inspect', 'en')
   const { verdict, backup } = opened
   const head = formatVerdictHeadline(opened, t)
   const advice = [

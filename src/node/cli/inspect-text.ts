@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs'
 
-import { diagnosisTexts as en } from '../../web/i18n/en/diagnosis.ts'
 import { describeDiagnosedCluster } from '../../web/i18n/diagnosis-summary.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { diagnosisTexts as zh } from '../../web/i18n/zh/diagnosis.ts'
 import { diagnoseText } from '../../model/diagnose/diagnose-text.ts'
 import { reportedMemberName, summarizeCluster, type Diagnosis } from '../../model/diagnose/diagnosis.ts'
 import { KNOWN_ERRORS } from '../../model/diagnose/known-errors.ts'
@@ -59,7 +57,7 @@ function diagnosisToJson(diagnosis: Diagnosis): unknown {
   }
 }
 
-const t = createCatalogTranslator({ en, zh }, 'en')
+const t = createCatalogTranslator('diagnosis', 'en')
 
 function formatDiagnosis(diagnosis: Diagnosis): string {
   const { behind, leader } = summarizeCluster(diagnosis)

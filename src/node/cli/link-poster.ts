@@ -4,9 +4,7 @@ import type { Lang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { parseHash, storySourceFromHash, type HashState } from '../../web/api/url-state.ts'
 import { playStory } from '../../sim/story/play-story.ts'
-import { glossaryEntries as en } from '../../web/i18n/en/glossary.ts'
-import { loadTranslations } from '../../web/i18n/translator.ts'
-import { glossaryEntries as zh } from '../../web/i18n/zh/glossary.ts'
+import { loadTranslations, getLanguage } from '../../web/i18n/translator.ts'
 import { buildHexPalettes } from '../prerender/palette.ts'
 import { momentPosterScene, stepPosterScene } from '../prerender/poster-scene.ts'
 import { START_POS } from '../../model/position.ts'
@@ -60,5 +58,8 @@ function posterSceneFromHash(
   const [still] =
     step === undefined ? [] : buildStills({ runs, steps: [{ run: step.run, pos: task?.begins ?? step.pos }] })
   if (step === undefined || still === undefined) return err(`step is a number from 1 to ${steps.length}`)
-  return ok({ ...stepPosterScene(step, still, isFullDetail, { lang, terms: { en, zh }[lang] }), lang })
+  return ok({
+    ...stepPosterScene(step, still, isFullDetail, { lang, terms: getLanguage(lang).glossary }),
+    lang,
+  })
 }

@@ -1,7 +1,7 @@
 import { checkDocsCommand } from './check-docs.ts'
 import { checkHistoryCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
-import { LANGS } from '../../web/i18n/catalog.ts'
+import { LANGS } from '../../base/lang.ts'
 import { runProgram, type CommandSpec } from './program.ts'
 import { exportCommand } from './export.ts'
 import { findCommand } from './find.ts'

@@ -1,7 +1,5 @@
 import type { Json } from '../../base/big-json.ts'
-import { inspectTexts as en } from '../../web/i18n/en/inspect.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { inspectTexts as zh } from '../../web/i18n/zh/inspect.ts'
 import { formatRecoveryCommands, summarizeRecoveryPlan } from '../../web/i18n/inspect-report.ts'
 import { usesMarkCompacted } from '../../model/data-dirs/recovery-plan.ts'
 import type { RecoveryView } from '../../model/protocol/view/inspect.ts'
@@ -9,7 +7,7 @@ import type { RecoveryView } from '../../model/protocol/view/inspect.ts'
 /** Formats a recovery plan as shell commands, together with the result of simulating it. */
 export function formatRecoveryPlan(recovery: RecoveryView): string {
   const { plan } = recovery
-  const t = createCatalogTranslator({ en, zh }, 'en')
+  const t = createCatalogTranslator('inspect', 'en')
   const way = [
     ...(plan.strategy === 'restore' ? [] : [t(`way-${plan.strategy}`)]),
     ...summarizeRecoveryPlan(recovery, t),

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 
-import type { Lang } from '../../base/lang.ts'
+import { type Lang, LANGS, isLang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { checkStory, type StoryCheckResult } from '../../sim/story/check-story.ts'
 import { partsToPlainText } from '../../web/i18n/text-part.ts'
@@ -24,7 +24,7 @@ export function storyCommand(args: ParsedArgs, io: CommandIo): number {
   if (!release.ok) return usageError(io, release.error)
   const { positional, flags } = args
   const lang = getFlag(args, 'lang') ?? 'en'
-  if (lang !== 'en' && lang !== 'zh') return usageError(io, '--lang is en or zh')
+  if (!isLang(lang)) return usageError(io, `--lang is ${LANGS.join(' or ')}`)
   const files = positional.length > 0 ? positional : [...readGuide(lang).cards.keys()]
   const texts = files.map((file) => readStory(file, lang))
   const unread = texts.find((text) => !text.ok)

@@ -11,7 +11,6 @@ import { formatStoryError, proseToText, type StoryPage } from '../../model/story
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import { renderPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
-import { BUG_CATALOG_TEXTS } from '../../web/ui/bug-catalog/bug-catalog-texts.ts'
 import { buildStills } from '../../worker/guide/stills.ts'
 import type { SafeHtml } from './html.ts'
 import { buildIndexPage } from './index-page.ts'
@@ -20,6 +19,7 @@ import { stepPosterScene } from './poster-scene.ts'
 import { staticFileName, hasStaticPage, buildStoryPage, renderStoryChapter } from './story-pages.ts'
 import { buildPosterScript } from './story-poster.ts'
 import { renderTwoRunsPoster } from './two-runs-poster.ts'
+import { getLanguage } from '../../web/i18n/translator.ts'
 
 /** A generated static file, with its path relative to the site root. */
 export interface GuideFile {
@@ -130,7 +130,9 @@ function bugCardFiles(
   const texts = [
     title,
     proseToText(description),
-    BUG_CATALOG_TEXTS[lang][entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({ releases }),
+    getLanguage(lang).catalogs.bugCatalog[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
+      releases,
+    }),
     String(entry.bug.issue),
   ]
   return [

@@ -1,14 +1,12 @@
-import type { Lang } from '../../base/lang.ts'
+import { type Lang, LANGUAGES, LANGS, otherLangs } from '../../base/lang.ts'
 import type { CatalogTranslator } from '../../web/i18n/catalog.ts'
-import { staticGuideTexts as en } from '../../web/i18n/en/guide-pages.ts'
-import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { staticGuideTexts as zh } from '../../web/i18n/zh/guide-pages.ts'
+import { createCatalogTranslator, getLanguage } from '../../web/i18n/translator.ts'
 import { html, type SafeHtml } from './html.ts'
 
-export type GuidePageTranslator = CatalogTranslator<typeof en>
+export type GuidePageTranslator = CatalogTranslator<'guidePages'>
 
 export function createGuidePageTranslator(lang: Lang): GuidePageTranslator {
-  return createCatalogTranslator({ en, zh }, lang)
+  return createCatalogTranslator('guidePages', lang)
 }
 
 /** The content and metadata of a static guide page, which is written to `guide/<lang>/`. */
@@ -34,16 +32,14 @@ export function renderGuidePage(
   site: string | null,
 ): string {
   const t = createGuidePageTranslator(lang)
-  const other = lang === 'en' ? 'zh' : 'en'
   const at = (of: Lang): string => `${site ?? ''}guide/${of}/${name}.html`
   const card = !hasPreviewImage ? null : `${site ?? ''}guide/cards/${name}.png`
   const absoluteUrlTags = html`<link rel="canonical" href="${at(lang)}" />
-    <link rel="alternate" hreflang="en" href="${at('en')}" />
-    <link rel="alternate" hreflang="zh-Hans" href="${at('zh')}" />
+    ${LANGS.map((one) => html`<link rel="alternate" hreflang="${getLanguage(one).locale.hreflang}" href="${at(one)}" />`)}
     <meta property="og:url" content="${at(lang)}" />
     ${card === null ? '' : html`<meta property="og:image" content="${card}" /><meta name="twitter:card" content="summary_large_image" />`}`
   const page = html`<!doctype html>
-    <html lang="${lang === 'zh' ? 'zh-CN' : 'en'}">
+    <html lang="${LANGUAGES[lang].tag}">
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
@@ -64,7 +60,7 @@ export function renderGuidePage(
           <a href="../../#lang=${lang}" title="${t('home')}"><b>etcdscope</b></a>
           <nav>
             <a href="index.html">${t('all')}</a>
-            <a href="../${other}/${name}.html" hreflang="${other}" lang="${other}">${t('other')}</a>
+            ${otherLangs(lang).map((other) => html`<a href="../${other}/${name}.html" hreflang="${other}" lang="${other}">${LANGUAGES[other].name}</a>`)}
           </nav>
         </header>
         <main>

@@ -1,4 +1,4 @@
-import type { Lang } from '../../base/lang.ts'
+import { type Lang, LANGUAGES, detectLang } from '../../base/lang.ts'
 import { posterPath } from '../../embed/element/frame-url.ts'
 import { partsToPlainText, type TextPart } from '../../web/i18n/text-part.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
@@ -44,7 +44,9 @@ export function buildStoryPage(
   const { lang } = guide
   const t = createGuidePageTranslator(lang)
   const { kind, id } = pageNameToSource(card.name)
-  const searchTerms = card.search.filter((word) => /\p{Script=Han}/u.test(word) === (lang === 'zh'))
+  const searchTerms = card.search.filter(
+    (word) => LANGUAGES[detectLang(word)].script === LANGUAGES[lang].script,
+  )
   const next = card.next.flatMap((name) => guide.cards.get(name) ?? [])
   const captions = story.steps.map(({ say, values }) => partsToPlainText(proseToTextParts(say, values, lang)))
   const searched = html`<h2>${t('searched')}</h2>

@@ -17,6 +17,7 @@ import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../session/store/panels.ts'
 import { EMPTY_SHARE_STATE, type ShareState, formatUrlHash } from '../session/store/share-state.ts'
 import { STORY_KINDS, type StorySource } from '../../model/story/source.ts'
 import { EDITORS } from '../session/route.ts'
+import { LANGS } from '../../base/lang.ts'
 
 export { formatUrlHash }
 export type HashState = ShareState
@@ -186,7 +187,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   members: keyParser(integerIn(1, MAX_MEMBERS), (draft, value) => (draft.members = value)),
   speed: keyParser(parseSpeed, (draft, value) => (draft.speed = value)),
   play: keyParser(oneOf(['0', '1']), (draft, value) => (draft.play = value === '1')),
-  lang: keyParser(oneOf(['en', 'zh']), (draft, value) => (draft.lang = value)),
+  lang: keyParser(oneOf(LANGS), (draft, value) => (draft.lang = value)),
   theme: keyParser(oneOf(['light', 'dark', 'auto']), (draft, value) => (draft.theme = value)),
   motion: keyParser(oneOf(['full', 'reduced']), (draft, value) => (draft.motion = value)),
   embed: keyParser(parseEmbed, (draft, value) => (draft.embed = value)),

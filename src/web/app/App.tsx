@@ -1,7 +1,7 @@
-import type { Lang } from '../../base/lang.ts'
+import { type Lang, LANGUAGES } from '../../base/lang.ts'
 import { useEffect, useState } from 'react'
 
-import { hasTranslations, loadTranslations, getTranslator } from '../i18n/translator.ts'
+import { loadTranslations, getTranslator, loadedOrDefault } from '../i18n/translator.ts'
 import { LangContext } from '../i18n/use-t.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
@@ -35,7 +35,7 @@ function Page() {
 function useLoadedLang(): Lang {
   const session = useSession()
   const wanted = useApp(({ view }) => view.lang)
-  const [shown, setShown] = useState<Lang>(hasTranslations(wanted) ? wanted : 'en')
+  const [shown, setShown] = useState<Lang>(loadedOrDefault(wanted))
   useEffect(() => {
     let isCurrent = true
     loadTranslations(wanted).then(
@@ -59,7 +59,7 @@ function useDocumentAttributes(lang: Lang): void {
     document.documentElement.dataset.theme = theme === 'auto' ? (dark ? 'dark' : 'light') : theme
   }, [theme, dark])
   useEffect(() => {
-    document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'
+    document.documentElement.lang = LANGUAGES[lang].tag
     document.title = `etcdscope: ${getTranslator(lang)('shell.tagline')}`
   }, [lang])
   useEffect(() => {

@@ -5,7 +5,6 @@ import { useGuide } from '../i18n/story-texts.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import { BUG_CATALOG_PAGE } from '../../model/story/source.ts'
 import kit from '../ui/kit/controls.module.css'
-import { GUIDE_TEXTS } from '../ui/kit/guide-texts.ts'
 import { useRetainedState } from '../ui/kit/use-retained-state.ts'
 import { BugCatalog } from '../ui/bug-catalog/BugCatalog.tsx'
 import { parseReleaseInput } from '../ui/bug-catalog/parse-release-input.ts'
@@ -18,7 +17,7 @@ import type { Release } from '../../model/releases/release-name.ts'
 
 /** Full-page catalog of real etcd bugs. The URL includes the release the user typed, so the result can be shared. */
 export function BugCatalogScreen({ release }: { readonly release: Release | null }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const guide = useGuide(t.lang)
   const isEmbedded = useApp(({ view }) => view.embed !== null)

@@ -14,7 +14,6 @@ import { ComparisonStats } from '../ui/compare/ComparisonStats.tsx'
 import { formatComparedSetting } from '../ui/compare/format-setting.ts'
 import { ComparisonTimeline } from '../ui/compare/ComparisonTimeline.tsx'
 import { useSecondRun } from '../ui/compare/use-second-run.ts'
-import { COMPARE_TEXTS } from '../ui/kit/compare-texts.ts'
 import controls from '../ui/kit/controls.module.css'
 import { useWorkerQuery } from '../ui/kit/use-worker-query.ts'
 import { useWhyCard, WhyCardProvider } from '../ui/kit/why-context.tsx'
@@ -31,7 +30,7 @@ import { PLAYGROUND } from '../session/route.ts'
 
 /** Plays the current run side by side, in sync, with a copy in which one setting is changed. */
 export function CompareScreen({ change }: { readonly change: SettingChange }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   const session = useSession()
   const [help, setHelp] = useState(false)
   useKeyboardShortcuts(() => setHelp(true))
@@ -118,7 +117,7 @@ function RunPane({
   readonly change: SettingChange
   readonly children: ReactNode
 }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   const page = useT()
   const why = useWhyCard()
   const label = config === null ? '' : formatComparedSetting(config, change.key, t, page)

@@ -1,7 +1,8 @@
 import { Component, type ReactNode } from 'react'
 
-import { hasTranslations, getTranslator } from '../i18n/translator.ts'
+import { getTranslator, loadedOrDefault } from '../i18n/translator.ts'
 import styles from './StatusPanel.module.css'
+import { langFromTag } from '../../base/lang.ts'
 
 /** Top-level React error boundary: shows the error message and a reload button. */
 export class ErrorBoundary extends Component<
@@ -16,9 +17,7 @@ export class ErrorBoundary extends Component<
 
   override render(): ReactNode {
     if (this.state.failed === null) return this.props.children
-    const t = getTranslator(
-      hasTranslations('zh') && document.documentElement.lang.startsWith('zh') ? 'zh' : 'en',
-    )
+    const t = getTranslator(loadedOrDefault(langFromTag(document.documentElement.lang)))
     return (
       <section className={styles.panel} role="alert">
         <h2>{t('shell.crashedTitle')}</h2>

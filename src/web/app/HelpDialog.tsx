@@ -1,10 +1,8 @@
 import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
-import type { BilingualCatalog } from '../i18n/catalog.ts'
 import { helpTexts as en } from '../i18n/en/help.ts'
 import { useT } from '../i18n/use-t.ts'
-import { helpTexts as zh } from '../i18n/zh/help.ts'
 import { useApp } from '../session/session-context.tsx'
 import { resolveRelease } from '../../model/releases/releases.ts'
 import type { ThemeSetting } from '../session/store/app-state.ts'
@@ -16,8 +14,6 @@ import styles from './HelpDialog.module.css'
 import { Legend } from './Legend.tsx'
 import { SaveImageButtons } from './SaveImageButtons.tsx'
 import { useSetPreference } from './use-set-preference.ts'
-
-const HELP_TEXTS: BilingualCatalog<typeof en> = { en, zh }
 
 interface Shortcut {
   readonly keys: readonly string[]
@@ -57,7 +53,7 @@ const PRESENTATION_SHORTCUTS: readonly Shortcut[] = [
 /** Dialog with the keyboard shortcuts (except on touch devices), the legend and the settings. Opened with `?`. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
-  const tHelp = useT(HELP_TEXTS)
+  const tHelp = useT('help')
   const hasKeys = !useMediaQuery(TOUCH_QUERY)
   const title = hasKeys ? t('shell.help') : tHelp('titleTouch')
   return (
@@ -90,7 +86,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
 
 /** Note on which parts follow the selected etcd release and which are simulated. */
 function SimulationNote() {
-  const tHelp = useT(HELP_TEXTS)
+  const tHelp = useT('help')
   const release = useApp(({ run }) => run.recording?.config.release ?? null)
   return release === null ? null : (
     <p className={styles.models}>{tHelp('models', { version: resolveRelease(release) })}</p>
@@ -98,7 +94,7 @@ function SimulationNote() {
 }
 
 function ShortcutList({ title, rows }: { readonly title: string; readonly rows: readonly Shortcut[] }) {
-  const tHelp = useT(HELP_TEXTS)
+  const tHelp = useT('help')
   return (
     <section>
       <h3>{title}</h3>
@@ -122,7 +118,7 @@ const THEMES: readonly ThemeSetting[] = ['auto', 'light', 'dark']
 
 function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   const t = useT()
-  const tHelp = useT(HELP_TEXTS)
+  const tHelp = useT('help')
   const choose = useSetPreference()
   const [theme, reduced] = useApp((state) => [state.view.theme, state.view.motion === 'reduced'])
   const [letters, setLetters] = useState(letterShortcutsSetting.on)

@@ -1,23 +1,25 @@
-import { useT } from '../i18n/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useSetPreference } from './use-set-preference.ts'
+import { LANGUAGES, otherLangs } from '../../base/lang.ts'
 
+/** Button that switches to the next language in the list, and is labeled in that language. */
 export function LanguageSwitch() {
-  const t = useT()
   const choose = useSetPreference()
   const phone = useMediaQuery(PHONE_QUERY)
-  const other = useApp(({ view }) => view.lang) === 'en' ? 'zh' : 'en'
+  const lang = useApp(({ view }) => view.lang)
+  const [next = lang] = otherLangs(lang)
+  const { tag, name, shortName, switchLabel } = LANGUAGES[next]
   return (
     <button
       className={kit.quiet}
       type="button"
-      lang={other === 'zh' ? 'zh-CN' : 'en'}
-      title={t('shell.otherLanguageName')}
-      onClick={() => choose({ lang: other })}
+      lang={tag}
+      title={switchLabel}
+      onClick={() => choose({ lang: next })}
     >
-      {t(phone ? 'shell.otherLanguageShort' : 'shell.otherLanguage')}
+      {phone ? shortName : name}
     </button>
   )
 }

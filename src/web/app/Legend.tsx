@@ -1,9 +1,6 @@
 import { useMemo } from 'react'
 
-import type { BilingualCatalog } from '../i18n/catalog.ts'
-import { legendTexts as en } from '../i18n/en/legend.ts'
 import { useT } from '../i18n/use-t.ts'
-import { legendTexts as zh } from '../i18n/zh/legend.ts'
 import {
   MEMBER_GLYPH_EXTENT,
   memberLegendEntries,
@@ -15,8 +12,6 @@ import { SvgMarks } from '../ui/stage/SvgMarks.tsx'
 import { sceneTexts } from '../ui/stage/scene-texts.ts'
 import styles from './HelpDialog.module.css'
 
-const LEGEND_TEXTS: BilingualCatalog<typeof en> = { en, zh }
-
 /** Size of a member glyph in the legend, in pixels. Large enough for its text to stay readable. */
 const MEMBER_GLYPH_SIZE = 112
 const MESSAGE_ICON_SIZE = 36
@@ -25,7 +20,7 @@ const FAULT_ICON_SIZE = 52
 
 /** Legend of the stage's member and message symbols, drawn by the same code as the stage. */
 export function Legend() {
-  const t = useT(LEGEND_TEXTS)
+  const t = useT('legend')
   const page = useT()
   const memberGlyphs = useMemo(() => memberLegendEntries(sceneTexts(page)), [page])
   const messages = useMemo(() => messageLegendEntries(), [])

@@ -1,11 +1,7 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 
 import { ok } from '../../base/result.ts'
-import {
-  SIDE_BY_SIDE_TEXTS,
-  summarizeSideBySideRuns,
-  type RunPaneSummary,
-} from '../i18n/side-by-side-summary.ts'
+import { summarizeSideBySideRuns, type RunPaneSummary } from '../i18n/side-by-side-summary.ts'
 import { useT } from '../i18n/use-t.ts'
 import { SessionProvider, useApp, useSession, useStory } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
@@ -25,7 +21,7 @@ const MIN_WIDTH_FOR_BOTH = 640
  * below it.
  */
 export function SideBySideStages({ beside }: { readonly beside: SideBySideRun }) {
-  const t = useT(SIDE_BY_SIDE_TEXTS)
+  const t = useT('sideBySide')
   const base = useApp(({ run }) => run.recording?.config ?? null)
   const second = useSideBySideSession(beside)
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -77,7 +73,7 @@ function RunPane({
   readonly isHidden: boolean
   readonly children: ReactNode
 }) {
-  const t = useT(SIDE_BY_SIDE_TEXTS)
+  const t = useT('sideBySide')
   // The outcome describes the current step, so it is stale while playing toward the next one.
   const isAtStep = useStory((now) => now.matches('here'))
   return (

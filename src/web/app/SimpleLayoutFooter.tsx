@@ -4,7 +4,6 @@ import { selectPlaybackMode } from '../session/machines/modes.ts'
 import { useApp, useMode, useSession, useStory } from '../session/session-context.tsx'
 import { sourceToPageName } from '../../model/story/source.ts'
 import controls from '../ui/kit/controls.module.css'
-import { GUIDE_TEXTS } from '../ui/kit/guide-texts.ts'
 import { getExerciseRequests } from '../ui/kit/lesson-layers.ts'
 import { Toolbar, ToolbarButton } from '../ui/kit/Toolbar.tsx'
 import styles from './SimpleLayoutFooter.module.css'
@@ -24,7 +23,7 @@ export function SimpleLayoutFooter() {
 }
 
 function ExerciseToolbar({ page }: { readonly page: string }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const isPlaying = useMode(selectPlaybackMode) === 'playing'
   return (
@@ -53,7 +52,7 @@ function ExerciseToolbar({ page }: { readonly page: string }) {
 
 /** Draws the latest leader change to scale: the old leader, the leaderless gap and the new leader. */
 function LeaderChangeTimeline() {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const [marks, now] = useApp(({ run, moment }) => [run.marks, moment?.pos.at ?? 0])
   const [before, after] = buildLaneSpans(marks, now + 1)
     .filter(({ role, status }) => role === 'leader' && status === 'running')

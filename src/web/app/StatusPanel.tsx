@@ -1,6 +1,5 @@
 import { useState, type ReactNode } from 'react'
 
-import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import { formatSimTime } from '../../model/position-text.ts'
@@ -21,7 +20,7 @@ export function StatusPanel() {
       return (
         <div className={styles.loading} role="status">
           <b>{t('shell.tagline')}</b>
-          {LOADING_TEXTS[t.lang].starting}
+          {t('loading.starting')}
         </div>
       )
     case 'failed':

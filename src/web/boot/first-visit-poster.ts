@@ -1,5 +1,5 @@
 import type { Lang } from '../../base/lang.ts'
-import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
+import { getLoadingTexts } from './loading-texts.ts'
 import { KEY_LIST_DETAIL } from '../../model/protocol/view/layers.ts'
 import { memberDiscMark } from '../scene/member-glyph.ts'
 import { layoutStage } from '../scene/layout.ts'
@@ -21,7 +21,7 @@ export function showFirstVisitPoster(lang: Lang): void {
   const poster = Object.assign(document.createElement('div'), { id: 'poster' })
   const stage = Object.assign(document.createElement('div'), { ariaHidden: 'true' })
   poster.toggleAttribute('data-first-visit')
-  poster.innerHTML = `<b>etcdscope</b><p>${LOADING_TEXTS[lang].starting}</p>`
+  poster.innerHTML = `<b>etcdscope</b><p>${getLoadingTexts(lang).starting}</p>`
   poster.firstChild?.after(stage)
   document.body.prepend(poster)
   stage.innerHTML = drawMembers(stage.getBoundingClientRect())

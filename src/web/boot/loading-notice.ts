@@ -1,5 +1,5 @@
 import type { Lang } from '../../base/lang.ts'
-import { LOADING_TEXTS } from '../i18n/loading-texts.ts'
+import { getLoadingTexts } from './loading-texts.ts'
 import { removePoster } from './story-poster.ts'
 
 const SLOW_AFTER_MS = 8000
@@ -16,7 +16,7 @@ export function watchLoading(lang: Lang, pageScript: string): void {
     document.body.append(notice)
     notice.textContent = text
   }
-  const timer = setTimeout(() => show('status', LOADING_TEXTS[lang].slow), SLOW_AFTER_MS)
+  const timer = setTimeout(() => show('status', getLoadingTexts(lang).slow), SLOW_AFTER_MS)
 
   const html = document.documentElement
   const observer = new MutationObserver(() => {
@@ -35,7 +35,7 @@ export function watchLoading(lang: Lang, pageScript: string): void {
       if (url !== new URL(pageScript, location.href).href || html.dataset.etcdscope !== 'loading') return
       clearTimeout(timer)
       removePoster()
-      show('alert', LOADING_TEXTS[lang].failed)
+      show('alert', getLoadingTexts(lang).failed)
     },
     { capture: true },
   )

@@ -6,15 +6,18 @@ import { showFirstVisitPoster } from './first-visit-poster.ts'
 import { watchLoading } from './loading-notice.ts'
 import { spawnWorkerAndWait } from './spawn-worker.ts'
 import { showStoryPoster, storyIdFromUrl } from './story-poster.ts'
+import { LANGUAGES, LANGS, type Lang } from '../../base/lang.ts'
 
-/** Defined by `tools/build/boot-script.ts`. */
-declare const SCRIPT_URLS: Readonly<Record<'page' | 'worker' | 'tour' | 'chinese', string>>
+/** Defined by `tools/build/boot-script.ts`. The default language has no script of its own. */
+declare const SCRIPT_URLS: Readonly<
+  Record<'page' | 'worker' | 'tour', string> & Partial<Record<Lang, string>>
+>
 
 globalThis.etcdscopeWorker = spawnWorkerAndWait(() => new Worker(SCRIPT_URLS.worker))
 
 const params = new URLSearchParams(location.hash.slice(1))
 const view = loadViewPreferences()
-const lang = (['en', 'zh'] as const).find((one) => one === params.get('lang')) ?? view.lang
+const lang = LANGS.find((one) => one === params.get('lang')) ?? view.lang
 const story = storyIdFromUrl(params)
 
 watchLoading(lang, SCRIPT_URLS.page)
@@ -24,7 +27,8 @@ if (story !== null) {
 } else if (shouldStartTour()) {
   applyThemeAndLanguage()
   preload(SCRIPT_URLS.tour)
-  if (lang === 'zh') preload(SCRIPT_URLS.chinese)
+  const texts = SCRIPT_URLS[lang]
+  if (texts !== undefined) preload(texts)
   showFirstVisitPoster(lang)
 }
 
@@ -32,7 +36,7 @@ function applyThemeAndLanguage(): void {
   const theme = (['light', 'dark'] as const).find((one) => one === params.get('theme')) ?? view.theme
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches
   document.documentElement.dataset.theme = theme === 'auto' ? (isDark ? 'dark' : 'light') : theme
-  document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'
+  document.documentElement.lang = LANGUAGES[lang].tag
 }
 
 function preload(href: string): void {

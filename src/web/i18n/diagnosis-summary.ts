@@ -1,8 +1,7 @@
 import { reportedMemberName, summarizeCluster, type Diagnosis } from '../../model/diagnose/diagnosis.ts'
 import type { CatalogTranslator } from './catalog.ts'
-import type { diagnosisTexts } from './en/diagnosis.ts'
 
-export type DiagnosisTranslator = CatalogTranslator<typeof diagnosisTexts>
+export type DiagnosisTranslator = CatalogTranslator<'diagnosis'>
 
 /** Fraction of the quota at which a db is reported as nearly full. */
 const NEARLY_FULL = 0.8

@@ -15,9 +15,8 @@ import { groupStepsByMachine, type RecoveryPlan } from '../../model/data-dirs/re
 import { type MinorVersion, MINOR_VERSIONS } from '../../model/releases/releases.ts'
 import { formatStartCommand } from '../../model/script/start-command.ts'
 import type { CatalogTranslator } from './catalog.ts'
-import type { inspectTexts } from './en/inspect.ts'
 
-export type InspectTranslator = CatalogTranslator<typeof inspectTexts>
+export type InspectTranslator = CatalogTranslator<'inspect'>
 
 /** A finding about inspected files, with an explanation and the commands that address it. */
 export interface InspectAdvice {

@@ -2,8 +2,7 @@ import type { StateFact, WriteOutcome } from '../../model/claims/claim.ts'
 import type { CitedRule } from '../../model/claims/why-card.ts'
 import type { CaptionedEventKind } from '../../model/events/event-specs.ts'
 import type { TermId } from '../../model/story/terms.ts'
-import type { TranslatedCatalog } from './catalog.ts'
-import type { catalogs } from './en/catalogs.ts'
+import type { TranslatedCatalog, Catalogs } from './catalog.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
 import type { ExplainedClaimKind, ExplanationTemplate, RuleText } from './explain/explanation-template.ts'
 import type { InputTextsByKind } from './inputs/input-texts.ts'
@@ -11,9 +10,6 @@ import type { Locale } from './locale.ts'
 import type { Phrases } from './phrases.ts'
 import type { CaptionData, EventCaptionTemplate, FactTemplate, NotableEventLabels } from './text-part.ts'
 import type { StoryWording } from './story-wording.ts'
-
-/** The English message catalogs, which define the keys and parameters for all languages. */
-export type Catalogs = typeof catalogs
 
 /** Everything that a language folder exports from its `index.ts`. A missing text is a type error there. */
 export interface Language {

@@ -3,12 +3,7 @@ import type { ClusterConfig } from '../../model/recording/config.ts'
 import { formatSetting } from '../../model/recording/settings.ts'
 import { ETCD_BUGS, bugsInRelease } from '../../model/releases/bugs.ts'
 import type { SideBySideRun, RunPair, RunDifference, ClientOutput } from '../../model/story/side-by-side.ts'
-import type { BilingualCatalog } from './catalog.ts'
-import { sideBySideTexts as en } from './en/side-by-side.ts'
-import { getTranslator } from './translator.ts'
-import { sideBySideTexts as zh } from './zh/side-by-side.ts'
-
-export const SIDE_BY_SIDE_TEXTS: BilingualCatalog<typeof en> = { en, zh }
+import { getTranslator, getLanguage } from './translator.ts'
 
 /** Heading and outcome text for one of two side-by-side runs. */
 export interface RunPaneSummary {
@@ -38,7 +33,7 @@ export function summarizeSideBySideRuns(
   const isFixed = beside.violated[0] && !beside.violated[1] && lacksBugsOf(configs[1], baseConfig)
   const summarize = (side: 0 | 1): RunPaneSummary => {
     const [config, other] = side === 0 ? configs : [configs[1], configs[0]]
-    const t = SIDE_BY_SIDE_TEXTS[lang]
+    const t = getLanguage(lang).catalogs.sideBySide
     const rules = config.rulesOff.map((rule) => getTranslator(lang)(`rules.${rule}`)).join(' · ')
     return {
       name: beside.keys.map((key) => formatRunName(key, config, other, lang)).join(', '),
@@ -59,7 +54,8 @@ function lacksBugsOf(config: ClusterConfig, other: ClusterConfig): boolean {
 function formatRunName(key: string, config: ClusterConfig, other: ClusterConfig, lang: Lang): string {
   if (key === 'release') return `etcd ${config.release}`
   const more = config.rulesOff.length - other.rulesOff.length
-  if (key === 'rulesOff' && more !== 0) return SIDE_BY_SIDE_TEXTS[lang][more > 0 ? 'without' : 'with']
+  if (key === 'rulesOff' && more !== 0)
+    return getLanguage(lang).catalogs.sideBySide[more > 0 ? 'without' : 'with']
   return `${key}=${formatSetting(config, key)}`
 }
 
@@ -68,8 +64,8 @@ function formatDifference(
   side: 0 | 1,
   lang: Lang,
 ): RunPaneSummary['rows'][number] {
-  const t = SIDE_BY_SIDE_TEXTS[lang]
-  const listed = (names: readonly string[]): string => names.join(lang === 'zh' ? '、' : ', ')
+  const t = getLanguage(lang).catalogs.sideBySide
+  const listed = (names: readonly string[]): string => names.join(getLanguage(lang).locale.listSeparator)
   if (difference.kind === 'told') {
     const command = difference.command.replace(/ --?[a-z].*|(?<=^txn) .*/, '')
     return { about: `${difference.client}: ${command}`, is: formatClientOutput(difference.is[side], lang) }
@@ -84,7 +80,7 @@ function formatDifference(
 }
 
 function formatClientOutput({ status, lines, listens }: ClientOutput, lang: Lang): string {
-  const t = SIDE_BY_SIDE_TEXTS[lang]
+  const t = getLanguage(lang).catalogs.sideBySide
   if (listens) {
     const last = lines.length > MAX_WATCH_EVENTS ? ['…', ...lines.slice(-MAX_WATCH_EVENTS)] : lines
     return last.join(', ') || t.heardNothing

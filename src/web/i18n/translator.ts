@@ -1,16 +1,14 @@
-import type { Lang } from '../../base/lang.ts'
+import { type Lang, DEFAULT_LANG } from '../../base/lang.ts'
 import { defined } from '../../base/assert.ts'
-import type { MessageCatalog, CatalogTranslator, BilingualCatalog } from './catalog.ts'
+import type { MessageCatalog, CatalogTranslator, Catalogs, CatalogName } from './catalog.ts'
 import { language as english } from './en/index.ts'
-import type { Catalogs, Language } from './language.ts'
+import type { Language } from './language.ts'
 
-type AreaName = keyof Catalogs
-
-/** Key of a text in the main catalogs, in the form `area.key`. */
-export type TextKey = { [A in AreaName]: `${A}.${keyof Catalogs[A] & string}` }[AreaName]
+/** Key of a text in any catalog, in the form `area.key`. */
+export type TextKey = { [A in CatalogName]: `${A}.${keyof Catalogs[A] & string}` }[CatalogName]
 
 type TextOf<K> = K extends `${infer A}.${infer B}`
-  ? A extends AreaName
+  ? A extends CatalogName
     ? B extends keyof Catalogs[A]
       ? Catalogs[A][B]
       : never
@@ -18,7 +16,7 @@ type TextOf<K> = K extends `${infer A}.${infer B}`
   : never
 type Params<K> = TextOf<K> extends (p: infer P) => string ? [params: P] : []
 
-/** Translation function for the main catalogs: `t('shell.share')`, `t('shell.quorum', { n: 2 })`. */
+/** Translation function for all catalogs: `t('shell.share')`, `t('shell.quorum', { n: 2 })`. */
 export interface Translator {
   <K extends TextKey>(key: K, ...params: Params<K>): string
   readonly lang: Lang
@@ -44,7 +42,10 @@ export function hasTranslations(lang: Lang): boolean {
 
 /** Loads the catalogs of a language, once. Rejects if loading fails, and can then be retried. */
 export async function loadTranslations(lang: Lang): Promise<void> {
-  if (lang === 'zh' && !hasTranslations(lang)) register(lang, (await import('./zh/index.ts')).language)
+  if (hasTranslations(lang)) return
+  // The bundlers expand this pattern into one lazy chunk per language folder.
+  const { language } = (await import(`./${lang}/index.ts`)) as { readonly language: Language }
+  register(lang, language)
 }
 
 /** Like `loadTranslations`, for callers that can go on with the default language if loading fails. */
@@ -54,11 +55,11 @@ export function tryLoadTranslations(lang: Lang): Promise<void> {
 
 /** Returns `lang` if its texts are loaded, or else the default language. */
 export function loadedOrDefault(lang: Lang): Lang {
-  return hasTranslations(lang) ? lang : 'en'
+  return hasTranslations(lang) ? lang : DEFAULT_LANG
 }
 
 const LOADED = new Map<Lang, { readonly language: Language; readonly translator: Translator }>()
-register('en', english)
+register(DEFAULT_LANG, english)
 
 function register(lang: Lang, language: Language): void {
   LOADED.set(lang, { language, translator: createTranslator(language.catalogs, lang) })
@@ -76,11 +77,8 @@ function createTranslator(catalogs: Readonly<Record<string, MessageCatalog>>, la
   return Object.assign(read, { lang })
 }
 
-export function createCatalogTranslator<A extends MessageCatalog>(
-  area: BilingualCatalog<A>,
-  lang: Lang,
-): CatalogTranslator<A> {
-  const catalog: MessageCatalog = area[lang]
+export function createCatalogTranslator<A extends CatalogName>(area: A, lang: Lang): CatalogTranslator<A> {
+  const catalog: MessageCatalog = getLanguage(lang).catalogs[area]
   const read = (key: string, ...params: readonly unknown[]): string => resolveText(catalog[key], key, params)
   return Object.assign(read, { lang })
 }

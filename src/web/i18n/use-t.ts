@@ -1,21 +1,16 @@
 import type { Lang } from '../../base/lang.ts'
 import { createContext, use } from 'react'
 
-import type { MessageCatalog, CatalogTranslator, BilingualCatalog } from './catalog.ts'
+import type { CatalogTranslator, CatalogName } from './catalog.ts'
 import { createCatalogTranslator, getTranslator, type Translator } from './translator.ts'
 
 /** The display language, whose catalogs are already loaded. `App` provides it based on `view.lang`. */
 export const LangContext = createContext<Lang>('en')
 
-/**
- * Returns a typed translation function in the user's language, for the main catalogs or for the given lazily loaded
- * one.
- */
+/** Returns a typed translation function in the user's language, for `area.key` keys or for the keys of one area. */
 export function useT(): Translator
-export function useT<A extends MessageCatalog>(area: BilingualCatalog<A>): CatalogTranslator<A>
-export function useT(
-  area?: BilingualCatalog<MessageCatalog>,
-): Translator | CatalogTranslator<MessageCatalog> {
+export function useT<A extends CatalogName>(area: A): CatalogTranslator<A>
+export function useT(area?: CatalogName): Translator | CatalogTranslator<CatalogName> {
   const lang = use(LangContext)
   return area === undefined ? getTranslator(lang) : createCatalogTranslator(area, lang)
 }

@@ -126,7 +126,7 @@ const CHARACTER_PITCH = 16
 
 /** Returns whether a label is stacked upright, as Chinese text is along a steep line. Latin text is rotated instead. */
 function isUpright(label: string, rotate: number): boolean {
-  return Math.abs(rotate) > 45 && /[一-鿿]/.test(label)
+  return Math.abs(rotate) > 45 && /\p{Script=Han}/u.test(label)
 }
 
 export function partitionLabelMarks(label: string, at: Point, rotate: number): readonly Mark[] {

@@ -1,5 +1,6 @@
 import type { ViewState } from './store/app-state.ts'
 import { readStored } from './store/browser-storage.ts'
+import { isLang, langFromTag } from '../../base/lang.ts'
 
 /**
  * Returns the theme, language and motion settings stored on an earlier visit, falling back to the browser's
@@ -12,8 +13,7 @@ export function loadViewPreferences(): Pick<ViewState, 'theme' | 'lang' | 'motio
   const reduced = matchMedia('(prefers-reduced-motion: reduce)').matches
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
-    lang:
-      lang === 'en' || lang === 'zh' ? lang : navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en',
+    lang: isLang(lang) ? lang : langFromTag(navigator.language),
     motion: motion === 'full' || motion === 'reduced' ? motion : reduced ? 'reduced' : 'full',
   }
 }

@@ -5,10 +5,8 @@ import { readDataDirFixture } from '../../../tests/datadir.ts'
 import { sourceFromBytes } from '../../base/byte-source.ts'
 import { expandArchive, openDataDirs } from '../../etcd/datadir/inspect.ts'
 import { buildRecoveryPlan } from '../../etcd/datadir/recovery-plan.ts'
-import { inspectTexts as en } from '../../web/i18n/en/inspect.ts'
 import { formatRecoveryCommands } from '../../web/i18n/inspect-report.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { inspectTexts as zh } from '../../web/i18n/zh/inspect.ts'
 import { usesMarkCompacted } from '../../model/data-dirs/recovery-plan.ts'
 import { planAndTestRecovery } from './recovery.ts'
 
@@ -83,7 +81,7 @@ test('a damaged data dir is backed up first, and never overwritten by the restor
 
 test('the copied plan shows which machine each command is for', () => {
   const { found } = planOf((path) => path.startsWith('m1/'))
-  const lines = formatRecoveryCommands(found.plan, createCatalogTranslator({ en, zh }, 'en')).split('\n')
+  const lines = formatRecoveryCommands(found.plan, createCatalogTranslator('inspect', 'en')).split('\n')
   expect(lines.filter((line) => /^(###|etcd)/.test(line)).map((line) => line.slice(0, 20))).toEqual([
     '### On m1',
     'etcd --name m1 --dat',

@@ -1,4 +1,4 @@
-import { LANGS } from '../../../src/web/i18n/catalog.ts'
+import { LANGS } from '../../../src/base/lang.ts'
 import { asCaptionData, partsToPlainText } from '../../../src/web/i18n/text-part.ts'
 import { formatEventCaption } from '../../../src/web/i18n/captions/event-caption.ts'
 import { formatWhyCard, formatFact } from '../../../src/web/i18n/explain/format-why-card.ts'

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { EVENT_SPECS as KINDS } from '../../../model/events/event-specs.ts'
 import type { EntrySummary, TraceEventData } from '../../../model/events/trace.ts'
-import { LANGS } from '../catalog.ts'
+import { LANGS } from '../../../base/lang.ts'
 import { partsToPlainText } from '../text-part.ts'
 import type { IdleStatus, EntryFate, EntryStatus } from '../../../model/claims/claim.ts'
 import { formatFact } from '../explain/format-why-card.ts'

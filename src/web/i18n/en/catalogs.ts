@@ -6,8 +6,33 @@ import { appShellTexts } from './shell.ts'
 import { stageTexts } from './stage.ts'
 import { timelineTexts } from './timeline.ts'
 import { whyCardTexts } from './why-card.ts'
+import { authoringTexts } from './authoring.ts'
+import { bugCatalogTexts } from './bug-catalog.ts'
+import { compareTexts } from './compare.ts'
+import { consoleTexts } from './console.ts'
+import { diagnosisTexts } from './diagnosis.ts'
+import { disk } from './disk.ts'
+import { drillTexts } from './drill.ts'
+import { embedDialogTexts } from './embed-dialog.ts'
+import { failoverChartTexts } from './failover-chart.ts'
+import { guideTexts } from './guide.ts'
+import { staticGuideTexts } from './guide-pages.ts'
+import { handoutTexts } from './handout.ts'
+import { helpTexts } from './help.ts'
+import { inspectTexts } from './inspect.ts'
+import { keys } from './keys.ts'
+import { legendTexts } from './legend.ts'
+import { loadingTexts } from './loading.ts'
+import { members } from './members.ts'
+import { metrics } from './metrics.ts'
+import { newClusterTexts } from './new-cluster.ts'
+import { presentationTexts } from './presentation.ts'
+import { sideBySideTexts } from './side-by-side.ts'
+import { storyFigure } from './story-figure.ts'
+import { tourTexts, tourCaptions } from './tour.ts'
+import { walRecordTexts } from './wal-records.ts'
 
-/** English catalogs of the main bundle. Panels load their own; see `BilingualCatalog`. */
+/** The message catalogs by UI area. */
 export const catalogs = {
   shell: appShellTexts,
   stage: stageTexts,
@@ -17,4 +42,30 @@ export const catalogs = {
   panel: panelTexts,
   why: whyCardTexts,
   rules: safetyRuleTexts,
+  authoring: authoringTexts,
+  bugCatalog: bugCatalogTexts,
+  compare: compareTexts,
+  console: consoleTexts,
+  diagnosis: diagnosisTexts,
+  disk,
+  drill: drillTexts,
+  embedDialog: embedDialogTexts,
+  failoverChart: failoverChartTexts,
+  guide: guideTexts,
+  guidePages: staticGuideTexts,
+  handout: handoutTexts,
+  help: helpTexts,
+  inspect: inspectTexts,
+  keys,
+  legend: legendTexts,
+  loading: loadingTexts,
+  members,
+  metrics,
+  newCluster: newClusterTexts,
+  presentation: presentationTexts,
+  sideBySide: sideBySideTexts,
+  storyFigure,
+  tour: tourTexts,
+  tourCaptions,
+  walRecords: walRecordTexts,
 } as const

@@ -2,7 +2,8 @@
 export const staticGuideTexts = {
   home: 'etcdscope, a complete etcd cluster in a browser tab',
   open: 'Open it in etcdscope',
-  other: '中文',
+  /** Link to the guide on the page for browsers without JavaScript. */
+  noscriptLink: 'Questions and answers',
   start: 'Play it here',
   picture: (p: { said: string }) => `The cluster: ${p.said}`,
   script: 'View the source',

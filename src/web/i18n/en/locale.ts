@@ -3,6 +3,7 @@ import type { Locale } from '../locale.ts'
 export const locale: Locale = {
   // Unlike en-US, en-GB writes lists without a comma before "and".
   intl: 'en-GB',
+  hreflang: 'en',
   listSeparator: ', ',
   comma: ', ',
   semicolon: '; ',

@@ -60,9 +60,6 @@ export const appShellTexts = {
   privateOpen:
     'Sharing is off: your files are open in Inspect, or this run is based on them, and a link cannot include them.',
   linkCopied: 'Link copied: it opens at this moment.',
-  otherLanguage: '中文',
-  otherLanguageShort: '中',
-  otherLanguageName: '切换到中文',
   theme: (p: { theme: string }) => `Theme: ${p.theme}`,
   themeLight: 'light',
   themeDark: 'dark',

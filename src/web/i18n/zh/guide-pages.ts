@@ -4,7 +4,7 @@ import type { staticGuideTexts as en } from '../en/guide-pages.ts'
 export const staticGuideTexts: TranslatedCatalog<typeof en> = {
   home: 'etcdscope：整个 etcd 集群，就在一个浏览器标签页里',
   open: '在 etcdscope 中打开',
-  other: 'English',
+  noscriptLink: '问答',
   start: '就在这里播放',
   picture: (p) => `集群：${p.said}`,
   script: '这一幕是怎么来的',

@@ -2,6 +2,7 @@ import type { Locale } from '../locale.ts'
 
 export const locale: Locale = {
   intl: 'zh-CN',
+  hreflang: 'zh-Hans',
   listSeparator: '、',
   comma: '，',
   semicolon: '；',

@@ -8,7 +8,7 @@ interface PanelInfo {
 
 /**
  * All panels, in tab order. The keys are also URL values (`panel=keys`). Adding one makes the compiler require its
- * component and its tab label in both languages (`i18n/en/panels.ts` and `zh`).
+ * component and its tab label in each language (`i18n/<lang>/panels.ts`).
  */
 const PANELS = {
   guide: { isEmbeddable: false, isWide: false },

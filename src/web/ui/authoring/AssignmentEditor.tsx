@@ -14,7 +14,7 @@ import { MAX_TEXT_LENGTHS, formatAssignmentPage } from '../../../model/story/wri
 import controls from '../kit/controls.module.css'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip } from './EditorFrame.tsx'
-import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
+import { formatSeconds } from './authoring-texts.ts'
 import { useAssignmentDraft } from './assignment-draft.ts'
 import styles from './Authoring.module.css'
 import { getLanguage } from '../../i18n/translator.ts'
@@ -51,7 +51,7 @@ function useSetupLength(): {
 }
 
 export function AssignmentEditorPanel() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const { recording, setupLength, given } = useSetupLength()
   const { waitsForAlert, alert, covered, title, description, includesSolution, offer } = useAssignmentDraft()
   const inputs = recording?.inputs ?? []
@@ -156,7 +156,7 @@ function ActionList({
   readonly inputs: readonly RecordedInput[]
   readonly last?: boolean
 }) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const named = last ? inputs.slice(-MAX_LISTED_ACTIONS) : inputs.slice(0, MAX_LISTED_ACTIONS)
   return (
     <div>
@@ -171,7 +171,7 @@ function ActionList({
 }
 
 function GoalPicker() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const { offer, goal } = useAssignmentDraft()
   const session = useSession()
   const goals = offer?.goals ?? []
@@ -220,7 +220,7 @@ function GoalPicker() {
  * it is verified.
  */
 export function AssignmentEditorStrip() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const { recording, setupLength, given } = useSetupLength()
   const { waitsForAlert, alert, goal, covered, title, description, includesSolution } = useAssignmentDraft()

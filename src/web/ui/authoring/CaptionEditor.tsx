@@ -9,7 +9,7 @@ import controls from '../kit/controls.module.css'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip } from './EditorFrame.tsx'
 import { createDraftStore } from './draft-store.ts'
-import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
+import { formatSeconds } from './authoring-texts.ts'
 import styles from './Authoring.module.css'
 
 const useDraft = createDraftStore<{
@@ -39,7 +39,7 @@ function useCaptions(): readonly [readonly UserCaption[], (captions: readonly Us
 }
 
 export function CaptionEditorPanel() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const [captions, setCaptions] = useCaptions()
   const title = useDraft((draft) => draft.title)
@@ -117,7 +117,7 @@ export function CaptionEditorPanel() {
 }
 
 export function CaptionEditorStrip() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const [captions] = useCaptions()
   const title = useDraft((draft) => draft.title.trim()) || t('someStory')

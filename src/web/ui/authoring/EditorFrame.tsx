@@ -6,7 +6,6 @@ import { encodeLinkText } from '../../../model/recording/text-link.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
-import { AUTHORING_TEXTS } from './authoring-texts.ts'
 import styles from './Authoring.module.css'
 import { PLAYGROUND } from '../../session/route.ts'
 
@@ -22,7 +21,7 @@ export interface AuthoringStripProps {
 
 /** Side panel of an authoring tool, with a heading, a close button and its fields. */
 export function EditorPanel({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   // Focus the heading so that keyboard users continue from here.
   const heading = useRef<HTMLHeadingElement>(null)
@@ -132,7 +131,7 @@ export function CopyLinkButton({
   readonly hint?: string
   readonly onCopied?: () => void
 }) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
   const [copied, setCopied] = useState(false)
@@ -157,7 +156,7 @@ export function CopyLinkButton({
 
 /** Links to open a finished story page in a new tab or save it as Markdown. `open` is the label of the first. */
 export function StoryPageLinks({ page, open }: { readonly page: string | null; readonly open: string }) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
   if (page === null || isPrivate) return null
   return (

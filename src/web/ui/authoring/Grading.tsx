@@ -14,7 +14,7 @@ import {
   type GradeOutcome,
 } from './class-grades.ts'
 import { PrimaryButton, EditorPanel, downloadTextFile, EditorStrip } from './EditorFrame.tsx'
-import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
+import { formatSeconds } from './authoring-texts.ts'
 import results from './Results.module.css'
 import styles from './Authoring.module.css'
 import { getLanguage } from '../../i18n/translator.ts'
@@ -27,7 +27,7 @@ const VISIBLE_ROWS = 12
 const UTF8_BOM = '\ufeff'
 
 export function GradingPanel() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const { pasted, lines, graded } = useClassGrades()
   const classes = new Map<string, GradedSubmission[]>()
   for (const one of graded) classes.set(one.attempt.task, [...(classes.get(one.attempt.task) ?? []), one])
@@ -69,7 +69,7 @@ function AssignmentResults({
   readonly isCopy: boolean
   readonly rows: readonly GradedSubmission[]
 }) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const [only, setOnly] = useState<GradeOutcome | null>(null)
   const [search, setSearch] = useState('')
   const graded = useClassGrades((now) => now.graded)
@@ -151,7 +151,7 @@ function AssignmentResults({
 }
 
 function useName(row: GradedSubmission | null): string {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const n = useClassGrades(({ graded }) => (row === null ? 0 : graded.indexOf(row) + 1))
   return row === null || row.attempt.studentName === '' ? t('row', { n }) : row.attempt.studentName
 }
@@ -165,7 +165,7 @@ function SubmissionRow({
   readonly sameAs: GradedSubmission | null
   readonly goals: number
 }) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const isShown = useClassGrades(({ shown }) => shown === row)
   const name = useName(row)
@@ -238,7 +238,7 @@ function handleArrowKeys(event: KeyboardEvent<HTMLButtonElement>): void {
 }
 
 export function GradingStrip() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const { pasted, lines, graded, shown } = useClassGrades()
   const who = useName(shown)

@@ -24,7 +24,7 @@ import {
   EditorStrip,
   type AuthoringStripProps,
 } from './EditorFrame.tsx'
-import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
+import { formatSeconds } from './authoring-texts.ts'
 import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguage } from '../../i18n/translator.ts'
@@ -88,7 +88,7 @@ function AuthorProse({
 
 /** Introduction to a received assignment: the author's text, the goal and the available tools. */
 export function AssignmentBrief() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const context = useStory((now) => now.context)
   const { story } = context
   return (
@@ -121,7 +121,7 @@ export function AssignmentBrief() {
 }
 
 export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void }) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const now = useStory((state) => state)
   const { context } = now
   return (
@@ -140,7 +140,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
 /** Shows a received assignment's text while the user works on it, and afterward their results next to the author's. */
 export function ReceivedAssignmentPanel() {
   const author = useAuthor()
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const context = useStory((now) => now.context)
   const { text, story, resumes } = context
@@ -212,7 +212,7 @@ export function ReceivedAssignmentPanel() {
  * has ended.
  */
 export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStripProps) {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const { source, revealedAt } = useStory((now) => now.context)
   const { isViewingSolution, recording, until, way } = useUserAttempt()

@@ -9,7 +9,6 @@ import controls from '../kit/controls.module.css'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip } from './EditorFrame.tsx'
 import { createDraftStore } from './draft-store.ts'
-import { AUTHORING_TEXTS } from './authoring-texts.ts'
 import { isInLabScript, findMomentAtLine, toEditorPage } from './script-page.ts'
 import styles from './Authoring.module.css'
 
@@ -39,7 +38,7 @@ const useDraft = createDraftStore<Draft>(
 )
 
 export function ScriptEditorPanel() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const { typed, caret, error, printed } = useDraft()
   const field = useRef<HTMLTextAreaElement>(null)
@@ -132,7 +131,7 @@ async function completionsAt(session: Session, typed: string, caret: number): Pr
  * Status strip of the script editor. Simulates the script once typing pauses and shows the moment of the caret's line.
  */
 export function ScriptEditorStrip() {
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const session = useSession()
   const { typed, caret, error } = useDraft()
   const { text, lineOffset, lateSet } = toEditorPage(typed, t('someScript'), t('scriptEnd'))

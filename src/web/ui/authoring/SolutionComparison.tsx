@@ -2,7 +2,7 @@ import { useT } from '../../i18n/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SolutionSummary } from '../../../model/story/assignment.ts'
 import type { SolutionStats } from '../../../model/story/solution-stats.ts'
-import { AUTHORING_TEXTS, formatSeconds } from './authoring-texts.ts'
+import { formatSeconds } from './authoring-texts.ts'
 import results from './Results.module.css'
 
 const MAX_LISTED_ACTIONS = 12
@@ -22,7 +22,7 @@ export function SolutionComparison({ solutions }: { readonly solutions: readonly
   const timelines = solutions.flatMap(({ name, summary }) =>
     summary === null ? [] : [{ name, way: summary }],
   )
-  const t = useT(AUTHORING_TEXTS)
+  const t = useT('authoring')
   const time = (micros: SimMicros | null): string =>
     micros === null ? '–' : t('seconds', { s: formatSeconds(micros) })
   const byWrites = timelines.some(({ way }) => way.service === 'writes')

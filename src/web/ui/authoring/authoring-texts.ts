@@ -1,8 +1,4 @@
-import { authoringTexts as en } from '../../i18n/en/authoring.ts'
-import { authoringTexts as zh } from '../../i18n/zh/authoring.ts'
 import type { SimMicros } from '../../../model/position.ts'
-
-export const AUTHORING_TEXTS = { en, zh }
 
 /** Formats a duration as seconds without a unit: `14.7`, or `147` from 100 s up. */
 export function formatSeconds(micros: SimMicros): string {

@@ -8,7 +8,6 @@ import controls from '../kit/controls.module.css'
 import { BugRow } from './BugRow.tsx'
 import { ReleaseBarsHeader } from './ReleaseBars.tsx'
 import { parseBugCatalogPage, type BugCatalogRow } from './bug-catalog-page.ts'
-import { BUG_CATALOG_TEXTS } from './bug-catalog-texts.ts'
 import styles from './BugCatalog.module.css'
 import { parseReleaseInput } from './parse-release-input.ts'
 import { ArticleBlocks } from './ArticleBlocks.tsx'
@@ -27,7 +26,7 @@ export function BugCatalog({
   readonly releaseText: string
   readonly onReleaseTextChange: (text: string) => void
 }) {
-  const t = useT(BUG_CATALOG_TEXTS)
+  const t = useT('bugCatalog')
   const { rows, footer } = useMemo(() => parseBugCatalogPage(guide), [guide])
   const [chosenTarget, setChosenTarget] = useState('')
   const footerRef = useRef<HTMLElement>(null)
@@ -112,7 +111,7 @@ function UpgradePicker({
   readonly affecting: readonly BugCatalogRow[]
   readonly onChoose: (release: string) => void
 }) {
-  const t = useT(BUG_CATALOG_TEXTS)
+  const t = useT('bugCatalog')
   const fixed = affecting.filter(({ entry }) => bugVariantIn(to, entry) === null)
   const minors = MINOR_VERSIONS.slice(
     MINOR_VERSIONS.indexOf(minorVersionOf(from)) + 1,

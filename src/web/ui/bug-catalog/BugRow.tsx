@@ -9,7 +9,6 @@ import { pageNameToSource } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { ReleaseBars } from './ReleaseBars.tsx'
 import type { BugCatalogRow } from './bug-catalog-page.ts'
-import { BUG_CATALOG_TEXTS } from './bug-catalog-texts.ts'
 import styles from './BugCatalog.module.css'
 import { LinkedProse, ArticleBlocks } from './ArticleBlocks.tsx'
 
@@ -26,7 +25,7 @@ export function BugRow({
   readonly userRelease: Release | null
   readonly target: Release | null
 }) {
-  const t = useT(BUG_CATALOG_TEXTS)
+  const t = useT('bugCatalog')
   const session = useSession()
   const id = useId()
   const variant = userRelease === null ? null : bugVariantIn(userRelease, entry)

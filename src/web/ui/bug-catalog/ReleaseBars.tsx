@@ -10,7 +10,6 @@ import {
 } from '../../../model/releases/release-name.ts'
 import { bugVariantIn, type CatalogedBug } from '../../../model/releases/bug-catalog.ts'
 import styles from './ReleaseBars.module.css'
-import { BUG_CATALOG_TEXTS } from './bug-catalog-texts.ts'
 
 const RELEASE_LINES = MINOR_VERSIONS.map((minor) => ({
   minor,
@@ -19,7 +18,7 @@ const RELEASE_LINES = MINOR_VERSIONS.map((minor) => ({
 
 /** Header above the release bars: names each minor version and marks the user's release. */
 export function ReleaseBarsHeader({ userRelease }: { readonly userRelease: Release | null }) {
-  const t = useT(BUG_CATALOG_TEXTS)
+  const t = useT('bugCatalog')
   return (
     <div className={`${styles.lines} ${styles.names}`} aria-hidden="true">
       {RELEASE_LINES.map(({ minor, patches }) => (
@@ -41,7 +40,7 @@ export function ReleaseBars({
   readonly userRelease: Release | null
   readonly label: string
 }) {
-  const t = useT(BUG_CATALOG_TEXTS)
+  const t = useT('bugCatalog')
   return (
     <div className={styles.lines} role="img" aria-label={label}>
       {RELEASE_LINES.map(({ minor, patches }) => {

@@ -8,12 +8,13 @@ import {
 } from '../../../model/protocol/view/bytes.ts'
 import { termColorStyle } from '../kit/term-colors.ts'
 import controls from '../kit/controls.module.css'
-import { walRecordTitle, bytesTexts, type BytesT } from './bytes-texts.ts'
+import { walRecordTitle, type BytesT } from './bytes-texts.ts'
 import styles from './RecordHexDump.module.css'
+import { getLanguage } from '../../i18n/translator.ts'
 
 /** Shows a WAL record as a hex dump next to its decoded fields. Hovering over either highlights the other. */
 export function RecordHexDump({ card }: { readonly card: WalRecordDetails }) {
-  const t = useT(bytesTexts)
+  const t = useT('walRecords')
   const [hovered, setHovered] = useState<number | null>(null)
   const { item, bytes, fields } = card
   const term = item.entry?.term ?? item.state?.term ?? item.snapshot?.term ?? 0
@@ -68,7 +69,8 @@ function formatFieldValue({ name, depth, value }: FieldView, card: WalRecordDeta
   if (name === 'length') {
     const top = card.bytes[7] ?? 0
     const bits = pad === 0 ? t('padNone') : t('padBits', { top: top.toString(16).padStart(2, '0') })
-    return `${t('frame', { record, pad })}${t.lang === 'zh' ? '。' : '. '}${bits}`
+    const { period, space } = getLanguage(t.lang).locale
+    return `${t('frame', { record, pad })}${period}${space}${bits}`
   }
   if (name === 'crc' && item.kind !== 'crc')
     return crcValid ? t('chainHolds', { before, crc: value }) : t('chainBreaks', { before, crc: value })

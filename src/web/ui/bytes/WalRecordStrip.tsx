@@ -3,7 +3,7 @@ import { type KeyboardEvent, type MouseEvent, type ReactNode, useEffect, useId, 
 import { useT } from '../../i18n/use-t.ts'
 import type { WalRecordItem, WalStripItem, WalStripView } from '../../../model/protocol/view/bytes.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
-import { isRecordGroup, stripItemTitle, bytesTexts } from './bytes-texts.ts'
+import { isRecordGroup, stripItemTitle } from './bytes-texts.ts'
 import styles from './WalRecordStrip.module.css'
 import { StripItemMark } from './StripItemMark.tsx'
 import { findNearestItem, STRIP_LAYOUT, stripWidth, STRIP_END_PADDING } from './strip-geometry.ts'
@@ -37,7 +37,7 @@ export interface WalRecordStripProps {
  */
 export function WalRecordStrip(props: WalRecordStripProps) {
   const { strip, scale, selectedOffset, linked, isPreallocated } = props
-  const t = useT(bytesTexts)
+  const t = useT('walRecords')
   const id = useId()
   const scroller = useStripScroll(props)
   const width = stripWidth(strip, scale)
@@ -225,7 +225,7 @@ function StripBackground({
   readonly id: string
   readonly isPreallocated: boolean
 }): ReactNode {
-  const t = useT(bytesTexts)
+  const t = useT('walRecords')
   const { bytes, durableBytes, broken, items } = strip
   const end = bytes * scale
   const cursor = durableBytes * scale

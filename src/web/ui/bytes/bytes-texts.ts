@@ -1,11 +1,7 @@
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import { walRecordTexts as en } from '../../i18n/en/wal-records.ts'
-import { walRecordTexts as zh } from '../../i18n/zh/wal-records.ts'
 import type { WalRecordGroup, WalRecordItem, WalStripItem } from '../../../model/protocol/view/bytes.ts'
 
-export const bytesTexts = { en, zh }
-
-export type BytesT = CatalogTranslator<typeof en>
+export type BytesT = CatalogTranslator<'walRecords'>
 
 export function isRecordGroup(item: WalStripItem): item is WalRecordGroup {
   return 'records' in item

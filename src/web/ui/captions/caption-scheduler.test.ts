@@ -8,6 +8,7 @@ import {
   pickCaptionWhilePlaying,
   type RankedEvent,
 } from './caption-scheduler.ts'
+import { getLanguage } from '../../i18n/translator.ts'
 
 const event = (id: number, at: number, facts: TraceEventData): TraceEvent => ({
   id,
@@ -18,7 +19,7 @@ const event = (id: number, at: number, facts: TraceEventData): TraceEvent => ({
 })
 const ranked = (id: number, at: number, facts: TraceEventData): RankedEvent => {
   const of = event(id, at, facts)
-  return { event: of, rank: captionRank(of) ?? 99, length: 40, zh: false }
+  return { event: of, rank: captionRank(of) ?? 99, length: 40, msPerChar: 45 }
 }
 const voteRejection: TraceEventData = {
   kind: 'vote',
@@ -80,9 +81,9 @@ const done = (request: number, status: 'ok' | 'timeout'): TraceEventData => ({
 const ms = (at: number): number => at
 
 test("a caption's dwell time grows with its length, up to 4.5 seconds", () => {
-  expect(captionDwellMs({ length: 20, zh: false })).toBe(2400)
-  expect(captionDwellMs({ length: 20, zh: true })).toBe(3700)
-  expect(captionDwellMs({ length: 400, zh: false })).toBe(4500)
+  expect(captionDwellMs({ length: 20, msPerChar: 45 })).toBe(2400)
+  expect(captionDwellMs({ length: 20, msPerChar: getLanguage('zh').locale.readingMsPerChar })).toBe(3700)
+  expect(captionDwellMs({ length: 400, msPerChar: 45 })).toBe(4500)
 })
 
 test('a higher-priority caption preempts the current one', () => {

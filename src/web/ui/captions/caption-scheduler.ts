@@ -41,15 +41,13 @@ export interface RankedEvent {
   readonly rank: number
   /** Length of the caption, in characters. */
   readonly length: number
-  readonly zh: boolean
+  /** Reading time per character in the caption's language, in real ms. */
+  readonly msPerChar: number
 }
 
-/**
- * Returns how long a caption stays on screen, in real ms: 1.5 s plus 45 ms per character (110 ms in Chinese), at most
- * 4.5 s.
- */
-export function captionDwellMs(caption: Pick<RankedEvent, 'length' | 'zh'>): number {
-  return Math.min(4500, 1500 + caption.length * (caption.zh ? 110 : 45))
+/** Returns how long a caption stays on screen, in real ms: 1.5 s plus its reading time, at most 4.5 s. */
+export function captionDwellMs(caption: Pick<RankedEvent, 'length' | 'msPerChar'>): number {
+  return Math.min(4500, 1500 + caption.length * caption.msPerChar)
 }
 
 interface QueuedCaption<T extends RankedEvent> {

@@ -1,4 +1,4 @@
-import type { Lang } from '../../../base/lang.ts'
+import { type Lang, LANGS } from '../../../base/lang.ts'
 import { asCaptionData, partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
 import { formatEventCaption } from '../../i18n/captions/event-caption.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
@@ -9,10 +9,7 @@ export interface EventCaption extends RankedEvent {
   readonly parts: readonly TextPart[]
 }
 
-const captionCache: Readonly<Record<Lang, WeakMap<TraceEvent, EventCaption | 'untold'>>> = {
-  en: new WeakMap(),
-  zh: new WeakMap(),
-}
+const captionCache = new Map(LANGS.map((lang) => [lang, new WeakMap<TraceEvent, EventCaption | 'untold'>()]))
 
 /** Rank of events that appear only in the event feed, never in the caption bar. */
 export const FEED_ONLY_RANK = 99
@@ -46,11 +43,11 @@ export function latestCaptions(
 
 function captionAt(events: readonly TraceEvent[], i: number, lang: Lang): EventCaption | 'untold' {
   const event = events[i] as TraceEvent
-  const known = captionCache[lang].get(event)
+  const known = captionCache.get(lang)?.get(event)
   if (known !== undefined) return known
   const before = CONTEXT_DEPENDENT_KINDS.has(event.kind) ? events.slice(Math.max(0, i - 400), i) : []
   const caption = buildCaption(event, before, lang)
-  captionCache[lang].set(event, caption)
+  captionCache.get(lang)?.set(event, caption)
   return caption
 }
 
@@ -61,7 +58,13 @@ function buildCaption(event: TraceEvent, before: readonly TraceEvent[], lang: La
   const parts = routineCommitParts(event, before, lang) ?? formatEventCaption(event, lang)
   if (parts === null) return 'untold'
   const rank = captionRank(event, before) ?? FEED_ONLY_RANK
-  return { event, rank, parts, length: partsToPlainText(parts).length, zh: lang === 'zh' }
+  return {
+    event,
+    rank,
+    parts,
+    length: partsToPlainText(parts).length,
+    msPerChar: getLanguage(lang).locale.readingMsPerChar,
+  }
 }
 
 /** Returns the short caption for a routine commit, or null for any other event. */

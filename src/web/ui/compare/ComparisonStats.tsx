@@ -1,10 +1,8 @@
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import type { compareTexts as en } from '../../i18n/en/compare.ts'
 import { formatLocalizedDuration } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { RunStats, RunMilestone, RunComparisonResult } from '../../../model/claims/run-comparison.ts'
-import { COMPARE_TEXTS } from '../kit/compare-texts.ts'
 import styles from './Compare.module.css'
 
 const ROWS = {
@@ -18,7 +16,7 @@ const ROWS = {
 
 /** Shows where two runs diverge and a table of their statistics so far, emphasizing the differences. */
 export function ComparisonStats({ runs }: { readonly runs: RunComparisonResult }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   const { divergence, a, b, until } = runs
   const value = (row: keyof typeof ROWS, run: RunStats): string => {
     const amount = run[ROWS[row]]
@@ -76,7 +74,7 @@ function MilestoneText({
   readonly milestone: RunMilestone | null
   readonly from: SimMicros
 }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   if (milestone === null) return t('never')
   const words = formatMilestone(milestone, t)
   return milestone.at === from
@@ -84,7 +82,7 @@ function MilestoneText({
     : t('later', { words, after: formatLocalizedDuration(milestone.at - from, t.lang) })
 }
 
-function formatMilestone(milestone: RunMilestone, t: CatalogTranslator<typeof en>): string {
+function formatMilestone(milestone: RunMilestone, t: CatalogTranslator<'compare'>): string {
   switch (milestone.kind) {
     case 'stands':
     case 'leads':

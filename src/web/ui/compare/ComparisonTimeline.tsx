@@ -6,7 +6,6 @@ import type { Session } from '../../session/session.ts'
 import { overviewLengthMs } from '../../scene/timeline/axis.ts'
 import { buildLaneSpans } from '../../scene/timeline/lanes.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { COMPARE_TEXTS } from '../kit/compare-texts.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
 import { LaneBar } from '../timeline/LaneBar.tsx'
@@ -43,7 +42,7 @@ function Lines({
   readonly divergesAt: SimMicros | null
   readonly width: number
 }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   const session = useSession()
   const [total, setTotal] = useState(() =>
     overviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),

@@ -1,7 +1,6 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
-import { COMPARE_TEXTS } from '../kit/compare-texts.ts'
 import controls from '../kit/controls.module.css'
 
 /** Links to a story in which the disabled safety rule matters, since in most runs it makes no difference. */
@@ -12,7 +11,7 @@ export function RuleStoryLink({
   readonly with: ClusterConfig
   readonly without: ClusterConfig
 }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   const session = useSession()
   const rule = without.rulesOff.find((one) => !kept.rulesOff.includes(one))
   if (rule === undefined) return null

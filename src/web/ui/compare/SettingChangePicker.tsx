@@ -9,14 +9,13 @@ import {
   type SettingChange,
 } from '../../../model/recording/setting-change.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { COMPARE_TEXTS } from '../kit/compare-texts.ts'
 import { ReleaseSelect } from '../kit/ReleaseSelect.tsx'
 import styles from './Compare.module.css'
 import { formatChangeLabel } from './format-setting.ts'
 
 /** Lets the user pick the one setting or safety rule that differs in the comparison run. */
 export function SettingChangePicker({ chosen }: { readonly chosen: SettingChange }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   const recording = useApp(({ run }) => run.recording)
   const session = useSession()
   const list = useRef<HTMLDivElement>(null)
@@ -75,7 +74,7 @@ function SettingChangeOption({
   readonly change: SettingChange
   readonly chosen: SettingChange
 }) {
-  const t = useT(COMPARE_TEXTS)
+  const t = useT('compare')
   const page = useT()
   const session = useSession()
   const id = useId()

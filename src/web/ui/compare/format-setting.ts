@@ -1,12 +1,11 @@
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import type { compareTexts } from '../../i18n/en/compare.ts'
-import type { Translator } from '../../i18n/translator.ts'
+import { type Translator, getLanguage } from '../../i18n/translator.ts'
 import type { SettingChange } from '../../../model/recording/setting-change.ts'
 import type { ClusterConfig, SafetyRule } from '../../../model/recording/config.ts'
 import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
 import { formatSetting } from '../../../model/recording/settings.ts'
 
-type CompareTranslator = CatalogTranslator<typeof compareTexts>
+type CompareTranslator = CatalogTranslator<'compare'>
 
 /** Formats a run's value of the compared setting, such as `pre-vote off`. */
 export function formatComparedSetting(
@@ -29,7 +28,7 @@ export function formatComparedSetting(
     case 'rulesOff': {
       const rules = getDisabledRules(config)
         .map((rule) => page(`rules.${rule}`))
-        .join(t.lang === 'zh' ? '；' : '; ')
+        .join(getLanguage(t.lang).locale.semicolon)
       return rules === '' ? t('everyRule') : t('without', { rules })
     }
     default:

@@ -3,7 +3,6 @@ import { useApp } from '../../session/session-context.tsx'
 import type { GroupedLogLine } from '../../../model/protocol/view/drill.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { createIdReplacer } from '../panels/members/server-lines.ts'
-import { DRILL_TEXTS } from './drill-texts.ts'
 import styles from './OnCallLayout.module.css'
 
 /** Server logs during a drill. Repeated lines are grouped into one with a count. */
@@ -16,7 +15,7 @@ export function DrillServerLogs({
   readonly clock: (at: SimMicros) => string
   readonly hidden: boolean
 }) {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const members = useApp(({ moment }) => moment?.world.members) ?? []
   const named = createIdReplacer(members)
   // Raft prefixes its lines with the member's name, which is already shown.

@@ -1,12 +1,11 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
 import styles from '../story/StoryTitle.module.css'
-import { DRILL_TEXTS } from './drill-texts.ts'
 import { PLAYGROUND } from '../../session/route.ts'
 
 /** Header title of the current drill, with a link that leaves it. */
 export function DrillTitle() {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const session = useSession()
   const title = useStory(({ context }) => context.story?.title)
   const leave = (): void => {

@@ -16,12 +16,10 @@ import { ConsolePanel } from '../panels/console/ConsolePanel.tsx'
 import { groupAlerts } from '../panels/metrics/alert-groups.ts'
 import { describeAlert } from '../panels/metrics/AlertList.tsx'
 import { MetricsCharts } from '../panels/metrics/MetricsCharts.tsx'
-import { metricsTexts } from '../panels/metrics/metrics-texts.ts'
 import { usePanelQuery, usePanelQueryAt } from '../panels/use-panel-query.ts'
 import { startFrameLoop } from '../stage/frame-loop.ts'
 import { StageCover } from './StageCover.tsx'
 import type { Drill } from './drill.ts'
-import { DRILL_TEXTS } from './drill-texts.ts'
 import { DrillServerLogs } from './DrillServerLogs.tsx'
 import styles from './OnCallLayout.module.css'
 import { formatMinutesSeconds, createDrillClock } from './wall-clock.ts'
@@ -31,7 +29,7 @@ const CHARTS: readonly ChartId[] = ['leader', 'writes', 'puts', 'fsync', 'sends'
 
 /** Dashboard of a running drill: the alert, metrics, console and server logs, as in a real incident. */
 export function IncidentDashboard({ drill }: { readonly drill: Drill }) {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const session = useSession()
   const { alertPos } = drill
   const clock = createDrillClock(drill)
@@ -119,7 +117,7 @@ const TOOLS = ['metrics', 'console', 'logs'] as const
 type Tool = (typeof TOOLS)[number]
 
 function ToolSwitcher({ chosen, choose }: { readonly chosen: Tool; readonly choose: (tool: Tool) => void }) {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const page = useT()
   return (
     <div className={`${controls.segments} ${styles.choice}`} role="group" aria-label={t('tools')}>
@@ -140,8 +138,8 @@ function ToolSwitcher({ chosen, choose }: { readonly chosen: Tool; readonly choo
 
 /** Shows the drill's alert as it was when it fired, even if it has resolved since. */
 function AlertBanner({ drill }: { readonly drill: Drill }) {
-  const t = useT(DRILL_TEXTS)
-  const m = useT(metricsTexts)
+  const t = useT('drill')
+  const m = useT('metrics')
   const {
     alertPos,
     task: { alert },
@@ -181,7 +179,7 @@ function Objective({ drill: { step, story } }: { readonly drill: Drill }) {
 }
 
 function ConsoleHint() {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   return (
     <p>
       <RichText parts={fillCaptionTemplate(t('hands'), {}, t.lang)} />
@@ -190,7 +188,7 @@ function ConsoleHint() {
 }
 
 function ElapsedTime({ drill: { alertPos, task } }: { readonly drill: Drill }) {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const [after, setAfter] = useState('0:00')
   usePlayhead((at) => setAfter(formatMinutesSeconds(at - alertPos.at)))
   return (

@@ -11,7 +11,6 @@ import { RichText } from '../kit/RichText.tsx'
 import { usePanelQueryAt } from '../panels/use-panel-query.ts'
 import { findNextStory } from '../story/story-navigation.ts'
 import type { FinishedDrill } from './drill.ts'
-import { DRILL_TEXTS } from './drill-texts.ts'
 import { suppressKeysUntilPause } from './suppress-typing.ts'
 import { findFirstMutation, buildIncidentTimeline } from './incident-timeline.ts'
 import styles from './IncidentReport.module.css'
@@ -28,7 +27,7 @@ export function IncidentReport({
   readonly incident: FinishedDrill
   readonly onReplay: () => void
 }) {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const session = useSession()
   const guide = useGuide(t.lang)
   const { source, story, task, step, alertPos } = drill

@@ -1,6 +1,5 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
-import { DRILL_TEXTS } from './drill-texts.ts'
 import styles from './OnCallLayout.module.css'
 
 /**
@@ -14,7 +13,7 @@ export function StageCover({
   /** Error that prevents the drill from loading, or null. */
   readonly problem?: string | null
 }) {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const members = useApp(({ run }) => run.recording?.config.initialCluster)
   // Shrink the outlines for larger clusters.
   const scale = Math.min(1, 4 / (members?.length ?? 1))

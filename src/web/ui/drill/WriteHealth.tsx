@@ -1,7 +1,6 @@
 import { useT } from '../../i18n/use-t.ts'
 import type { DrillView } from '../../../model/protocol/view/drill.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { DRILL_TEXTS } from './drill-texts.ts'
 import styles from './OnCallLayout.module.css'
 
 /** Time after which an etcd client gives up on a request. */
@@ -21,7 +20,7 @@ export function WriteHealth({
   readonly now: SimMicros
   readonly clock: (at: SimMicros) => string
 }) {
-  const t = useT(DRILL_TEXTS)
+  const t = useT('drill')
   const { waiting, failed, since, took } = view
   return (
     <section className={styles.writes}>

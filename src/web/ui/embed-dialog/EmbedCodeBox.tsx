@@ -11,11 +11,10 @@ import {
   type EmbedCodeFormat,
   type EmbedSpec,
 } from './embed-code.ts'
-import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
 
 /** Shows the embed code in a choice of formats, with a copy button. */
 export function EmbedCodeBox({ spec }: { readonly spec: EmbedSpec }) {
-  const t = useT(EMBED_DIALOG_TEXTS)
+  const t = useT('embedDialog')
   const [kind, setKind] = useState<EmbedCodeFormat>('html')
   /** The code copied last, and whether copying succeeded. */
   const [copied, setCopied] = useState<readonly [code: string, done: boolean] | null>(null)

@@ -16,9 +16,9 @@ import {
   DEFAULT_EMBED_OPTIONS,
   type EmbedOptions,
 } from './embed-options.ts'
-import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
 import { EmbedPreview } from './EmbedPreview.tsx'
 import { useEmbedContent } from './use-embed-content.ts'
+import { LANGUAGES, LANGS } from '../../../base/lang.ts'
 
 /**
  * Dialog for embedding the current moment in another page, with options, a live preview and the code. `imageButtons`
@@ -31,7 +31,7 @@ export function EmbedDialog({
   readonly imageButtons: ReactNode
   readonly onClose: () => void
 }) {
-  const t = useT(EMBED_DIALOG_TEXTS)
+  const t = useT('embedDialog')
   const page = useT()
   const [embedOptions, setEmbedOptions] = useState<EmbedOptions>(DEFAULT_EMBED_OPTIONS)
   const content = useEmbedContent(embedOptions)
@@ -124,11 +124,7 @@ export function EmbedDialog({
           />
           <SegmentedField
             label={t('language')}
-            options={[
-              [null, t('asSite')],
-              ['en', 'English'],
-              ['zh', '中文'],
-            ]}
+            options={[[null, t('asSite')], ...LANGS.map((lang) => [lang, LANGUAGES[lang].name] as const)]}
             value={embedOptions.lang}
             onChange={(lang) => update({ lang })}
           />

@@ -5,7 +5,6 @@ import { useT } from '../../i18n/use-t.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { embedHeightAt } from './embed-code.ts'
 import styles from './EmbedDialog.module.css'
-import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
 import { FIXED_EMBED_WIDTH, type EmbedOptions } from './embed-options.ts'
 
 /** Narrowest preview width in pixels, that of a phone. */
@@ -21,7 +20,7 @@ export function EmbedPreview({
   readonly attributes: ReadonlyMap<string, string>
   readonly site: string
 }) {
-  const t = useT(EMBED_DIALOG_TEXTS)
+  const t = useT('embedDialog')
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [column, setColumn] = useState(Infinity)
   const maxWidth = size.width

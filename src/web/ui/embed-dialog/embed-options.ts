@@ -1,5 +1,6 @@
 import { DEFAULT_EMBED_PARTS } from '../../../embed/element/frame-url.ts'
 import type { EmbeddablePanelId } from '../../session/store/panels.ts'
+import type { Lang } from '../../../base/lang.ts'
 
 export const EMBED_ASPECT_RATIOS = ['3/2', '4/3', '16/9', '1/1'] as const
 /** Width in pixels of a fixed-size embed. It still shrinks to fit a narrower column. */
@@ -16,7 +17,7 @@ export interface EmbedOptions {
   readonly ratio: (typeof EMBED_ASPECT_RATIOS)[number]
   /** Color theme, or null to follow the host page. */
   readonly theme: 'light' | 'dark' | null
-  readonly lang: 'en' | 'zh' | null
+  readonly lang: Lang | null
   readonly controls: 'none' | 'play' | 'full'
   readonly canSeek: boolean
   readonly canAct: boolean

@@ -11,7 +11,6 @@ import { isLeaderCutOff } from '../../scene/stage-annotations.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
 import { marksToSvg } from '../../scene/to-svg-string.ts'
 import { sceneTexts } from '../stage/scene-texts.ts'
-import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
 
 /** Poster size for the default 3:2 embed. */
 export const DEFAULT_POSTER_SIZE = posterSize(3 / 2)
@@ -69,7 +68,7 @@ export function renderPoster(
   const alt = buildAltText(still, selected, lang)
   const sentence =
     givenCaption ??
-    createCatalogTranslator(EMBED_DIALOG_TEXTS, lang)('run', { seconds: (still.at / 1_000_000).toFixed(1) })
+    createCatalogTranslator('embedDialog', lang)('run', { seconds: (still.at / 1_000_000).toFixed(1) })
   const svg = marksToThemedSvg(marks, size, palettes, { title: alt, desc: sentence })
   return { ...size, svg, src: svgToDataUrl(svg), alt, sentence }
 }
@@ -94,7 +93,7 @@ export function marksToThemedSvg(
 function buildAltText({ world }: StillFrame, selected: string | null, lang: Lang): string {
   const { members, cluster, links } = world
   const leader = members.find(({ name }) => name === cluster.leader)
-  return createCatalogTranslator(EMBED_DIALOG_TEXTS, lang)('picture', {
+  return createCatalogTranslator('embedDialog', lang)('picture', {
     members: members.length,
     leader: leader?.name ?? null,
     term: leader?.term ?? cluster.term,

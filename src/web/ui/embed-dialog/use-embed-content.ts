@@ -28,7 +28,6 @@ import {
   type EmbedOptions,
   type EmbedStartHashes,
 } from './embed-options.ts'
-import { EMBED_DIALOG_TEXTS } from './embed-dialog-texts.ts'
 import { DEFAULT_POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
 
 /** The content to embed: the displayed moment and the scene or lesson it belongs to. */
@@ -43,7 +42,7 @@ export interface EmbedContent extends Omit<EmbedSpec, 'options' | 'attributes'> 
  * Returns the current content to embed. Playback is held while the dialog is open, but a story may still be advancing.
  */
 export function useEmbedContent(options: EmbedOptions): EmbedContent {
-  const t = useT(EMBED_DIALOG_TEXTS)
+  const t = useT('embedDialog')
   const { lang } = t
   const session = useSession()
   const moment = useApp((state) => state.moment)

@@ -150,7 +150,8 @@ function Sources({ why }: { readonly why: WhyCardData }) {
         {rule}
         {off.length > 0 && (
           <strong className={styles.off}>
-            {t('why.offHere')} {off.map((one) => t(`rules.${one}`)).join(t.lang === 'zh' ? '；' : '; ')}
+            {t('why.offHere')}{' '}
+            {off.map((one) => t(`rules.${one}`)).join(getLanguage(t.lang).locale.semicolon)}
           </strong>
         )}
         {bugs.length > 0 && (

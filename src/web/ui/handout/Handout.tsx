@@ -1,11 +1,8 @@
 import { Fragment } from 'react'
 import { createPortal } from 'react-dom'
 
-import type { BilingualCatalog } from '../../i18n/catalog.ts'
-import { handoutTexts as en } from '../../i18n/en/handout.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { handoutTexts as zh } from '../../i18n/zh/handout.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
 import { FULL_DETAIL } from '../../../model/protocol/view/layers.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
@@ -13,7 +10,6 @@ import type { Prose } from '../../../model/story/page.ts'
 import type { StoryCaption, StoryStep, PlayedStory } from '../../../model/story/story.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { RichText } from '../kit/RichText.tsx'
 import { buildHighlights } from '../kit/build-highlights.ts'
 import styles from './Handout.module.css'
@@ -21,16 +17,14 @@ import { getLessonDetail } from '../kit/lesson-layers.ts'
 import { StillFrameImage } from './StillFrameImage.tsx'
 import { useHandoutStories } from './use-handout-stories.ts'
 
-const TEXTS: BilingualCatalog<typeof en> = { en, zh }
-
 /**
  * Printable handout of the open story or a playlist: each step as an image with its caption and questions, then the
  * answers on separate pages.
  */
 export function Handout({ list }: { readonly list: string | null }) {
-  const t = useT(TEXTS)
+  const t = useT('handout')
   const session = useSession()
-  const tGuide = useT(GUIDE_TEXTS)
+  const tGuide = useT('guide')
   const isUserWritten = useStory(({ context }) => list === null && context.source?.kind === 'story')
   const { title, stories } = useHandoutStories(list)
   const drawn = stories === null || stories === 'failed' ? null : stories
@@ -107,7 +101,7 @@ function Step({
   page,
   still,
 }: StepProps & { readonly page: string; readonly still: StillFrame }) {
-  const t = useT(TEXTS)
+  const t = useT('handout')
   const { say, note, answers, values, highlights } = stop
   const n = story.steps.indexOf(stop) + 1
   const parts = proseToTextParts(say, values, story.lang)
@@ -143,7 +137,7 @@ function Step({
 }
 
 function Answers({ stop, story }: StepProps) {
-  const t = useT(TEXTS)
+  const t = useT('handout')
   const renderProse = (prose: Prose | null, { values }: StoryCaption) => (
     <RichText parts={proseToTextParts(prose ?? [], values, story.lang)} />
   )

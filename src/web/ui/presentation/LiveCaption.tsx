@@ -3,14 +3,13 @@ import { formatIdleCaption } from '../../i18n/captions/idle.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { RichText } from '../kit/RichText.tsx'
 import type { CurrentCaption } from '../captions/use-caption.ts'
 import { CaptionLine } from '../story/CaptionLine.tsx'
 
 /** Caption in presentation mode that narrates the run itself when no story does. */
 export function LiveCaption({ narration }: { readonly narration: CurrentCaption }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const world = useWorldWithoutTimers()
   // The idle caption talks about majorities, which would be wrong with the majority rule off.
   const isMajorityRuleOff = useApp(

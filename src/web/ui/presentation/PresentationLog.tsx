@@ -13,7 +13,6 @@ import { useHighlights } from '../kit/use-highlights.ts'
 import { logCellState, type LogCellState } from '../panels/log/log-layout.ts'
 import { previousCaptionTime } from '../kit/truncated-entries.ts'
 import { buildPresentationLogRows } from './log-rows.ts'
-import { PRESENTATION_TEXTS } from './presentation-texts.ts'
 import styles from './PresentationLog.module.css'
 
 /** Number of log rows shown beside the stage. */
@@ -24,7 +23,7 @@ const MAX_ROWS = 6
  * entries.
  */
 export function PresentationLog() {
-  const t = useT(PRESENTATION_TEXTS)
+  const t = useT('presentation')
   const world = useWorldWithoutTimers()
   const [entries, events] = useApp(({ run, moment }) => [run.entries, moment?.events])
   const since = useStory(({ context }) => previousCaptionTime(context))
@@ -99,7 +98,7 @@ function Entry({
   readonly state: LogCellState
   readonly isHighlighted?: boolean
 }) {
-  const { lang } = useT(PRESENTATION_TEXTS)
+  const { lang } = useT('presentation')
   return (
     <span
       className={styles.entry}

@@ -16,7 +16,6 @@ import { getStoryMode, computeNextPosition, getCaptionAt } from '../../session/m
 import { getPlaylistLinks, type Guide } from '../../../model/story/guide.ts'
 import { sourceToPageName } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { isOverlayOpen } from '../kit/overlay.ts'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
@@ -32,7 +31,6 @@ import { planPresentationSidebar } from './sidebar-plan.ts'
 import { PresentationSidebar } from './PresentationSidebar.tsx'
 import { LiveCaption } from './LiveCaption.tsx'
 import { SceneListDialog } from './SceneListDialog.tsx'
-import { PRESENTATION_TEXTS } from './presentation-texts.ts'
 import styles from './PresentationView.module.css'
 import { useCaptionStepper } from './use-caption-stepper.ts'
 
@@ -56,8 +54,8 @@ export function PresentationView({
   readonly onLeave: () => void
   readonly children: ReactNode
 }) {
-  const t = useT(PRESENTATION_TEXTS)
-  const tGuide = useT(GUIDE_TEXTS)
+  const t = useT('presentation')
+  const tGuide = useT('guide')
   const session = useSession()
   const guide = useGuideForNavigation()
   const now = useStory((state) => state)
@@ -211,7 +209,7 @@ function SceneHeading({
   readonly onBreak: () => void
   readonly onCode: () => void
 }) {
-  const t = useT(PRESENTATION_TEXTS)
+  const t = useT('presentation')
   const { story, step, answer } = now.context
   if (story === null || step > 0 || answer !== null || !isStoryNarrating(now)) return null
   return (
@@ -240,7 +238,7 @@ function SceneHeading({
 
 /** Large fault injection buttons, such as crash, cut and heal. */
 function FaultTools({ onDone }: { readonly onDone: () => void }) {
-  const t = useT(PRESENTATION_TEXTS)
+  const t = useT('presentation')
   const page = useT()
   const world = useWorldWithoutTimers()
   const selection = useApp(({ view }) => view.selection)
@@ -293,7 +291,7 @@ function ExerciseInstructions({
 
 /** Story progress bar along the bottom edge of the screen. */
 function Progress({ now }: { readonly now: StoryState }) {
-  const t = useT(PRESENTATION_TEXTS)
+  const t = useT('presentation')
   const { story, step } = now.context
   const of = story?.steps.length ?? 0
   if (of < 2) return null

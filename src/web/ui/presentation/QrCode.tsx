@@ -1,7 +1,6 @@
 import { encode } from 'uqr'
 
 import { useT } from '../../i18n/use-t.ts'
-import { PRESENTATION_TEXTS } from './presentation-texts.ts'
 import styles from './PresentationView.module.css'
 
 /**
@@ -12,7 +11,7 @@ const MAX_LINK_LENGTH = 1200
 
 /** Shows a link as a QR code for an audience to scan. */
 export function QrCode({ link }: { readonly link: string }) {
-  const t = useT(PRESENTATION_TEXTS)
+  const t = useT('presentation')
   if (link.length > MAX_LINK_LENGTH) return <span className={styles.end}>{t('qrTooLong')}</span>
   const { data, size } = encode(link, { ecc: 'L', border: 4 })
   const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { LANGS } from '../../i18n/catalog.ts'
+import { LANGS } from '../../../base/lang.ts'
 import { getTranslator } from '../../i18n/translator.ts'
 import type { WriteOutcome } from '../../../model/claims/claim.ts'
 import { estimateTextWidth } from '../../scene/text-width.ts'

@@ -14,7 +14,6 @@ import type { Guide } from '../../../model/story/guide.ts'
 import { VERIFIED_RELEASES_BY_STORY } from '../../../model/story/verified-releases.ts'
 import { sourceToPageName, pageNameToSource } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { CaptionFigure } from './CaptionFigure.tsx'
 import { askRandomQuestion } from './story-navigation.ts'
 import { FollowUpsButton } from './FollowUpsButton.tsx'
@@ -22,7 +21,7 @@ import styles from './StoryStrip.module.css'
 
 /** Content next to a story caption: its figure and the step's extra actions, such as replay and follow-up questions. */
 export function CaptionExtras({ now, guide }: { readonly now: StoryState; readonly guide: Guide | null }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
   const isEmbedded = useApp(({ view }) => view.embed !== null)

@@ -5,11 +5,11 @@ import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx
 import type { StoryContext } from '../../session/machines/story-state.ts'
 import { entryKey } from '../../session/store/entry-store.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { getCurrentCaption } from '../kit/current-caption.ts'
 import { termColorStyle } from '../kit/term-colors.ts'
 import { buildStoryFigure, type MemberLogEnd, type CaptionContent } from './story-figure.ts'
 import styles from './CaptionFigure.module.css'
+import { getLanguage } from '../../i18n/translator.ts'
 
 /** Shows the figure for the current story caption, if it has one. */
 export function CaptionFigure({ context }: { readonly context: StoryContext }) {
@@ -52,7 +52,7 @@ function Figure({ content }: { readonly content: CaptionContent }) {
 const ORDER = ['acked', 'stored', 'missing', 'down'] as const
 
 function TallyFigure({ count, write }: { readonly count: VoterTally; readonly write: string | null }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const { pips, quorum, term, of, by } = count
   const sorted = ORDER.flatMap((state) => pips.filter((pip) => pip.state === state))
   const have = sorted.filter(({ state }) => state === 'acked' || (of === 'disks' && state === 'stored'))
@@ -62,7 +62,7 @@ function TallyFigure({ count, write }: { readonly count: VoterTally; readonly wr
       : of === 'disks'
         ? t('countDisks', { write, n: have.length })
         : t('countRunning')
-  const names = have.map(({ name }) => name).join(t.lang === 'zh' ? '、' : ', ')
+  const names = have.map(({ name }) => name).join(getLanguage(t.lang).locale.listSeparator)
   return (
     <figure className={styles.figure} style={termColorStyle(term)}>
       <div role="img" aria-label={t('counted', { what, names, n: have.length, of: pips.length, quorum })}>
@@ -89,7 +89,7 @@ function TallyFigure({ count, write }: { readonly count: VoterTally; readonly wr
 
 /** Compares the last entries of logs, first by term and then by index. */
 function LogEndComparison({ ends }: { readonly ends: readonly MemberLogEnd[] }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   return (
     <figure className={styles.figure}>
       <div className={styles.ends}>

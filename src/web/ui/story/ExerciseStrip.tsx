@@ -13,7 +13,6 @@ import type { Pos } from '../../../model/position.ts'
 import { formatSetting } from '../../../model/recording/settings.ts'
 import { copyText } from '../kit/copy-text.ts'
 import controls from '../kit/controls.module.css'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { RichText } from '../kit/RichText.tsx'
 import styles from './ExerciseStrip.module.css'
 import { findNextStory } from './story-navigation.ts'
@@ -27,7 +26,7 @@ interface ExerciseProps {
 
 /** Strip with an exercise's instructions and goal progress. `children` is the live narration of the user's run. */
 export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readonly children: ReactNode }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const { hints: opened, story, problem, solved: at, goalsReached, captionValues, setupDiffers } = now.context
   const [stop] = story?.steps ?? []
   const { goals = [], hints = [], solved = [], free = [] } = story?.task ?? {}
@@ -116,7 +115,7 @@ function GoalChecklist({
   readonly labels: readonly string[]
   readonly reached: readonly boolean[]
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   return (
     <ul className={styles.goals}>
       {/* List a condition shared by two goals only once. */}
@@ -139,7 +138,7 @@ function GoalChecklist({
 
 /** Exercise buttons, in the position of a lesson's Back and Next: restart, and the next hint or exercise. */
 function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly children: ReactNode }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const { hints: opened, story, source } = now.context
   const isSolved = now.matches('solved')
@@ -186,7 +185,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
 
 /** Buttons to copy a solution link for grading and to seek to the moment when the goal was reached. */
 function SolutionActions({ at }: { readonly at: Pos }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const copy = (): void => {
     const link = session.link(at)
@@ -225,7 +224,7 @@ function useCollapsedInstructions(stays: boolean): readonly [isFolded: boolean, 
 
 /** Control for an adjustable setting. Changing it restarts the exercise with the new value. */
 function AdjustableSetting({ name }: { readonly name: string }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const page = useT()
   const session = useSession()
   const value = useApp(({ run }) => (run.recording === null ? '' : formatSetting(run.recording.config, name)))

@@ -7,7 +7,6 @@ import { useSession } from '../../session/session-context.tsx'
 import { linkedPageName, pageNameToSource } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { RichText } from '../kit/RichText.tsx'
 import { getCurrentCaption } from '../kit/current-caption.ts'
 import styles from './FollowUpsButton.module.css'
@@ -17,7 +16,7 @@ import styles from './FollowUpsButton.module.css'
  * step.
  */
 export function FollowUpsButton({ context }: { readonly context: StoryContext }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const [isOpen, open] = useState(false)
   const now = getCurrentCaption(context)

@@ -10,7 +10,6 @@ import type { Guide } from '../../../model/story/guide.ts'
 import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
 import { isBugCatalog, type StorySource } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { isOverlayOpen } from '../kit/overlay.ts'
 import { findNextStory, goToPreviousStep, goToNextStep, findPreviousStory } from './story-navigation.ts'
 import styles from './StoryStrip.module.css'
@@ -29,7 +28,7 @@ export function StepNav({
   /** Content shown below the buttons instead of the default hint. */
   readonly children: ReactNode
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const next = useRef<HTMLButtonElement>(null)
   const { story, step, answer, streak, randomQuestion } = now.context

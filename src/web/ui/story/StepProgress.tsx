@@ -1,6 +1,5 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import type { StoryNavItem } from './nav-items.ts'
 import styles from './StepProgress.module.css'
 
@@ -9,7 +8,7 @@ import styles from './StepProgress.module.css'
  * clickable.
  */
 export function StepProgress({ items }: { readonly items: readonly StoryNavItem[] }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const here = items.findIndex(({ isCurrent }) => isCurrent)
   if (items.length === 0) return null

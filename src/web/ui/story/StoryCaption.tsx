@@ -6,16 +6,16 @@ import { getCurrentStep, type StoryContext } from '../../session/machines/story-
 import { useSession } from '../../session/session-context.tsx'
 import type { StoryBranch } from '../../../model/story/story.ts'
 import { GlossaryText } from '../kit/GlossaryText.tsx'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { RichText } from '../kit/RichText.tsx'
 import { getCurrentCaption } from '../kit/current-caption.ts'
 import { TransitionCaption } from './TransitionCaption.tsx'
 import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
+import { getLanguage } from '../../i18n/translator.ts'
 
 /** Shows the current story step: a caption, or a quiz question with its answers. */
 export function StoryCaption({ now }: { readonly now: StoryState }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const { context } = now
   if (now.matches('failed')) return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
   const caption = getCurrentCaption(context)
@@ -45,7 +45,7 @@ function ChosenAnswer({
 }: {
   readonly context: StoryContext
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const stop = getCurrentStep({ story, step: replied?.step ?? step })
   const branch = [...(stop?.answers ?? []), ...(stop?.asides ?? [])][replied?.answer ?? answer ?? -1]
   if (story === null || stop === null || branch === undefined) return null
@@ -54,7 +54,7 @@ function ChosenAnswer({
   )
   if (branch.right === null) return <p className={styles.chosenAnswer}>{renderBranch(branch)}</p>
   const right = stop.answers.find((one) => one.right === true)
-  const gap = t.lang === 'zh' ? '' : ' '
+  const gap = getLanguage(t.lang).locale.space
   return (
     <p className={styles.chosenAnswer}>
       <b>{t(!chosen ? 'answerIs' : branch.right ? 'isRight' : 'isWrong')}</b>
@@ -72,7 +72,7 @@ function ChosenAnswer({
 }
 
 function QuizAnswers({ choices }: { readonly choices: readonly (readonly TextPart[])[] }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   return (
     <div className={styles.choices} role="group" aria-label={t('answers')}>

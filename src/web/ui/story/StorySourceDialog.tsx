@@ -4,7 +4,6 @@ import { useT } from '../../i18n/use-t.ts'
 import { copyText } from '../kit/copy-text.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import styles from './StoryStrip.module.css'
 
 /** Dialog that shows a story's Markdown source, with a copy button. */
@@ -15,7 +14,7 @@ export function StorySourceDialog({
   readonly text: string
   readonly onClose: () => void
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const [copied, setCopied] = useState(false)
   return (
     <Dialog label={t('script')} className={styles.dialog} onClose={onClose}>

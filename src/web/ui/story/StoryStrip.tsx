@@ -5,7 +5,6 @@ import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import { getStoryMode, getCurrentStep } from '../../session/machines/story-state.ts'
 import { useApp, useStory } from '../../session/session-context.tsx'
 import type { EmbedSettings } from '../../session/store/app-state.ts'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { CaptionExtras } from './CaptionExtras.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
 import { canShowFigure } from './can-show-figure.ts'
@@ -22,7 +21,7 @@ import { StepNav } from './StepNav.tsx'
  * the user explores freely.
  */
 export function StoryStrip({ children }: { readonly children: ReactNode }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const guide = useGuideForNavigation()
   const now = useStory((state) => state)
   const embed = useApp(({ view }) => view.embed)

@@ -5,17 +5,17 @@ import { useT } from '../../i18n/use-t.ts'
 import { getStoryMode, type StoryContext } from '../../session/machines/story-state.ts'
 import { useSession, useStory } from '../../session/session-context.tsx'
 import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
-import { GUIDE_TEXTS } from '../kit/guide-texts.ts'
 import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
 import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
 import { StorySourceDialog } from './StorySourceDialog.tsx'
 import styles from './StoryTitle.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { PLAYGROUND } from '../../session/route.ts'
+import type { CatalogTranslator } from '../../i18n/catalog.ts'
 
 /** Header title of the open story, with its progress and a menu of steps and actions. */
 export function StoryTitle({ phone }: { readonly phone: boolean }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const guide = useGuideForNavigation()
   const context = useStory((state) => state.context)
@@ -105,7 +105,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
 function formatProgress(
   context: StoryContext,
   navItems: readonly StoryNavItem[],
-  t: ReturnType<typeof useT<typeof GUIDE_TEXTS.en>>,
+  t: CatalogTranslator<'guide'>,
 ): string {
   if (getStoryMode(context) === 'exercise') return t(context.solved === null ? 'yourTurn' : 'isSolved')
   if (context.randomQuestion !== null) return t('inARow', { n: context.streak, of: REQUIRED_STREAK })

@@ -3,8 +3,7 @@ import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
 import type { TextPart } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
-import type { Layer } from '../../../model/protocol/view/layers.ts'
-import { LAYERS } from '../../../model/protocol/view/layers.ts'
+import { type Layer, LAYERS } from '../../../model/protocol/view/layers.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
@@ -12,7 +11,7 @@ import { buildTourContext } from './tour-context.ts'
 import styles from './TourStrip.module.css'
 import { selectSuggestedKey, TourPlayer, selectSeenSteps } from './tour-player.ts'
 import { pickTourStep, type TourStep } from './tour-steps.ts'
-import { TOUR_TEXTS, TOUR_CAPTIONS, type TourCaptionKey } from './tour-texts.ts'
+import type { TourCaptionKey } from './tour-texts.ts'
 import { TourExitLinks } from './TourExitLinks.tsx'
 
 /**
@@ -20,7 +19,7 @@ import { TourExitLinks } from './TourExitLinks.tsx'
  * tour.
  */
 export function TourStrip({ children }: { readonly children: ReactNode }) {
-  const t = useT(TOUR_TEXTS)
+  const t = useT('tour')
   const session = useSession()
   const over = useApp(({ view }) => view.tour?.endedAtAction !== null)
   const [player] = useState(() => new TourPlayer(session))
@@ -61,7 +60,7 @@ export function TourStrip({ children }: { readonly children: ReactNode }) {
 
 /** Renders a tour caption with its bold lead on the first line and the rest below. */
 function TourCaption({ step: { captionKey, facts } }: { readonly step: TourStep }) {
-  const t = useT(TOUR_CAPTIONS)
+  const t = useT('tourCaptions')
   const parts = fillCaptionTemplate(t(captionKey), facts, t.lang)
   const end = parts.findIndex(({ strong }) => !strong)
   const rest = parts
@@ -150,7 +149,7 @@ interface TourActionProps {
  * The tour's prompt, key input and action button. The same button is used for every step so that it keeps the focus.
  */
 function TourAction({ step, player, onBusy }: TourActionProps) {
-  const t = useT(TOUR_TEXTS)
+  const t = useT('tour')
   const session = useSession()
   const leader = useApp(({ moment }) => moment?.world.cluster.leader ?? null)
   const offered = useApp(selectSuggestedKey)

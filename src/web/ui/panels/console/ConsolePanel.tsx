@@ -10,7 +10,6 @@ import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './ConsolePanel.module.css'
 import { CommandBlock } from './CommandBlock.tsx'
 import { ConsolePrompt } from './ConsolePrompt.tsx'
-import { consoleTexts } from './console-texts.ts'
 import { useConsoleInput } from './use-console-input.ts'
 
 const EMPTY_CONSOLE: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints: [] }
@@ -87,7 +86,7 @@ function Transcript({
   readonly choose: (number: number | null) => void
   readonly type: ((text: string) => void) | null
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('console')
   const scrubbing = useMode(selectPlaybackMode) === 'scrubbing'
   return (
     <div role="log" aria-label={t('transcript')} aria-live={scrubbing ? 'off' : 'polite'}>
@@ -107,7 +106,7 @@ function Transcript({
 }
 
 function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () => void }) {
-  const t = useT(consoleTexts)
+  const t = useT('console')
   return (
     <button type="button" className={controls.link} onClick={show}>
       {t('showAll', { n })}
@@ -128,7 +127,7 @@ function EmptyConsole({
   readonly locked: boolean
   readonly note: ReactNode
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('console')
   // Hide the extra hints during a drill, because many of the commands they mention are unavailable.
   const covered = useApp(({ view }) => view.drill?.covered === true)
   if (locked) return <p className={styles.note}>{keepFlagsUnbroken(t('empty'))}</p>

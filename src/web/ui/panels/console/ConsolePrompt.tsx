@@ -11,7 +11,6 @@ import { applyCompletion } from './tab-completion.ts'
 import styles from './ConsolePanel.module.css'
 import { mentionsEndpoints, EndpointList, insertEndpoint, completionLabel } from './EndpointList.tsx'
 import { getHistoryEntry, addToHistory } from './command-history.ts'
-import { consoleTexts } from './console-texts.ts'
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command, except
@@ -26,7 +25,7 @@ export function ConsolePrompt({
   readonly type: (text: string) => void
   readonly clear: () => void
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('console')
   const session = useSession()
   const field = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState('')

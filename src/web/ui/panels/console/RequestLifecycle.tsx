@@ -4,14 +4,14 @@ import type { ConsoleLine, RequestLifecycleStep } from '../../../../model/protoc
 import { comparePos } from '../../../../model/position.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './ConsolePanel.module.css'
-import { consoleTexts, type ConsoleT } from './console-texts.ts'
+import type { ConsoleT } from './console-texts.ts'
 
 /**
  * Lists the steps that a console command's request took through the cluster. Clicking a step seeks to it. Steps after
  * the playhead are listed if they have been played before.
  */
 export function RequestLifecycle({ line }: { readonly line: ConsoleLine }) {
-  const t = useT(consoleTexts)
+  const t = useT('console')
   const session = useSession()
   const until = useApp(({ run }) => run.seenTo)
   const pos = useApp(({ moment }) => moment?.pos ?? null)

@@ -4,12 +4,11 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { DataDirExportView } from '../../../../model/protocol/view/disk.ts'
 import controls from '../../kit/controls.module.css'
-import { diskTexts } from './disk-texts.ts'
 import styles from './DiskPanel.module.css'
 
 /** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
 export function DataDirDownload({ member }: { readonly member: string }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const session = useSession()
   const [done, setDone] = useState<Pick<DataDirExportView, 'name' | 'commands'> | null>(null)
   const load = async (of: string | null): Promise<void> => {

@@ -5,7 +5,6 @@ import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import { BACKUP_FILE } from '../../../../model/input/client-name.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import controls from '../../kit/controls.module.css'
-import { diskTexts } from './disk-texts.ts'
 import styles from './DiskPanel.module.css'
 import { useActionsLocked } from './displayed-member.ts'
 
@@ -14,7 +13,7 @@ const LENGTH_BYTES = 8
 
 /** Buttons that inject faults into a member's disk and process. */
 export function DiskFaults({ disk, member }: { readonly disk: DiskFilesView; readonly member: MemberView }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const session = useSession()
   const othersRun = useApp(({ moment }) =>
     (moment?.world.members ?? []).some((one) => one.status === 'running' && one.name !== member.name),

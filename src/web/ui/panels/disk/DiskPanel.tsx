@@ -14,7 +14,6 @@ import { usePanelQuery } from '../use-panel-query.ts'
 import { WalCutSteps } from './WalCutSteps.tsx'
 import { DataDirDownload } from './DataDirDownload.tsx'
 import { DiskSettings } from './DiskSettings.tsx'
-import { diskTexts } from './disk-texts.ts'
 import { FatalErrorBanner } from './FatalErrorBanner.tsx'
 import styles from './DiskPanel.module.css'
 import { DiskFaults } from './DiskFaults.tsx'
@@ -30,7 +29,7 @@ import { WalStrips } from './WalStrips.tsx'
  * settings.
  */
 export function DiskPanel() {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const world = useApp(({ moment }) => moment?.world ?? null)
   const selection = useApp(({ view }) => view.selection)
   const highlights = useHighlights()
@@ -56,7 +55,7 @@ const INITIAL_SEGMENTS = 4
 const SEGMENTS_PER_PAGE = 20
 
 function MemberDisk({ member, world, selection }: MemberDiskProps) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const session = useSession()
   const [segments, setSegments] = useState(INITIAL_SEGMENTS)
   const [userScale, setUserScale] = useState<number | null>(null)
@@ -150,7 +149,7 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
 }
 
 function MemberPicker({ world, shown }: { readonly world: World; readonly shown: string }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const session = useSession()
   return (
     <div className={controls.segments} role="group" aria-label={t('member')}>

@@ -4,7 +4,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { DbFileDetails, DiskFilesView, SnapFileDetails } from '../../../../model/protocol/view/disk.ts'
 import { RecordHexDump } from '../../bytes/RecordHexDump.tsx'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import { formatThousands, diskTexts, type DiskT } from './disk-texts.ts'
+import { formatThousands, type DiskT } from './disk-texts.ts'
 import styles from './DiskSelectionDetails.module.css'
 
 /** Shows the details of the selected WAL record, snapshot file or database file. */
@@ -26,7 +26,7 @@ export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView })
 }
 
 function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: SnapFileDetails }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const { at, crc, error, voters, learners, dataBytes, bytes } = snap
   const title = error === null ? t('snapTitle', at) : t('snapRefusedTitle')
   return (
@@ -50,7 +50,7 @@ function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: Sn
 }
 
 function DbFileCard({ path, db }: { readonly path: string; readonly db: DbFileDetails }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const { bytes, error, pages, pageSize, txid, revision, buckets } = db
   const size: readonly [string, string] = [t('size'), t('bytes', { bytes: formatThousands(bytes) })]
   const rows: Rows =

@@ -4,7 +4,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
 import type { ClusterConfig } from '../../../../model/recording/config.ts'
-import { formatThousands, diskTexts } from './disk-texts.ts'
+import { formatThousands } from './disk-texts.ts'
 import styles from './DiskSettings.module.css'
 import { useActionsLocked } from './displayed-member.ts'
 
@@ -20,7 +20,7 @@ type Setting = 'walSegmentBytes' | 'snapshotCount' | 'maxWals'
  * replays the run with the new value.
  */
 export function DiskSettings({ disk, member }: { readonly disk: DiskFilesView; readonly member: string }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const session = useSession()
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const pos = useApp(({ moment }) => moment?.pos ?? null)

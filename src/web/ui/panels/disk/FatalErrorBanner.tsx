@@ -3,7 +3,6 @@ import { useApp } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
 import controls from '../../kit/controls.module.css'
 import { useWhyCard } from '../../kit/why-context.tsx'
-import { diskTexts } from './disk-texts.ts'
 import styles from './DiskPanel.module.css'
 
 /** Shows the fatal error with which a member's process exited, as etcd prints it. */
@@ -14,7 +13,7 @@ export function FatalErrorBanner({
   readonly disk: DiskFilesView
   readonly member: string
 }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const { open } = useWhyCard()
   const id = disk.fatalError?.event ?? -1
   const event = useApp(({ moment }) => moment?.events.find((one) => one.id === id) ?? null)

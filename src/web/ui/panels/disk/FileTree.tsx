@@ -4,13 +4,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { DiskFilesView, FileView } from '../../../../model/protocol/view/disk.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import {
-  parseSegmentFirstIndex,
-  formatThousands,
-  describeFileRole,
-  formatFileSize,
-  diskTexts,
-} from './disk-texts.ts'
+import { parseSegmentFirstIndex, formatThousands, describeFileRole, formatFileSize } from './disk-texts.ts'
 import styles from './FileTree.module.css'
 
 interface FileTreeProps {
@@ -25,7 +19,7 @@ interface FileTreeProps {
  * select a file.
  */
 export function FileTree({ disk, selectedPath, onSelect, onShowOlder }: FileTreeProps) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const { files } = disk
   const tabStopPath = files.some(({ path }) => path === selectedPath)
     ? selectedPath
@@ -93,7 +87,7 @@ interface FileRowProps {
 }
 
 function FileRow({ file, isSelected, isTabStop, onSelect }: FileRowProps) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const name = file.path.slice(file.path.lastIndexOf('/') + 1)
   const why = describeFileRole(file.why, t)
   const size = formatFileSize(file, t)

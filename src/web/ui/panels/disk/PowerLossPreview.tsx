@@ -3,12 +3,12 @@ import { Zap } from 'lucide-react'
 import { useT } from '../../../i18n/use-t.ts'
 import type { PowerLossView, StartupOutcome } from '../../../../model/protocol/view/disk.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
-import { diskTexts, type DiskT } from './disk-texts.ts'
+import type { DiskT } from './disk-texts.ts'
 import styles from './DiskPanel.module.css'
 
 /** Shows what would happen if the member lost power now. The engine simulates this on a copy of the run. */
 export function PowerLossPreview({ member }: { readonly member: string }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const response = usePanelQuery({ about: 'power', member })
   const power = response === null || typeof response === 'string' ? null : response.view.power
   if (power === null || power.start === null) return null

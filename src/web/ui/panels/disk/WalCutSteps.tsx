@@ -1,7 +1,6 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
-import { diskTexts } from './disk-texts.ts'
 import styles from './DiskPanel.module.css'
 
 /** How long a finished WAL cut stays on screen, in simulated microseconds. */
@@ -15,7 +14,7 @@ const STEPS = ['truncate', 'fdatasync', 'head → .tmp', 'fsync', 'rename', 'fsy
  * segment at once and makes it durable with one fsync, so no step is checked off until then.
  */
 export function WalCutSteps({ disk, member }: { readonly disk: DiskFilesView; readonly member: string }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const recent = useApp(({ moment }) => {
     if (moment === null) return false
     const cut = moment.events.findLast((event) => event.kind === 'wal-cut' && event.member === member)

@@ -3,11 +3,11 @@ import { useEffect, useRef, useState } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import type { WalReplayEffect, WalReplayView, WalReplayStep } from '../../../../model/protocol/view/disk.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'
-import { walRecordTitle, bytesTexts } from '../../bytes/bytes-texts.ts'
+import { walRecordTitle } from '../../bytes/bytes-texts.ts'
 import controls from '../../kit/controls.module.css'
 import { termColorStyle } from '../../kit/term-colors.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
-import { diskTexts, type DiskT } from './disk-texts.ts'
+import type { DiskT } from './disk-texts.ts'
 import styles from './WalReplay.module.css'
 
 /** Number of WAL records fetched and listed at a time. */
@@ -18,7 +18,7 @@ const PAGE_SIZE = 50
  * would find.
  */
 export function WalReplay({ member }: { readonly member: string }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const [open, setOpen] = useState(false)
   if (!open) {
     return (
@@ -37,7 +37,7 @@ export function WalReplay({ member }: { readonly member: string }) {
 }
 
 function OpenReplay({ member, onClose }: { readonly member: string; readonly onClose: () => void }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const [at, setAt] = useState(0)
   const from = at - (at % PAGE_SIZE)
   const response = usePanelQuery({ about: 'replay', member, from, count: PAGE_SIZE })
@@ -111,7 +111,7 @@ interface ReplayControlsProps {
 }
 
 function ReplayControls({ index, total, playing, onGo, onPlay }: ReplayControlsProps) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const move = (label: string, icon: string, to: number, disabled: boolean) => (
     <button
       type="button"
@@ -146,7 +146,7 @@ interface StepsProps {
 
 /** Lists the page of WAL records that contains the current one. Later records are shown as unread. */
 function Steps({ replay, index, onGo }: StepsProps) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const { steps, from } = replay
   const row = useRef<HTMLTableRowElement>(null)
   useEffect(() => {
@@ -195,8 +195,8 @@ interface StepRowProps {
 }
 
 function StepRow({ n, step, state, rowRef, onGo }: StepRowProps) {
-  const t = useT(diskTexts)
-  const b = useT(bytesTexts)
+  const t = useT('disk')
+  const b = useT('walRecords')
   const { item, effect, last, term, vote, commit } = step
   const shown = state !== 'unread'
   return (
@@ -242,7 +242,7 @@ function effectText(effect: WalReplayEffect, t: DiskT): string {
 }
 
 function ReplayOutcome({ replay }: { readonly replay: WalReplayView }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const { end } = replay
   return (
     <p className={styles.verdict} role="status">

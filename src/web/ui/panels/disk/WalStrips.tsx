@@ -5,12 +5,11 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { WalRecordItem, WalStripView } from '../../../../model/protocol/view/bytes.ts'
 import type { DiskFilesView, FileRole } from '../../../../model/protocol/view/disk.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { bytesTexts } from '../../bytes/bytes-texts.ts'
 import { baseName, WalRecordStrip } from '../../bytes/WalRecordStrip.tsx'
 import { nextZoomLevel, ZOOM_LEVELS } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import { parseSegmentFirstIndex, diskTexts } from './disk-texts.ts'
+import { parseSegmentFirstIndex } from './disk-texts.ts'
 import { HexFileName } from './FileTree.tsx'
 import styles from './WalStrips.module.css'
 
@@ -29,8 +28,8 @@ interface WalStripsProps {
  * Draws a member's WAL segments as strips at a common scale, oldest first, with the CRC chain linking each to the next.
  */
 export function WalStrips({ disk, member, scale, onScale, selection, onSelect, onLoadFrom }: WalStripsProps) {
-  const t = useT(diskTexts)
-  const b = useT(bytesTexts)
+  const t = useT('disk')
+  const b = useT('walRecords')
   const session = useSession()
   const hover = useApp(({ view }) => view.hover)
   const [revealed, setRevealed] = useState<{ path: string; offset: number } | null>(null)
@@ -113,7 +112,7 @@ function StripHead({
   readonly why: FileRole | null
   readonly explained: boolean
 }) {
-  const t = useT(diskTexts)
+  const t = useT('disk')
   const { broken, seq } = strip
   const first = parseSegmentFirstIndex(baseName(strip.path))
   const willBePurged = why?.kind === 'released' && why.willBePurged

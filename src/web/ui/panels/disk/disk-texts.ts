@@ -1,15 +1,11 @@
 import { format } from 'd3'
 
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import { disk as en } from '../../../i18n/en/disk.ts'
-import { disk as zh } from '../../../i18n/zh/disk.ts'
 import type { FileView, FileRole } from '../../../../model/protocol/view/disk.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'
 
-export const diskTexts = { en, zh }
-
-export type DiskT = CatalogTranslator<typeof en>
+export type DiskT = CatalogTranslator<'disk'>
 
 /** Formats a number with comma separators (`64,000,000`), regardless of the browser's locale. */
 export const formatThousands = format(',')

@@ -1,10 +1,7 @@
 import { median as medianOf, scaleLinear } from 'd3'
 import { useState } from 'react'
 
-import type { BilingualCatalog } from '../../../i18n/catalog.ts'
-import { failoverChartTexts as en } from '../../../i18n/en/failover-chart.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { failoverChartTexts as zh } from '../../../i18n/zh/failover-chart.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { Session } from '../../../session/session.ts'
 import type { OutageSettings, Outage } from '../../../../model/claims/outage.ts'
@@ -14,8 +11,6 @@ import { useElementSize } from '../../kit/use-size.ts'
 import styles from './FailoverDistribution.module.css'
 import { MEASURED_FAILOVER_SECONDS } from './measured-failovers.ts'
 import { OUTAGE_RUN_COUNT, useOutages } from './use-outages.ts'
-
-const TEXTS: BilingualCatalog<typeof en> = { en, zh }
 
 /** etcd's default settings, with the round-trip time of the page's default network. */
 const DEFAULT_SETTINGS: OutageSettings = { electionMs: 1000, roundTripMs: 30, preVote: true }
@@ -35,7 +30,7 @@ const EDGE = 14
  * setting adds a second row for comparison.
  */
 export function FailoverDistribution() {
-  const t = useT(TEXTS)
+  const t = useT('failoverChart')
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [settings, setSettings] = useState(DEFAULT_SETTINGS)
   const [hoverText, setHoverText] = useState('')
@@ -131,7 +126,7 @@ function SettingSlider({
   readonly value: number
   readonly onChange: (value: number) => void
 }) {
-  const t = useT(TEXTS)
+  const t = useT('failoverChart')
   const text = t('ms', { n: value })
   return (
     <label className={styles.slider}>
@@ -169,7 +164,7 @@ function Row({
   readonly onHover: (text: string) => void
   readonly real?: boolean
 }) {
-  const t = useT(TEXTS)
+  const t = useT('failoverChart')
   const session = useSession()
   const seconds = outages.map(({ micros }) => micros / 1_000_000)
   const measured = real ? MEASURED_FAILOVER_SECONDS : []

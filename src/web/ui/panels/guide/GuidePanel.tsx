@@ -15,7 +15,6 @@ import {
 } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
 import { GuideOverrideContext } from '../../kit/guide-override.ts'
-import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
 import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { useRetainedState } from '../../kit/use-retained-state.ts'
 import styles from './GuidePanel.module.css'
@@ -37,7 +36,7 @@ const MAX_DISPLAYED_QUERY_LENGTH = 2000
 
 /** The "Guide" panel: lists all stories by topic, with a search field. */
 export function GuidePanel() {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const guide = useGuide(t.lang)
   const [query, setQuery] = useRetainedState('guide search', '')
   const showsDistribution = useStory(
@@ -94,7 +93,7 @@ function StoryCatalog({ guide }: { readonly guide: Guide }) {
 
 /** The guide's top row: starts the first lesson for a new user, or resumes where a returning user left off. */
 function StartRow({ guide }: { readonly guide: Guide }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const open = useOpenStory()
   const { last: saved, seen } = useStoryProgress()
   const last = saved !== null && guide.cards.has(sourceToPageName(saved.source)) ? saved : null
@@ -134,7 +133,7 @@ function StorySection({
   readonly guide: Guide
   readonly seen: readonly string[]
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const id = useId()
   const [isExpanded, setExpanded] = useRetainedState(`guide ${index}`, false)
   const first = index === 0 ? COLLAPSED_LESSON_COUNT : COLLAPSED_STORY_COUNT

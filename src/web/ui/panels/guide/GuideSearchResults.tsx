@@ -1,30 +1,25 @@
 import { useDeferredValue, useMemo } from 'react'
 
 import { searchGuide } from '../../../../model/search/search-guide.ts'
-import { detectLang } from '../../../../model/search/tokenize.ts'
-import { diagnosisTexts as en } from '../../../i18n/en/diagnosis.ts'
+import { detectLang } from '../../../../base/lang.ts'
 import { fillCaptionTemplate } from '../../../i18n/caption-template.ts'
 import { useGlossary, useGuide, type Glossary } from '../../../i18n/story-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { diagnosisTexts as zh } from '../../../i18n/zh/diagnosis.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { Guide } from '../../../../model/story/guide.ts'
 import { BUG_CATALOG_PAGE, pageNameToSource } from '../../../../model/story/source.ts'
 import { GLOSSARY_TERMS, type TermId } from '../../../../model/story/terms.ts'
 import controls from '../../kit/controls.module.css'
 import { setPendingInspectText } from '../../kit/inspect-handoff.ts'
-import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
 import { RichText } from '../../kit/RichText.tsx'
 import styles from './GuidePanel.module.css'
 import { PlaylistRow } from './PlaylistRow.tsx'
 import { InspectFilesLink, StoryRow, useOpenStory, useStoryProgress } from './StoryRow.tsx'
 
-const DIAGNOSIS_TEXTS = { en, zh }
-
 /** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
 export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {
-  const t = useT(GUIDE_TEXTS)
-  const means = useT(DIAGNOSIS_TEXTS)
+  const t = useT('guide')
+  const means = useT('diagnosis')
   const glossary = useGlossary(t.lang)
   const { seen } = useStoryProgress()
   // The first query builds the search index. Defer it, so that typing stays responsive.
@@ -72,7 +67,7 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
 
 /** Link that opens the search text in the Inspect panel for diagnosis. */
 function InspectTextLink({ text }: { readonly text: string }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const open = (): void => {
     setPendingInspectText(text)

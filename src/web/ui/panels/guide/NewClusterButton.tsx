@@ -1,9 +1,6 @@
 import { useId, useState, type ReactNode } from 'react'
 
-import type { BilingualCatalog } from '../../../i18n/catalog.ts'
-import { newClusterTexts as en } from '../../../i18n/en/new-cluster.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { newClusterTexts as zh } from '../../../i18n/zh/new-cluster.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { settingRange } from '../../../../model/recording/settings.ts'
 import controls from '../../kit/controls.module.css'
@@ -19,8 +16,6 @@ import {
 } from './cluster-form.ts'
 import styles from './NewClusterButton.module.css'
 
-const TEXTS: BilingualCatalog<typeof en> = { en, zh }
-
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 
 const UNITS = {
@@ -33,7 +28,7 @@ const UNITS = {
 
 /** A button that opens a dialog for configuring a new cluster without editing the URL. */
 export function NewClusterButton() {
-  const t = useT(TEXTS)
+  const t = useT('newCluster')
   const [open, setOpen] = useState(false)
   return (
     <>
@@ -46,7 +41,7 @@ export function NewClusterButton() {
 }
 
 function ClusterDialog({ onClose }: { readonly onClose: () => void }) {
-  const t = useT(TEXTS)
+  const t = useT('newCluster')
   const session = useSession()
   const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
   const parsed = parseClusterForm(form)
@@ -118,7 +113,7 @@ function ClusterDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {
-  const t = useT(TEXTS)
+  const t = useT('newCluster')
   if (problem.why === 'too-short') return t('tooShort', { least: problem.min })
   const { field, min, max } = problem
   return t('notWhole', { field: t(field), least: min, most: max })

@@ -8,7 +8,6 @@ import { pageNameToSource } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
 import { copyText } from '../../kit/copy-text.ts'
 import { Dialog } from '../../kit/Dialog.tsx'
-import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
 import { setPresentationMode } from '../../kit/presentation-mode.ts'
 import styles from './PlaylistEditor.module.css'
 
@@ -25,7 +24,7 @@ export function PlaylistEditor({
   readonly guide: Guide
   readonly onClose: () => void
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const [names, setNames] = useState(from)
   const [copied, setCopied] = useState('')

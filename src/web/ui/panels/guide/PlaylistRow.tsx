@@ -5,7 +5,6 @@ import { useSession } from '../../../session/session-context.tsx'
 import type { GuidePageInfo, Guide } from '../../../../model/story/guide.ts'
 import { pageNameToSource } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
-import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
 import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { setPresentationMode } from '../../kit/presentation-mode.ts'
 import { useRetainedState } from '../../kit/use-retained-state.ts'
@@ -18,7 +17,7 @@ const PlaylistEditor = lazyComponent(async () => (await import('./PlaylistEditor
  * next.
  */
 export function PlaylistRow({ card, guide }: { readonly card: GuidePageInfo; readonly guide: Guide }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   const [open, setOpen] = useRetainedState(`playlist ${card.name}`, false)
   const name = useId()

@@ -8,7 +8,6 @@ import { loadGuideProgress } from '../../../session/store/progress.ts'
 import type { Guide } from '../../../../model/story/guide.ts'
 import { isBugCatalog, storyKey, type StorySource } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
-import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
 import styles from './GuidePanel.module.css'
 import { StoryStepList } from './StoryStepList.tsx'
 
@@ -24,7 +23,7 @@ export function StoryRow({
   readonly seen: readonly string[]
   readonly beside: string
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const open = useOpenStory()
   const currentStory = useStory(({ context }) => (context.source === null ? '' : storyKey(context.source)))
   const name = storyKey(source)
@@ -85,7 +84,7 @@ export function useStoryProgress(): ReturnType<typeof loadGuideProgress> {
 
 /** Link to the Inspect panel, for users who have data dirs, logs or an alert from a real etcd. */
 export function InspectFilesLink() {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const session = useSession()
   return (
     <p className={styles.files}>

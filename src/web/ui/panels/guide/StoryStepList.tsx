@@ -6,7 +6,6 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { loadPage } from '../../../../model/story/load-guide.ts'
 import type { StorySource } from '../../../../model/story/source.ts'
-import { GUIDE_TEXTS } from '../../kit/guide-texts.ts'
 import styles from './GuidePanel.module.css'
 
 /**
@@ -20,7 +19,7 @@ export function StoryStepList({
   readonly source: StorySource
   readonly open: (step: number) => void
 }) {
-  const t = useT(GUIDE_TEXTS)
+  const t = useT('guide')
   const { lang } = t
   const session = useSession()
   const [captions, setCaptions] = useState<readonly string[] | null>(null)

@@ -5,7 +5,6 @@ import type { InspectAdvice } from '../../../i18n/inspect-report.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import { copyText } from '../../kit/copy-text.ts'
-import { inspectTexts } from './inspect-texts.ts'
 import styles from './AdviceSection.module.css'
 
 /** Shows a finding and the commands that address it, with copy buttons. */
@@ -20,7 +19,7 @@ export function AdviceSection({
   /** Content that replaces the advice's own commands, when more steps are needed. */
   readonly children?: ReactNode
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { summary, details, commands } = advice
   // Each `etcd` command starts a server on its own machine, so give each its own copy button.
   const startsServers = commands.some((line) => line.startsWith('etcd '))
@@ -69,7 +68,7 @@ export function CopyButton({
   readonly className: string
   readonly label?: 'copy' | 'copyAll'
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const [copied, setCopied] = useState(false)
   return (
     <button type="button" className={className} onClick={() => void copyText(text).then(setCopied)}>

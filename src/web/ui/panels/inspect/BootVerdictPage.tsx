@@ -21,7 +21,6 @@ import { ConsistencyChecks } from './ConsistencyChecks.tsx'
 import { MemberFilesTable } from './MemberFilesTable.tsx'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { inspectTexts } from './inspect-texts.ts'
 import { DataDirRunControls } from './DataDirRunControls.tsx'
 import { MemberSummary } from './MemberSummary.tsx'
 import { RecoverySteps } from './RecoverySteps.tsx'
@@ -42,7 +41,7 @@ export function BootVerdictPage({
   readonly opened: OpenedFilesView
   readonly member: InspectedMember
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const runner = useDataDirRunner(inspector, opened)
   const { verdict, problem, backup } = opened
   const releaseIndex = verdict === null ? 0 : MINOR_VERSIONS.indexOf(verdict.release)
@@ -121,7 +120,7 @@ function MainButton({
   readonly verdict: BootVerdictView
   readonly runner: DataDirRunner
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { release, byRelease, serves, warnings } = verdict
   const needsSnapshotFirst = warnings[0]?.kind === 'snapshot-before-3.7'
   const next = MINOR_VERSIONS[MINOR_VERSIONS.indexOf(release) + 1]
@@ -157,7 +156,7 @@ function DbSizeSummary({
   readonly inspector: InspectSession
   readonly memberIndex: number
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const response = useWorkerQuery({ about: 'space', member: memberIndex, depth: 0 }, (query) =>
     inspector.query(query),
   ).data
@@ -172,7 +171,7 @@ function DbSizeSummary({
 }
 
 function ClusterMembers({ member }: { readonly member: InspectedMember }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { members, removed, memberId } = member
   if (members.length === 0) return null
   return (

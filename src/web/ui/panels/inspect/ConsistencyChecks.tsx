@@ -4,11 +4,10 @@ import { formatConsistencyCheck } from '../../../i18n/inspect-report.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type { ConsistencyCheckView } from '../../../../model/protocol/view/inspect.ts'
 import styles from './InspectPanel.module.css'
-import { inspectTexts } from './inspect-texts.ts'
 
 /** Lists the consistency checks between the WAL, the snapshots and the db, each with its result, file and offset. */
 export function ConsistencyChecks({ checks }: { readonly checks: readonly ConsistencyCheckView[] }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   if (checks.length === 0) return null
   return (
     <section aria-label={t('checks')}>

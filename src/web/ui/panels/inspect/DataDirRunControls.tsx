@@ -4,7 +4,6 @@ import type { OpenedFilesView } from '../../../../model/protocol/view/inspect.ts
 import controls from '../../kit/controls.module.css'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { inspectTexts } from './inspect-texts.ts'
 import { type DataDirRunner, countVoters } from './use-data-dir-runner.ts'
 
 /**
@@ -20,7 +19,7 @@ export function DataDirRunControls({
   readonly opened: OpenedFilesView
   readonly lab: DataDirRunner
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { members } = opened
   const dirs = members.flatMap(({ dir, name, wal }, place) =>
     wal === null ? [] : [{ place, name: name ?? dir }],

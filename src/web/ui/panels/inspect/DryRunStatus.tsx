@@ -4,7 +4,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { type InspectTranslator, inspectTexts } from './inspect-texts.ts'
+import type { InspectTranslator } from './inspect-texts.ts'
 import { type DryRun, getDryRunProgress, type DryRunProgress } from './dry-run.ts'
 
 /**
@@ -19,7 +19,7 @@ export function DryRunStatus({
   /** Whether commands for the user's own machines are shown below. */
   readonly hasCommands: boolean
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const dryRun = inspector.currentDryRun()
   const progress = useApp(({ moment }) =>
     moment === null || dryRun === null ? null : getDryRunProgress(moment, dryRun),

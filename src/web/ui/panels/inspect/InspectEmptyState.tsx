@@ -6,7 +6,6 @@ import controls from '../../kit/controls.module.css'
 import { collectPickedFiles } from './collect-files.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession, InspectorState, InspectError } from './inspect-session.ts'
-import { inspectTexts, diagnosisTexts } from './inspect-texts.ts'
 import { PasteTextForm } from './PasteTextForm.tsx'
 
 /**
@@ -20,8 +19,8 @@ export function InspectEmptyState({
   readonly inspector: InspectSession
   readonly state: InspectorState
 }) {
-  const t = useT(inspectTexts)
-  const pastedT = useT(diagnosisTexts)
+  const t = useT('inspect')
+  const pastedT = useT('diagnosis')
   const files = useRef<HTMLInputElement>(null)
   const dir = useRef<HTMLInputElement>(null)
   // React does not support the `webkitdirectory` attribute.

@@ -16,7 +16,6 @@ import { InspectEmptyState } from './InspectEmptyState.tsx'
 import { TextDiagnosis } from './TextDiagnosis.tsx'
 import { WalRecordBrowser } from './WalRecordBrowser.tsx'
 import { SpaceUsage } from './SpaceUsage.tsx'
-import { inspectTexts } from './inspect-texts.ts'
 import { BootVerdictPage } from './BootVerdictPage.tsx'
 
 export { openDroppedFiles } from './open-dropped-files.ts'
@@ -26,7 +25,7 @@ export { openDroppedFiles } from './open-dropped-files.ts'
  * page.
  */
 export function InspectPanel() {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const inspector = getInspectSession(useSession())
   const state = useSyncExternalStore(inspector.subscribe, () => inspector.state)
   const { current } = state
@@ -101,7 +100,7 @@ function OpenedFiles({
   readonly place: InspectLocation
   readonly opened: OpenedFilesView
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const member = opened.members[memberIndex]
   const pages = PAGES.filter((one) => one !== 'compare' || opened.compared !== null)
   if (member === undefined) return null

@@ -7,7 +7,6 @@ import { termLineCss } from '../../kit/term-colors.ts'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { inspectTexts } from './inspect-texts.ts'
 
 /** Shows all revisions of one key: those still in the db, and the WAL entries that mention it. */
 export function KeyHistory({
@@ -23,7 +22,7 @@ export function KeyHistory({
   readonly searchedKey: string
   readonly onSearch: (key: string) => void
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const response = useWorkerQuery({ about: 'key', member: memberIndex, key: searchedKey }, (query) =>
     inspector.query(query),
   ).data
@@ -79,7 +78,7 @@ function History({
   readonly hasSearched: boolean
   readonly onSearch: (key: string) => void
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { revisions, entries, similarKeys, compactRevision } = history
   return (
     <>
@@ -117,7 +116,7 @@ function Value({
   readonly at: { readonly main: number; readonly sub: number }
   readonly text: string
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const [open, setOpen] = useState(false)
   const response = useWorkerQuery(open ? { about: 'value', member: memberIndex, ...at } : null, (query) =>
     inspector.query(query),
@@ -146,7 +145,7 @@ function Revisions({
   readonly inspector: InspectSession
   readonly memberIndex: number
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   return (
     <table className={styles.table}>
       <caption>{t('revisionsOf', { n: revisions.length, key })}</caption>
@@ -191,7 +190,7 @@ function Revisions({
 }
 
 function Entries({ history: { entries } }: { readonly history: KeyHistoryView }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   return (
     <>
       <table className={styles.table}>

@@ -2,7 +2,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { DataDirComparisonView, InspectedMember } from '../../../../model/protocol/view/inspect.ts'
 import { termLineCss } from '../../kit/term-colors.ts'
 import styles from './InspectPanel.module.css'
-import { type InspectTranslator, inspectTexts } from './inspect-texts.ts'
+import type { InspectTranslator } from './inspect-texts.ts'
 
 /** Compares the inspected members: which are ahead, where their logs diverge, and which entries a quorum has. */
 export function MemberComparison({
@@ -12,7 +12,7 @@ export function MemberComparison({
   readonly members: readonly InspectedMember[]
   readonly compared: DataDirComparisonView
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { oneCluster, ahead, divergent, hashesDiffer } = compared
   return (
     <>
@@ -70,7 +70,7 @@ function quorumText({ quorumHolds, quorum, voters }: DataDirComparisonView, t: I
 }
 
 function Row({ member, isAhead }: { readonly member: InspectedMember; readonly isAhead: boolean }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { dir, wal, db } = member
   const file = db === null || 'problem' in db ? null : db
   return (

@@ -1,11 +1,11 @@
 import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, SnapView } from '../../../../model/protocol/view/inspect.ts'
 import styles from './InspectPanel.module.css'
-import { type InspectTranslator, inspectTexts } from './inspect-texts.ts'
+import type { InspectTranslator } from './inspect-texts.ts'
 
 /** Lists each file in a member's data dir with its size and a summary of its contents. */
 export function MemberFilesTable({ member }: { readonly member: InspectedMember }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { wal, snaps, otherSnapFiles, db } = member
   return (
     <table className={styles.table}>

@@ -4,11 +4,11 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { DbView, InspectedMember, WalView } from '../../../../model/protocol/view/inspect.ts'
 import { termLineCss } from '../../kit/term-colors.ts'
 import styles from './InspectPanel.module.css'
-import { type InspectTranslator, inspectTexts } from './inspect-texts.ts'
+import type { InspectTranslator } from './inspect-texts.ts'
 
 /** Summarizes an inspected member: its ids, its last log entry and hard state, and the state of its db. */
 export function MemberSummary({ member }: { readonly member: InspectedMember }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { wal, db, name, dir, memberId, clusterId } = member
   return (
     <dl className={styles.facts} aria-label={dir}>

@@ -3,7 +3,6 @@ import { useId } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { diagnosisTexts } from './inspect-texts.ts'
 import styles from './TextDiagnosis.module.css'
 
 /**
@@ -17,7 +16,7 @@ export function PasteTextForm({
   readonly inspector: InspectSession
   readonly text: string
 }) {
-  const t = useT(diagnosisTexts)
+  const t = useT('diagnosis')
   const id = useId()
   return (
     <form

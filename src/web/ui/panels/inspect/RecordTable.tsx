@@ -8,7 +8,6 @@ import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { rowToScrollTop, scrollTopToRow, virtualScrollHeight } from './virtual-scroll.ts'
-import { inspectTexts } from './inspect-texts.ts'
 
 /** Extra rows rendered beyond the viewport, so that a small scroll shows no gap. */
 const OVERSCAN_ROWS = 30
@@ -32,7 +31,7 @@ export function RecordTable({
   readonly selectedRow: number | null
   readonly onSelect: (row: number) => void
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const scroller = useRef<HTMLDivElement>(null)
   const rowHeight = useMediaQuery('(pointer: coarse)') ? 44 : 26
   const [top, setTop] = useState(0)
@@ -161,7 +160,7 @@ function Row({
   readonly file: string
   readonly onSelect: () => void
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { index, term, kind, text, offset, replaced } = row
   return (
     <div

@@ -7,7 +7,6 @@ import controls from '../../kit/controls.module.css'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { inspectTexts } from './inspect-texts.ts'
 import { DryRunStatus } from './DryRunStatus.tsx'
 import { ShellCommands, CopyButton } from './AdviceSection.tsx'
 
@@ -16,7 +15,7 @@ import { ShellCommands, CopyButton } from './AdviceSection.tsx'
  * simulator before they are shown.
  */
 export function RecoverySteps({ inspector }: { readonly inspector: InspectSession }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const response = useWorkerQuery({ about: 'recovery' }, (query) => inspector.query(query)).data
   if (response === null) return <p role="status">{t('planComes')}</p>
   if (!response.ok) return <p role="alert">{t('planFails', { problem: response.error })}</p>

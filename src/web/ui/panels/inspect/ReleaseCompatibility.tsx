@@ -6,7 +6,6 @@ import type { BootVerdictView, WalView } from '../../../../model/protocol/view/i
 import { type MinorVersion, MINOR_VERSIONS } from '../../../../model/releases/releases.ts'
 import controls from '../../kit/controls.module.css'
 import { termLineCss } from '../../kit/term-colors.ts'
-import { inspectTexts } from './inspect-texts.ts'
 import type { DataDirRunner } from './use-data-dir-runner.ts'
 import styles from './ReleaseCompatibility.module.css'
 
@@ -25,7 +24,7 @@ export function ReleaseCompatibility({
   readonly wal: WalView | null
   readonly runner: DataDirRunner | null
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   return (
     <ul className={styles.releases}>
       {releases.map((release) => {
@@ -62,7 +61,7 @@ function TryReleaseButton({
   readonly verdict: BootVerdictView
   readonly runner: DataDirRunner
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const isNewer = MINOR_VERSIONS.indexOf(release) > MINOR_VERSIONS.indexOf(verdict.release)
   const text = t(isNewer ? 'upgradeHere' : 'openHere')
   return (

@@ -7,7 +7,6 @@ import controls from '../../kit/controls.module.css'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { inspectTexts } from './inspect-texts.ts'
 import { AdviceSection } from './AdviceSection.tsx'
 
 /** Prefix depths for grouping keys. 0 groups by Kubernetes resource, or by the first path segment for other keys. */
@@ -25,7 +24,7 @@ export function SpaceUsage({
   readonly member: InspectedMember
   readonly onKey: (key: string) => void
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const [depth, setDepth] = useState<number>(0)
   const response = useWorkerQuery({ about: 'space', member: memberIndex, depth }, (query) =>
     inspector.query(query),
@@ -90,7 +89,7 @@ export function SpaceUsage({
 
 /** Breaks down the db file's size, and shows how much compaction and defragmentation would reclaim. */
 function FileBreakdown({ space }: { readonly space: SpaceUsageView }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { size } = space
   const advice = adviceForSpaceUsage(space, t)
   const parts = dbSpaceBreakdown(space)
@@ -122,7 +121,7 @@ function FileBreakdown({ space }: { readonly space: SpaceUsageView }) {
 }
 
 function Prefixes({ space }: { readonly space: SpaceUsageView }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const { prefixes, more } = space
   const largest = prefixes[0]?.bytes ?? 1
   return (

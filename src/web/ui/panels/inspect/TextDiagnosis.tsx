@@ -17,7 +17,6 @@ import controls from '../../kit/controls.module.css'
 import { type VoterMarker, QuorumBar } from '../../kit/QuorumBar.tsx'
 import { InspectHeader } from './InspectHeader.tsx'
 import type { InspectSession } from './inspect-session.ts'
-import { diagnosisTexts } from './inspect-texts.ts'
 import panel from './InspectPanel.module.css'
 import styles from './TextDiagnosis.module.css'
 import { ShellCommands } from './AdviceSection.tsx'
@@ -32,7 +31,7 @@ export function TextDiagnosis({
   readonly inspector: InspectSession
   readonly diagnosis: Diagnosis
 }) {
-  const t = useT(diagnosisTexts)
+  const t = useT('diagnosis')
   const [first, ...more] = describeDiagnosedCluster(diagnosis, t)
   const reproduction = reproduceCluster(diagnosis)
   return (
@@ -58,7 +57,7 @@ export function TextDiagnosis({
 }
 
 function Members({ diagnosis, label }: { readonly diagnosis: Diagnosis; readonly label: string }) {
-  const t = useT(diagnosisTexts)
+  const t = useT('diagnosis')
   const { members } = diagnosis
   const { behind, quorum, leader } = summarizeCluster(diagnosis)
   const term = Math.max(0, ...members.map((member) => member.term ?? 0))
@@ -102,7 +101,7 @@ function Members({ diagnosis, label }: { readonly diagnosis: Diagnosis; readonly
 }
 
 function ReproduceButton({ reproduction }: { readonly reproduction: ClusterReproduction }) {
-  const t = useT(diagnosisTexts)
+  const t = useT('diagnosis')
   const session = useSession()
   const epoch = useApp(({ run }) => run.epoch)
   const [startedEpoch, setStartedEpoch] = useState<number | null>(null)
@@ -121,7 +120,7 @@ function ReproduceButton({ reproduction }: { readonly reproduction: ClusterRepro
 }
 
 function KnownErrorSection({ knownError: { id, line, times } }: { readonly knownError: KnownErrorMatch }) {
-  const t = useT(diagnosisTexts)
+  const t = useT('diagnosis')
   const session = useSession()
   const guide = useGuide(t.lang)
   const { scene, nextCommands } = KNOWN_ERRORS[id]

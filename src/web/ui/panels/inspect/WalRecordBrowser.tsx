@@ -8,7 +8,6 @@ import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { RecordTable } from './RecordTable.tsx'
-import { inspectTexts } from './inspect-texts.ts'
 
 const NO_FILTER: RecordFilter = { kind: '', text: '', term: null }
 
@@ -22,7 +21,7 @@ export function WalRecordBrowser({
   readonly memberIndex: number
   readonly member: InspectedMember
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const [filter, setFilter] = useState(NO_FILTER)
   const [selectedRow, setSelectedRow] = useState<number | null>(null)
   const card = useWorkerQuery(
@@ -62,7 +61,7 @@ function Filters({
   readonly filter: RecordFilter
   readonly onFilter: (filter: RecordFilter) => void
 }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const kinds = member.wal?.kinds ?? []
   return (
     <div className={styles.filters}>
@@ -107,7 +106,7 @@ function Filters({
 
 /** A text filter that applies on submit or blur instead of on every keystroke, because each search scans the log. */
 function TextFilter({ text, onText }: { readonly text: string; readonly onText: (text: string) => void }) {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   return (
     <form
       className={styles.search}

@@ -4,7 +4,6 @@ import { useState } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import type { OpenedFilesView, DataDirRunOptions } from '../../../../model/protocol/view/inspect.ts'
 import type { InspectSession } from './inspect-session.ts'
-import { inspectTexts } from './inspect-texts.ts'
 
 /** Controls for running the opened data dirs in the simulator. */
 export interface DataDirRunner {
@@ -17,7 +16,7 @@ export interface DataDirRunner {
 
 /** Returns the controls for running the opened data dirs, or null if none of them has a WAL. */
 export function useDataDirRunner(inspector: InspectSession, opened: OpenedFilesView): DataDirRunner | null {
-  const t = useT(inspectTexts)
+  const t = useT('inspect')
   const [soloMember, setSoloMember] = useState(() => defaultSoloMember(opened))
   const [busy, setBusy] = useState(false)
   const run = async (plan: Partial<DataDirRunOptions>): Promise<void> => {

@@ -9,7 +9,6 @@ import { TreeIndexTable } from './TreeIndexTable.tsx'
 import styles from './BoltPagesView.module.css'
 import { PageGrid } from './PageGrid.tsx'
 import { PageTree } from './PageTree.tsx'
-import { keysTexts } from './keys-texts.ts'
 
 /** Number of treeIndex rows fetched per query. */
 const INDEX_ROWS = 60
@@ -26,7 +25,7 @@ export function BoltPagesView({
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const key = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
   const [first, setFirst] = useState(0)
   const response = usePanelQuery({
@@ -63,7 +62,7 @@ export function BoltPagesView({
 }
 
 function Sizes({ file }: { readonly file: BoltFileView }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { pageSize, used, free, bytes } = file
   const inUse = used * pageSize
   return (

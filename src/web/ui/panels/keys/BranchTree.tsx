@@ -3,7 +3,7 @@ import { hierarchy, linkVertical, tree, type HierarchyPointNode } from 'd3'
 import { useT } from '../../../i18n/use-t.ts'
 import type { BranchPageView } from '../../../../model/protocol/view/pages.ts'
 import { useElementSize } from '../../kit/use-size.ts'
-import { keysTexts, type KeysT } from './keys-texts.ts'
+import type { KeysT } from './keys-texts.ts'
 import styles from './BoltPagesView.module.css'
 
 /** A node in the drawn B+tree: a page, or `…` for omitted pages. */
@@ -25,7 +25,7 @@ const link = linkVertical<unknown, readonly [number, number]>()
  * row.
  */
 export function BranchTree({ branches }: { readonly branches: readonly BranchPageView[] }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { ref, size } = useElementSize<HTMLDivElement>()
   const pages = hierarchy(buildTree(branches, t), ({ children }) => children)
   const widest = Math.max(...pages.leaves().map(({ data }) => boxWidth(data)))

@@ -12,7 +12,6 @@ import { formatKey } from '../key-text.ts'
 import { LeaseList } from './LeaseList.tsx'
 import { countColumns } from './revision-axis.ts'
 import { KeyTimeline } from './KeyTimeline.tsx'
-import { keysTexts } from './keys-texts.ts'
 import { RevisionZoomBar, type RevisionZoom } from './RevisionZoomBar.tsx'
 import { computeKeyTimelineWidths } from './timeline-widths.ts'
 
@@ -26,7 +25,7 @@ interface ViewProps {
 
 /** The timeline view of the Keys panel: keys by revision, with the read line, watches and leases. */
 export function KeyHistoryTab({ member, prefix, read, onRead, onPages }: ViewProps) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [zoom, setZoom] = useState<RevisionZoom>({ per: 1, from: null })
   const [rows, setRows] = useState({ first: 0, count: 12 })

@@ -16,11 +16,10 @@ import {
 } from './request-draft.ts'
 import { TextField } from './TextField.tsx'
 import { TxnFields } from './TxnFields.tsx'
-import { keysTexts } from './keys-texts.ts'
 
 /** A form that sends requests to the displayed member, to modify or watch its keys. */
 export function KeyRequestForm({ member, read }: { readonly member: string; readonly read: number }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const session = useSession()
   const locked = useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
   const selected = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
@@ -89,7 +88,7 @@ function Fields({
   readonly read: number
   readonly set: (change: Partial<RequestDraft>) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const key = <TextField label={t('key')} value={draft.key} onChange={(text) => set({ key: text })} />
   const prefix = (
     <label className={styles.check}>

@@ -14,7 +14,6 @@ import { RevisionLines } from './RevisionLines.tsx'
 import { SelectedKeyDetails } from './SelectedKeyDetails.tsx'
 import { createRevisionAxis, revisionCenterX } from './revision-axis.ts'
 import styles from './KeyTimeline.module.css'
-import { keysTexts } from './keys-texts.ts'
 import type { KeyTimelineWidths } from './timeline-widths.ts'
 
 export const LANE_HEIGHT = 32
@@ -40,7 +39,7 @@ export function KeyTimeline({
   readonly onKeyColumns: (columns: number) => void
   readonly onFrom: (from: number | null) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const session = useSession()
   const lane = useMediaQuery('(pointer: coarse)') ? LANE_HEIGHT_TOUCH : LANE_HEIGHT
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -169,7 +168,7 @@ function Transactions({
   readonly left: number
   readonly middle: (revision: number) => number
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const ends = new Map<number, readonly [number, number]>()
   for (const [i, { marks }] of space.rows.entries())
     for (const mark of marks) {

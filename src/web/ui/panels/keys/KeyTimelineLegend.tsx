@@ -4,13 +4,12 @@ import type { TermId } from '../../../../model/story/terms.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import styles from './KeysPanel.module.css'
-import { keysTexts } from './keys-texts.ts'
 
 const CIRCLE_PATH = 'M-6 0A6 6 0 1 1 6 0A6 6 0 1 1-6 0'
 
 /** Legend for the symbols of the key timeline, shown while no key is selected. */
 export function KeyTimelineLegend() {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   return (
     <p className={`${styles.detail} ${styles.legend}`}>
       <LegendItem about="version" d={CIRCLE_PATH} filled>

@@ -9,7 +9,7 @@ import { termLineCss } from '../../kit/term-colors.ts'
 import { formatKey, keyMarkLabel, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
 import { clampToAxis, revisionCenterX, type RevisionAxis, revisionRightX } from './revision-axis.ts'
 import styles from './KeyTimeline.module.css'
-import { keysTexts, type KeysT } from './keys-texts.ts'
+import type { KeysT } from './keys-texts.ts'
 import type { KeyTimelineWidths } from './timeline-widths.ts'
 
 const CHAR_WIDTH = 8.5
@@ -41,7 +41,7 @@ export function KeyTimelineRow({
   readonly isTabStop: boolean
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const session = useSession()
   const selected = useApp(({ view }) => view.selection?.kind === 'key' && view.selection.key === lane.key)
   const highlighted = useApp(({ view }) => toEntry(view.hover) ?? toEntry(view.selection))
@@ -172,7 +172,7 @@ function Generation({
   readonly axis: RevisionAxis
   readonly space: KeySpaceView
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { created, ended, compacted } = generation
   const begin = revisionCenterX(axis, created) - 12
   const end = ended === null ? revisionRightX(axis, space.revision) - 3 : revisionCenterX(axis, ended) + 12
@@ -254,7 +254,7 @@ function Ruler({
 }
 
 function ReadCell({ lane, width }: { readonly lane: KeyLane; readonly width: number }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { read } = lane
   if (read === null) {
     return (

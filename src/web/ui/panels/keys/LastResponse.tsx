@@ -4,11 +4,10 @@ import { selectPlaybackMode } from '../../../session/machines/modes.ts'
 import { useApp, useMode } from '../../../session/session-context.tsx'
 import { USER_CLIENT } from '../../../../model/input/client-name.ts'
 import styles from './KeyRequestForm.module.css'
-import { keysTexts } from './keys-texts.ts'
 
 /** Shows the user's last request as an etcdctl command, with its response or error. */
 export function LastResponse() {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const last = useApp(({ moment }) =>
     moment?.world.clients.find(({ name }) => name === USER_CLIENT)?.requests.findLast(({ byUser }) => byUser),
   )

@@ -3,7 +3,6 @@ import type { KeySpaceView, LeaseView } from '../../../../model/protocol/view/ke
 import { abbreviateLeaseId } from '../../../i18n/text-part.ts'
 import styles from './KeysPanel.module.css'
 import { formatKey, truncateMiddle } from '../key-text.ts'
-import { keysTexts } from './keys-texts.ts'
 
 const RADIUS = 11.5
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS
@@ -13,7 +12,7 @@ const CIRCUMFERENCE = 2 * Math.PI * RADIUS
  * time.
  */
 export function LeaseList({ space, at }: { readonly space: KeySpaceView; readonly at: number }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   if (space.leases.length === 0) return null
   return (
     <ul className={styles.chips} aria-label={t('leases')}>

@@ -8,7 +8,6 @@ import { termLineCss } from '../../kit/term-colors.ts'
 import { BranchTree } from './BranchTree.tsx'
 import { formatKey, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
 import styles from './BoltPagesView.module.css'
-import { keysTexts } from './keys-texts.ts'
 
 /**
  * Shows the B+tree of the `key` bucket around the read line: the branch pages from the root down, and the nearby
@@ -25,7 +24,7 @@ export function PageTree({
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   if (tree === null) return <p className={styles.note}>{t('treeEmpty')}</p>
   const { branches, shown, before, leaves, rows } = tree
   const first = shown[0]?.rows[0]
@@ -85,7 +84,7 @@ function Leaf({
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { page, count, before, rows } = leaf
   const after = count - before - rows.length
   return (

@@ -5,7 +5,6 @@ import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import { toLocalPoint } from '../../kit/local-point.ts'
 import { clampToAxis, type RevisionAxis, revisionAtX, revisionRightX, layOutFlags } from './revision-axis.ts'
 import styles from './KeyTimeline.module.css'
-import { keysTexts } from './keys-texts.ts'
 
 const FLAG_CHAR_WIDTH = 8
 /** Below this axis width in pixels, flags show only their revision number. */
@@ -30,7 +29,7 @@ export function RevisionLines({
   readonly onRead: (revision: number) => void
   readonly onFrom: (from: number | null) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const strip = useRef<HTMLDivElement>(null)
   const { revision, compactRevision } = space
   const compacted = compactRevision > 0

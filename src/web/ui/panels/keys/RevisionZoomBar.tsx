@@ -5,7 +5,6 @@ import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './KeysPanel.module.css'
 import { nextRevisionsPerColumn } from './revision-axis.ts'
-import { keysTexts } from './keys-texts.ts'
 
 /**
  * Zoom state of the key timeline. `per` is revisions per column (0 fits all). `from` is the first visible revision
@@ -26,7 +25,7 @@ export function RevisionZoomBar({
   readonly zoom: RevisionZoom
   readonly onZoom: (zoom: RevisionZoom) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { revision, columns } = space
   const { from, per, count } = columns
   const shown = per * count

@@ -5,7 +5,6 @@ import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import styles from './KeysPanel.module.css'
 import { formatKey, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
-import { keysTexts } from './keys-texts.ts'
 
 /**
  * Shows the selected key at the read line: its value, create_revision, mod_revision and version, and a link to the log
@@ -20,7 +19,7 @@ export function SelectedKeyDetails({
   readonly lane: KeyLane
   readonly space: KeySpaceView
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const session = useSession()
   const hover = useApp(({ view }) => (view.hover?.kind === 'entry' ? view.hover : null))
   const hoveredMark = lane.marks.find(

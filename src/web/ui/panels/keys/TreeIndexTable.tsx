@@ -5,7 +5,6 @@ import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { formatKey, truncateMiddle } from '../key-text.ts'
 import styles from './BoltPagesView.module.css'
-import { keysTexts } from './keys-texts.ts'
 
 /**
  * Shows etcd's in-memory treeIndex: each key with its generations. The revision that a read at the read line would find
@@ -22,7 +21,7 @@ export function TreeIndexTable({
   readonly onFirst: (first: number) => void
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   return (
     <section className={styles.index} aria-label={t('index')}>
       <p className={styles.sizes}>
@@ -76,7 +75,7 @@ function KeyRow({
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const session = useSession()
   const selected = useApp(({ view }) => view.selection?.kind === 'key' && view.selection.key === row.key)
   const { key, generations, more } = row
@@ -115,7 +114,7 @@ function Generation({
   readonly found: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { revisions, more, closed } = generation
   return (
     <span className={styles.generation}>

@@ -3,7 +3,6 @@ import controls from '../../kit/controls.module.css'
 import styles from './KeyRequestForm.module.css'
 import type { TxnCompareDraft, RequestDraft, TxnOpDraft } from './request-draft.ts'
 import { TextField } from './TextField.tsx'
-import { keysTexts } from './keys-texts.ts'
 
 const TARGETS: readonly (readonly [TxnCompareDraft['target'], string])[] = [
   ['VALUE', 'value'],
@@ -28,7 +27,7 @@ export function TxnFields({
   readonly draft: RequestDraft
   readonly set: (change: Partial<RequestDraft>) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   const { compare } = draft
   const change = (part: Partial<TxnCompareDraft>): void => set({ compare: { ...compare, ...part } })
   return (
@@ -65,7 +64,7 @@ function Op({
   readonly op: TxnOpDraft
   readonly onChange: (op: TxnOpDraft) => void
 }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   return (
     <fieldset>
       <legend>{name}</legend>

@@ -2,11 +2,11 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { KeySpaceView, WatcherView } from '../../../../model/protocol/view/keys.ts'
 import styles from './KeysPanel.module.css'
 import { truncateMiddle } from '../key-text.ts'
-import { keysTexts, type KeysT } from './keys-texts.ts'
+import type { KeysT } from './keys-texts.ts'
 
 /** Lists the watches on a member, with each one's next revision, the number of events it received, and how it ended. */
 export function WatchList({ space }: { readonly space: KeySpaceView }) {
-  const t = useT(keysTexts)
+  const t = useT('keys')
   if (space.watchers.length === 0) return null
   return (
     <ul className={styles.chips} aria-label={t('watchers')}>

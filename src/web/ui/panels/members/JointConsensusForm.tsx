@@ -15,7 +15,6 @@ import { QuorumBar } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
 import { unusedMemberNames } from './member-change-preview.ts'
 import { useActionsLocked } from './use-member-request.ts'
-import { membersTexts } from './members-texts.ts'
 import { memberPips } from './voter-pips.ts'
 
 /** Number of new member names offered as future voters. */
@@ -26,7 +25,7 @@ const NEW_VOTER_CHOICES = 2
  * previews both quorums. An explicit joint configuration must be left manually.
  */
 export function JointConsensusForm({ world }: { readonly world: World }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const joint = world.cluster.joint
   return (
     <details className={styles.joint} open={joint !== null || undefined}>
@@ -42,7 +41,7 @@ export function JointConsensusForm({ world }: { readonly world: World }) {
 }
 
 function VoterPicker({ world }: { readonly world: World }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const locked = useActionsLocked()
   const [changed, setChanged] = useState<ReadonlySet<Name>>(new Set())
@@ -103,7 +102,7 @@ function VoterPicker({ world }: { readonly world: World }) {
 }
 
 function ActiveJointConfig({ world, autoLeave }: { readonly world: World; readonly autoLeave: boolean }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const locked = useActionsLocked()
   const hasLeader = useApp(({ moment }) => moment?.world.cluster.leader != null)
@@ -143,7 +142,7 @@ export function JointQuorumBars({
   readonly outgoing: VoterSet
   readonly world: World
 }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const bar = (of: VoterSet, label: string) => (
     <p className={styles.voterSet}>
       <QuorumBar

@@ -10,7 +10,6 @@ import { RichText } from '../../kit/RichText.tsx'
 import { useWhyCard } from '../../kit/why-context.tsx'
 import { findLastMemberChange } from './last-member-change.ts'
 import styles from './MembersPanel.module.css'
-import { membersTexts } from './members-texts.ts'
 
 /**
  * Shows the last membership request as an etcdctl command with its response and, if it was rejected, the reason. A
@@ -18,7 +17,7 @@ import { membersTexts } from './members-texts.ts'
  */
 export function LastMemberChange({ pos }: { readonly pos: Pos }) {
   const t = useT()
-  const m = useT(membersTexts)
+  const m = useT('members')
   const why = useWhyCard()
   const eventLog = useApp(({ run }) => run.eventLog)
   const last = findLastMemberChange(eventLog, pos)

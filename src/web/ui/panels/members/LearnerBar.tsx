@@ -2,13 +2,12 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import { termLineCss } from '../../kit/term-colors.ts'
 import styles from './MembersPanel.module.css'
-import { membersTexts } from './members-texts.ts'
 
 const READY_PERCENT = 90
 
 /** Shows a learner's progress toward 90% of the leader's log, at which it can be promoted. */
 export function LearnerBar({ member, world }: { readonly member: MemberView; readonly world: World }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const leader = world.members.find(({ name }) => name === world.cluster.leader)
   const match = leader?.progress?.find(({ peer }) => peer === member.name)?.match ?? 0
   const last = leader?.last.index ?? 0

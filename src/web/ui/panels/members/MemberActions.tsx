@@ -8,7 +8,6 @@ import { PeerUrlForm } from './PeerUrlForm.tsx'
 import { LearnerBar } from './LearnerBar.tsx'
 import styles from './MembersPanel.module.css'
 import { focusMemberRow, useMemberRequest, useActionsLocked } from './use-member-request.ts'
-import { membersTexts } from './members-texts.ts'
 
 interface ActionsProps {
   readonly member: MemberView
@@ -38,7 +37,7 @@ export function MemberActions({ member, world, selected }: ActionsProps) {
 
 /** Actions for adding a new member under a removed member's name, which requires an empty data dir. */
 function ReAddActions({ member }: { readonly member: MemberView }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const sendRequest = useMemberRequest()
   const { name } = member
@@ -69,7 +68,7 @@ function ReAddActions({ member }: { readonly member: MemberView }) {
 
 function Buttons({ member, world, view, selected }: ActionsProps & { readonly view: MembershipView }) {
   const t = useT()
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const sendRequest = useMemberRequest()
   const [isEditingUrls, setEditingUrls] = useState(false)

@@ -11,7 +11,6 @@ import styles from './MembersPanel.module.css'
 import { previewMemberChanges, suggestNewMember, type MemberChangePreview } from './member-change-preview.ts'
 import { focusMemberRow, useMemberRequest, useActionsLocked } from './use-member-request.ts'
 import { voterPips } from './voter-pips.ts'
-import { membersTexts } from './members-texts.ts'
 
 /**
  * Compares the current quorum with the quorum after adding a member first or removing one first, each with a button to
@@ -40,7 +39,7 @@ interface PreviewProps {
 }
 
 function PreviewCard({ preview, world, next }: PreviewProps) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const { kind, up, needed, voters, disconnected, recentlyConnected } = preview
   const label = m('quorum', { voters, quorum: needed })
   return (
@@ -96,7 +95,7 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
 }
 
 function PreviewButtons({ preview, world, next }: PreviewProps) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const sendRequest = useMemberRequest()
   const locked = useActionsLocked()

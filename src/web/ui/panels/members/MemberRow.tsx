@@ -9,7 +9,6 @@ import { RoleIcon } from '../../kit/RoleIcon.tsx'
 import { MemberActions } from './MemberActions.tsx'
 import styles from './MembersPanel.module.css'
 import { memberRowId } from './use-member-request.ts'
-import { membersTexts } from './members-texts.ts'
 
 interface RowProps {
   readonly member: MemberView
@@ -22,7 +21,7 @@ interface RowProps {
 /** One row of the members table. Clicking it selects the member in all views and expands its actions. */
 export function MemberRow({ member, world, at, details }: RowProps) {
   const t = useT()
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const { name } = member
   const selected = useApp(({ view }) => view.selection?.kind === 'member' && view.selection.member === name)

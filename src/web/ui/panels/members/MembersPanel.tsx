@@ -17,7 +17,6 @@ import { ServerLogFilter, ServerLog } from './ServerLog.tsx'
 import { RollingUpgradeSteps } from './RollingUpgradeSteps.tsx'
 import { useActionsLocked } from './use-member-request.ts'
 import { voterPips } from './voter-pips.ts'
-import { membersTexts } from './members-texts.ts'
 
 /**
  * The "Members" panel: lists the cluster's members, previews how each membership change affects the quorum, and applies
@@ -65,7 +64,7 @@ export function MembersPanel() {
 /** Switches between the panel's two pages: the member list and the server logs. */
 function PageSwitch({ log }: { readonly log: boolean }) {
   const t = useT()
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   return (
     <div className={controls.segments} role="group" aria-label={m('pages')}>
@@ -91,7 +90,7 @@ function PageSwitch({ log }: { readonly log: boolean }) {
 
 /** Shows the quorum bar, how many more failures the cluster tolerates, and the strict reconfiguration check switch. */
 function QuorumSummary({ world }: { readonly world: World }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const { cluster } = world
   const { voters, quorum } = cluster
   if (cluster.joint !== null) return null
@@ -142,7 +141,7 @@ function useStickToBottom(newest: string | null): {
  * with the same seed and actions.
  */
 function StrictSwitch() {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const strict = useApp(({ run }) => run.recording?.config.strictReconfigCheck ?? true)
   const pos = useApp(({ moment }) => moment?.pos ?? null)

@@ -3,13 +3,12 @@ import type { World } from '../../../../model/protocol/view/world.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { MemberRow } from './MemberRow.tsx'
 import styles from './MembersPanel.module.css'
-import { membersTexts } from './members-texts.ts'
 
 /**
  * Combines `member list` and `endpoint status` in one table, with a row per member and actions under the selected one.
  */
 export function MembersTable({ world, at }: { readonly world: World; readonly at: number }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const { contactMember } = world.cluster
   const response = usePanelQuery({ about: 'members' })
   const details = response === null || typeof response === 'string' ? [] : response.view.members.members

@@ -3,7 +3,6 @@ import { useId, useState, type KeyboardEvent } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './MembersPanel.module.css'
-import { membersTexts } from './members-texts.ts'
 
 const URLS = 'https?://[^\\s,/]+:\\d+(,https?://[^\\s,/]+:\\d+)*'
 
@@ -19,7 +18,7 @@ export function PeerUrlForm({
   readonly onSend: (urls: readonly string[]) => void
   readonly onClose: () => void
 }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const id = useId()
   const [text, setText] = useState(urls.join(','))
   const handleKeyDown = (event: KeyboardEvent): void => {

@@ -6,7 +6,6 @@ import { useSession } from '../../../session/session-context.tsx'
 import { planRollingUpgrade } from '../../../../model/protocol/view/next-upgrade.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
-import { membersTexts } from './members-texts.ts'
 import styles from './RollingUpgradeSteps.module.css'
 import { useActionsLocked } from './use-member-request.ts'
 
@@ -15,7 +14,7 @@ import { useActionsLocked } from './use-member-request.ts'
  * members run the newest version.
  */
 export function RollingUpgradeSteps({ world }: { readonly world: World }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   const locked = useActionsLocked()
   const upgrade = planRollingUpgrade(world)

@@ -7,7 +7,6 @@ import { formatSimTime } from '../../../../model/position-text.ts'
 import controls from '../../kit/controls.module.css'
 import { createIdReplacer, type ServerLogLine } from './server-lines.ts'
 import styles from './ServerLog.module.css'
-import { membersTexts } from './members-texts.ts'
 
 const MAX_LINES = 300
 
@@ -25,7 +24,7 @@ export function ServerLog({
   readonly member: Name | null
   readonly names: boolean
 }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   if (lines.length === 0) return <p className={styles.none}>{m('noLines')}</p>
   const replaceIds = names ? createIdReplacer(members) : null
   return (
@@ -52,7 +51,7 @@ export function ServerLogFilter({
   readonly names: boolean
   readonly onNames: (names: boolean) => void
 }) {
-  const m = useT(membersTexts)
+  const m = useT('members')
   const session = useSession()
   return (
     <div className={styles.filter}>

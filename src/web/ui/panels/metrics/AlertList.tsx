@@ -6,7 +6,6 @@ import { endOfInstant, type SimMicros } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
 import { groupAlerts, type AlertGroup } from './alert-groups.ts'
 import styles from './MetricsPanel.module.css'
-import { metricsTexts } from './metrics-texts.ts'
 import { formatCompactNumber, type MetricsT } from './value-text.ts'
 
 /** Lists the firing and pending alerts, each with an explanation. */
@@ -19,7 +18,7 @@ export function AlertList({
   readonly now: SimMicros
   readonly formatTime: (at: SimMicros) => string
 }) {
-  const m = useT(metricsTexts)
+  const m = useT('metrics')
   const groups = groupAlerts(alerts, now)
   const isFiring = groups.some(({ firesAt }) => firesAt <= now)
   return (
@@ -48,7 +47,7 @@ function AlertRow({
   readonly now: SimMicros
   readonly formatTime: (at: SimMicros) => string
 }) {
-  const m = useT(metricsTexts)
+  const m = useT('metrics')
   const session = useSession()
   const { name, severity, since, firesAt } = group
   const isFiring = firesAt <= now

@@ -2,7 +2,6 @@ import type { ChartId, ChartData, ChartSeries } from '../../../../model/metrics/
 import { useT } from '../../../i18n/use-t.ts'
 import { createYScale, findPeak, seriesPath, type ChartPeak, type ChartTimeRange } from './chart-geometry.ts'
 import styles from './MetricsCharts.module.css'
-import { metricsTexts } from './metrics-texts.ts'
 import { formatSeriesNames, formatChartValue, type MetricsT } from './value-text.ts'
 
 /** Minimum y-axis range of each chart, so that the small values of an idle cluster do not fill it. */
@@ -29,7 +28,7 @@ export function LineChart({
   readonly span: ChartTimeRange
   readonly column: number | null
 }) {
-  const m = useT(metricsTexts)
+  const m = useT('metrics')
   const lines = charts.lines[id]
   const y = createYScale(lines, MIN_Y_RANGE[id])
   const peak = findPeak(lines, column) ?? { column: 0, value: 0, lines: [] }

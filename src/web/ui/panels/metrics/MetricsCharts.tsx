@@ -9,7 +9,6 @@ import { ChartFrame } from './ChartFrame.tsx'
 import { columnAtTime, createTimeRange, toConstantIntervals, type ChartTimeRange } from './chart-geometry.ts'
 import styles from './MetricsCharts.module.css'
 import { LineChart, describeLineChart } from './LineChart.tsx'
-import { metricsTexts } from './metrics-texts.ts'
 
 const DEFAULT_CHARTS: readonly ChartId[] = ['leader', 'writes', 'failed', 'puts', 'fsync', 'sends', 'size']
 
@@ -29,7 +28,7 @@ export function MetricsCharts({
   /** If given, only these charts are shown, side by side. */
   readonly only?: readonly ChartId[]
 }) {
-  const m = useT(metricsTexts)
+  const m = useT('metrics')
   const session = useSession()
   const grid = useRef<HTMLDivElement>(null)
   const [hoveredAt, setHoveredAt] = useState<SimMicros | null>(null)

@@ -8,12 +8,11 @@ import { usePanelQuery } from '../use-panel-query.ts'
 import { AlertList } from './AlertList.tsx'
 import { MetricsCharts } from './MetricsCharts.tsx'
 import styles from './MetricsPanel.module.css'
-import { metricsTexts } from './metrics-texts.ts'
 
 /** The "Metrics" panel: the dashboard charts of the cluster, and the alerts that would fire. */
 export function MetricsPanel() {
   const t = useT()
-  const m = useT(metricsTexts)
+  const m = useT('metrics')
   const seenTo = useApp(({ run }) => run.seenTo)
   const members = useApp(({ moment }) => moment?.world.members)
   const response = usePanelQuery({ about: 'metrics', until: seenTo })
@@ -49,7 +48,7 @@ function formatMinutes(at: SimMicros): string {
 
 /** Lists the alert rules with their PromQL expressions, for copying. */
 function AlertRules() {
-  const m = useT(metricsTexts)
+  const m = useT('metrics')
   return (
     <details className={styles.rules}>
       <summary>{m('rules')}</summary>
@@ -70,7 +69,7 @@ function AlertRules() {
 }
 
 function SaveButton({ member }: { readonly member: Name }) {
-  const m = useT(metricsTexts)
+  const m = useT('metrics')
   const session = useSession()
   const save = async (): Promise<void> => {
     const response = await session.queryPanel({ about: 'scrape', member })

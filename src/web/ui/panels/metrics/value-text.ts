@@ -3,11 +3,10 @@ import { format } from 'd3'
 
 import { humanBytes } from '../../../../base/human-bytes.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import type { metrics } from '../../../i18n/en/metrics.ts'
 import { formatList, formatLocalizedDuration } from '../../../i18n/format.ts'
 import type { ChartId, ChartSeries } from '../../../../model/metrics/charts.ts'
 
-export type MetricsT = CatalogTranslator<typeof metrics>
+export type MetricsT = CatalogTranslator<'metrics'>
 
 const formatTwoDigits = format('.2~r')
 

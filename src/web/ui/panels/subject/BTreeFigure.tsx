@@ -3,7 +3,6 @@ import { formatKey } from '../key-text.ts'
 import own from './DataFile.module.css'
 import { FigureHeading, usePanelView, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 /** Number of rows drawn from the end of each leaf. */
 const ROWS = 4
@@ -12,7 +11,7 @@ const ROWS = 4
  * Shows the newest end of the B+tree in a member's bbolt file: the last leaves with their rows, and their branch page.
  */
 export function BTreeFigure({ member: { name } }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const query = { about: 'pages', member: name, prefix: '', first: 0, rows: 0, focus: 0, key: null } as const
   const file = usePanelView(query)?.pages.file
   const tree = file == null || typeof file === 'string' ? null : file.tree

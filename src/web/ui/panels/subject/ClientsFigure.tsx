@@ -6,7 +6,6 @@ import { getStoryMoment } from '../../../session/machines/story-state.ts'
 import { useStory } from '../../../session/session-context.tsx'
 import { FigureHeading, useKeySpace, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 /** Limits for the list under a figure: completed requests, pending requests, and lines per response. */
 const MAX_COMPLETED = 2
@@ -15,7 +14,7 @@ const MAX_OUTPUT_LINES = 3
 
 /** Lists each client's latest requests and its open watches. */
 export function ClientsFigure({ world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const listed = clientRequests(world)
   const perClient = new Set(listed.map(({ client }) => client)).size > 2 ? 1 : 2
   const newest = listed.toSorted((a, b) => a.sentAt - b.sentAt).at(-1)?.client
@@ -64,7 +63,7 @@ function clientRequests({ clients }: World): readonly NamedRequest[] {
 }
 
 function RequestList({ listed, world }: { readonly listed: readonly NamedRequest[]; readonly world: World }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   // Any live member can report the state of all watches.
   const source = world.members.find(({ status }) => status !== 'down') ?? world.members[0]
   const watchers = useKeySpace(source?.name ?? '', 1)?.watchers

@@ -4,7 +4,6 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import { isVoterOrLearner } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 /**
  * Shows the cluster in one row: the leader, the members that are down, and any partition. `inspected` is the member
@@ -21,7 +20,7 @@ export function ClusterSummaryRow({
   readonly onInspect: (name: string) => void
   readonly children: ReactNode
 }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const side = ({ name }: MemberView): number => links.groups?.findIndex((names) => names.includes(name)) ?? 0
   const sorted = members.filter(isVoterOrLearner).sort((a, b) => side(a) - side(b))
   return (

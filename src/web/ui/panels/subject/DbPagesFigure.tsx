@@ -3,13 +3,12 @@ import { useApp } from '../../../session/session-context.tsx'
 import own from './DataFile.module.css'
 import { FigureHeading, usePanelView, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 const MAX_PAGES = 96
 
 /** Shows a member's bbolt file as used and free pages, with the quota if it is close and any active alarms. */
 export function DbPagesFigure({ member: { name } }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const query = { about: 'pages', member: name, prefix: '', first: 0, rows: 0, focus: 0, key: null } as const
   const file = usePanelView(query)?.pages.file
   const status = usePanelView({ about: 'members' })?.members.members.find((one) => one.name === name)?.status

@@ -7,7 +7,6 @@ import { termAt } from '../../../../model/explain/term-at.ts'
 import { shortEntryLabel } from './LogFigures.tsx'
 import { isVoterOrLearner, FigureHeading, usePanelView, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 function useDisk(member: string, segments: number): DiskFilesView | undefined {
   return usePanelView({
@@ -23,7 +22,7 @@ function useDisk(member: string, segments: number): DiskFilesView | undefined {
 
 /** Shows a member's newest WAL segments and its snapshot, and explains the numbers in their file names. */
 export function WalFilesFigure({ member }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const disk = useDisk(member.name, 2)
   const snapshot = disk?.files.findLast(({ why }) => why.kind === 'snapshot')
   const older = disk?.olderSegments ?? 0
@@ -79,7 +78,7 @@ function FileName({ path }: { readonly path: string }) {
 
 /** Shows, for each member, the latest writes that would survive a power loss and those that would be lost. */
 export function DurabilityFigure({ world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   return (
     <table className={styles.table}>
       <thead>
@@ -103,7 +102,7 @@ const SCANNED_ENTRIES = 24
 const MAX_WRITES_SHOWN = 2
 
 function DurabilityRow({ member }: { readonly member: MemberView }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const entries = useApp(({ run }) => run.entries)
   const isTorn = useDisk(member.name, 1)?.strips.at(-1)?.broken != null
   const writes = Array.from(

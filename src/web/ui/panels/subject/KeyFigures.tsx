@@ -11,11 +11,10 @@ import {
 } from './figure-parts.tsx'
 import { toRevisionRows } from './revision-rows.ts'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 /** Shows the most recently written keys, with each member's value for them. */
 export function KeysFigure({ world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const members = world.members.filter(isVoterOrLearner)
   const lists = members.filter(({ status }) => status !== 'down').map(({ list }) => list)
   const keys = [...new Set(lists.flatMap(({ items }) => items.map(({ key }) => key)))].sort()
@@ -70,7 +69,7 @@ const MAX_CHANGES = 4
 
 /** Shows the history of one key. A delete ends a generation, and the next one starts at version 1. */
 export function KeyHistoryFigure({ member, args: [key = ''] }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const space = useKeySpace(member.name, 400, key)
   const all = (space == null ? [] : toRevisionRows(space))
     .flatMap(({ changes }) => changes)
@@ -107,7 +106,7 @@ export function KeyHistoryFigure({ member, args: [key = ''] }: FigureProps) {
 
 /** Shows each member's leases: which member counts them down, and how much time is left. */
 export function LeasesFigure({ world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   return (
     <>
       <FigureHeading aside={t('secondsLeft')}>{t('leases')}</FigureHeading>
@@ -121,7 +120,7 @@ export function LeasesFigure({ world }: FigureProps) {
 }
 
 function MemberLeases({ name }: { readonly name: string }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const space = useKeySpace(name, 1)
   const at = useApp(({ moment }) => moment?.pos.at ?? 0)
   const leases = space?.leases.slice(0, 2) ?? []

@@ -12,13 +12,12 @@ import { useHighlights } from '../../kit/use-highlights.ts'
 import { previousCaptionTime, findTruncatedEntries } from '../../kit/truncated-entries.ts'
 import { isVoterOrLearner, FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 const MAX_ROWS = 6
 
 /** Shows the end of each member's log side by side, including the entries truncated since the previous caption. */
 export function LogsFigure({ world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const [entries, events = []] = useApp(({ run, moment }) => [run.entries, moment?.events])
   const since = useStory(({ context }) => previousCaptionTime(context))
   const highlights = useHighlights()
@@ -125,7 +124,7 @@ export function shortEntryLabel(entry: EntryView, onlyKey: string | null, lang: 
 
 /** Shows where the named members' logs end, next to the leader's match index for each. */
 export function LogEndsFigure({ world, args }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const named = world.members.filter(({ name }) => args.includes(name))
   const ends = named.flatMap(({ name, last }) => [
     ...named.flatMap((leader) =>

@@ -6,14 +6,14 @@ import { clusterVoterSets, type VoterSet } from '../../../../model/protocol/view
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import { isVoterOrLearner, FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
+import { getLanguage } from '../../../i18n/translator.ts'
 
 /**
  * Shows the cluster's members and its quorum size. If members have different configurations, shows each one with the
  * members that use it.
  */
 export function MembershipFigure({ world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   // Use the leader's configuration for its followers, which are about to receive it.
   const configOf = (one: MemberView): MemberView['voterSets'] =>
     (world.members.find(({ name, role }) => name === one.lead && role === 'leader') ?? one).voterSets
@@ -29,7 +29,9 @@ export function MembershipFigure({ world }: FigureProps) {
         {[...lists].map(([list, users]) => (
           <section key={list}>
             <FigureHeading>
-              {t('listOf', { names: users.map(({ name }) => name).join(t.lang === 'zh' ? '、' : ', ') })}
+              {t('listOf', {
+                names: users.map(({ name }) => name).join(getLanguage(t.lang).locale.listSeparator),
+              })}
             </FigureHeading>
             <VoterLists halves={users[0]?.voterSets ?? []} world={world} />
           </section>
@@ -56,7 +58,7 @@ export function MembershipFigure({ world }: FigureProps) {
 }
 
 function VoterLists({ halves, world }: { readonly halves: readonly VoterSet[]; readonly world: World }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const lists = halves.map(({ names, quorum }, i) => (
     <div key={i} className={styles.voterSet}>
       <ul className={styles.members}>
@@ -93,7 +95,7 @@ function Member({
   readonly note?: string
   readonly children?: ReactNode
 }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const { name, status, unstarted, role } = member
   const state = unstarted ? 'unstarted' : status === 'down' ? 'down' : role === 'leader' ? 'leader' : 'up'
   return (
@@ -105,7 +107,7 @@ function Member({
 
 /** Shows which etcd release each member runs. */
 export function ReleasesFigure({ world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const { memberships, version } = world.cluster
   return (
     <>

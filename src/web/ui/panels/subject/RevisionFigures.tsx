@@ -8,14 +8,13 @@ import { formatKey, bytesToDisplayText } from '../key-text.ts'
 import { FigureHeading, MemberDownNote, useKeySpace, type FigureProps } from './figure-parts.tsx'
 import { toRevisionRows, type KeyChange, type RevisionRow } from './revision-rows.ts'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 /** Number of most recent revisions to show. */
 const ROWS = 5
 
 /** Shows the latest revisions as rows of the bbolt file, with a placeholder for each compacted one. */
 export function RevisionRowsFigure({ member, world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const space = useKeySpace(member.name, ROWS + 1)
   const rows = space == null ? [] : toRevisionRows(space)
   return (
@@ -54,7 +53,7 @@ function RowList({
   readonly rows: readonly RevisionRow[]
   readonly highlighted: number
 }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   return (
     <ol className={styles.rows}>
       {rows.map(({ revision, changes }, i) => (
@@ -72,7 +71,7 @@ function RowList({
 }
 
 function ChangeList({ changes }: { readonly changes: readonly KeyChange[] }) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const labels = changes.map((one) =>
     one.kind === 'put'
       ? `${formatKey(one.key)}=${bytesToDisplayText(one.value)}`
@@ -87,7 +86,7 @@ const GAP = 48
 
 /** Shows the in-memory index beside the rows: each key with its revisions, and a line from each revision to its row. */
 export function TreeIndexFigure({ member, world }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const space = useKeySpace(member.name, ROWS)
   if (space === null) return <MemberDownNote member={member} />
   const rows = space === undefined ? [] : toRevisionRows(space)
@@ -132,7 +131,7 @@ export function TreeIndexFigure({ member, world }: FigureProps) {
  * Shows three numbers for each of the latest entries: its log index, the revision it created, and its key's version.
  */
 export function EntryNumbersFigure({ member }: FigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const space = useKeySpace(member.name, ROWS)
   const entries = useApp(({ run }) => run.entries)
   if (space === null) return <MemberDownNote member={member} />

@@ -19,7 +19,6 @@ import { DbPagesFigure } from './DbPagesFigure.tsx'
 import type { FigureProps } from './figure-parts.tsx'
 import { TreeIndexFigure, EntryNumbersFigure, RevisionRowsFigure } from './RevisionFigures.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 import { TerminalFigure } from './TerminalFigure.tsx'
 import { BTreeFigure } from './BTreeFigure.tsx'
 
@@ -64,7 +63,7 @@ export interface StoryFigureProps {
 
 /** The read-only illustration of a story step: one figure, with the latest client responses under it. */
 export function StoryFigure({ shown, panels, children }: StoryFigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const world = useWorldWithoutTimers()
   const caption = useStory(({ context }) => getCaptionAt(context.story, context))
   const isReady = useStory(({ context }) => context.captionAt !== null)

@@ -5,7 +5,6 @@ import { useApp, useStory } from '../../../session/session-context.tsx'
 import type { PlayedLine } from '../../../../model/story/story.ts'
 import { FigureHeading } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 const MAX_COMMANDS = 3
 
@@ -26,7 +25,7 @@ export function storyCommandsUpTo(
 
 /** Shows the commands that the story has run. The Console panel shows only those typed by the user. */
 export function TerminalFigure() {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const lines = useStory(({ context }) => (context.story === null ? null : getStoryMoment(context).run.lines))
   const caption = useStory(({ context }) => getCaptionAt(context.story, context))
   const isAtStep = useStory((state) => state.matches('here'))

@@ -6,7 +6,6 @@ import type { PanelResponseOf, PanelQuery } from '../../../../model/protocol/vie
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './StoryFigure.module.css'
-import { storyFigureTexts } from './story-figure-texts.ts'
 
 /** Props that every story figure receives. */
 export interface FigureProps {
@@ -33,7 +32,7 @@ export function FigureHeading({
 }
 
 export function MemberDownNote({ member: { name } }: Pick<FigureProps, 'member'>) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   return <p className={styles.note}>{t('isDown', { name })}</p>
 }
 

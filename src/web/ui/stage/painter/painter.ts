@@ -1,6 +1,4 @@
-import type { Lang } from '../../../../base/lang.ts'
-import { stageTexts as english } from '../../../i18n/en/stage.ts'
-import { stageTexts as chinese } from '../../../i18n/zh/stage.ts'
+import { type Lang, pickByLang } from '../../../../base/lang.ts'
 import type { MessageCatalog } from '../../../i18n/catalog.ts'
 import type { Translator } from '../../../i18n/translator.ts'
 import { paintCanvas, resetContextFontCache, type CanvasPalette } from '../paint-canvas.ts'
@@ -13,6 +11,11 @@ import { SceneAnimator } from './scene-animator.ts'
  * animation itself.
  */
 const IDLE_REPAINT_MS = 50
+
+const STAGE_TEXTS = import.meta.glob<MessageCatalog>('../../../i18n/*/stage.ts', {
+  eager: true,
+  import: 'stageTexts',
+})
 
 /** The worker's `FontFaceSet`, which the DOM typings do not declare. */
 const scope = self as unknown as { readonly fonts?: FontFaceSet }
@@ -95,7 +98,7 @@ function post(report: PaintWorkerResponse): void {
 
 /** Returns a translate function for the stage's texts only, to keep the other catalogs out of the worker bundle. */
 function stageTextsFor(lang: Lang): Translator {
-  const area: MessageCatalog = lang === 'zh' ? chinese : english
+  const area = pickByLang(STAGE_TEXTS, lang)
   const read = (key: string, ...params: readonly unknown[]): string => {
     const text = area[key.slice(key.indexOf('.') + 1)]
     return typeof text === 'function' ? text(params[0] as never) : (text ?? key)

@@ -6,7 +6,7 @@ import type { Mark } from '../../../scene/mark.ts'
 import type { MovingSceneTexts } from '../../../scene/scene-texts.ts'
 import { buildMovingMarks } from '../../../scene/stage-scene.ts'
 import { possiblyVisibleFlights } from '../visible-flights.ts'
-import { animationTexts } from '../scene-texts.ts'
+import { animationTexts } from '../animation-texts.ts'
 import type { PaintedScene, PaintWorkerRequest } from './messages.ts'
 
 /**
