@@ -4,6 +4,8 @@ import { basename, dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
+import { DEFAULT_LANG, LANGS, otherLangs } from '../src/base/lang.ts'
+
 /** Checks the project conventions that no linter covers (CONTRIBUTING.md). */
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -165,4 +167,38 @@ test('the version in links matches package.json and the changelog', async () => 
   const { ETCDSCOPE_VERSION } = await import('../src/model/recording/link-fingerprint.ts')
   expect(JSON.parse(read('package.json'))).toMatchObject({ version: ETCDSCOPE_VERSION })
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
+})
+
+/** Files that may name a language. The search vocabulary is input that users type, and a new language needs none. */
+const LANGUAGE_EXEMPT = [
+  'src/base/lang.ts',
+  'src/model/search/search-guide.ts',
+  'src/model/search/synonyms.ts',
+  'src/model/search/term-names.ts',
+  'src/model/search/tokenize.ts',
+  // Chooses a sample of languages for the screenshots.
+  'tools/screens.mjs',
+]
+
+test('only the language folders and the list of languages name a language or contain Chinese', () => {
+  const anyLang = `(${LANGS.join('|')})`
+  const translated = `(${otherLangs(DEFAULT_LANG).join('|')})`
+  const patterns = [
+    /\p{Script=Han}/u,
+    new RegExp(`([=!]==? |case )'${anyLang}'|'${anyLang}' [=!]=`),
+    // A code other than the default has no use at all: as a string, a key or a folder.
+    new RegExp(`['/.]${translated}\\b|\\b${translated}[:,]`),
+  ]
+  const found = code
+    .filter(
+      (file) => /^(src|tools)\/.*(?<!\.test)\.(tsx?|mjs)$/.test(file) && !LANGUAGE_EXEMPT.includes(file),
+    )
+    .filter((file) => !LANGS.some((lang) => file.startsWith(`src/web/i18n/${lang}/`)))
+    .flatMap((file) =>
+      read(file)
+        .split('\n')
+        .filter((line) => patterns.some((pattern) => pattern.test(line)))
+        .map((line) => `${file}: ${line.trim()}`),
+    )
+  expect(found).toEqual([])
 })

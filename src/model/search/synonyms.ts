@@ -1,7 +1,7 @@
 /**
  * The search's synonym table, in English and Chinese. Each line maps the words after the colon to the canonical word or
  * words before it. English words match in any inflection. Chinese has no spaces, so the table also drives word
- * segmentation, by longest match. It deliberately includes wording that our own Chinese avoids (docs/chinese.md).
+ * segmentation, by longest match. It deliberately includes wording that our own Chinese avoids (`web/i18n/zh/README.md`).
  * Keywords specific to one story belong in its page's `search:` field.
  */
 export const SYNONYMS = `

@@ -51,6 +51,14 @@ export type Phrases = ReturnType<typeof createPhrases>
 /** Returns the formatters for names, lists, log positions and durations in one language. */
 export function createPhrases(locale: Locale, words: Vocabulary) {
   const listFormat = new Intl.ListFormat(locale.intl)
+  const decimalFormat = (minimumFractionDigits: number) =>
+    new Intl.NumberFormat(locale.intl, { minimumFractionDigits, useGrouping: false })
+  const decimalFormats = { 1: decimalFormat(1), 2: decimalFormat(2) }
+
+  /** Rounds with `toFixed`, as the rest of the UI does. `Intl` rounds a tie such as 1.005 the other way. */
+  function formatDecimal(value: number, digits: 1 | 2): string {
+    return decimalFormats[digits].format(Number(value.toFixed(digits)))
+  }
 
   function listParts(items: readonly TextPart[]): readonly TextPart[] {
     return listFormat.formatToParts(items.map((_, i) => String(i))).flatMap(({ type, value }) =>
@@ -119,7 +127,7 @@ export function createPhrases(locale: Locale, words: Vocabulary) {
     formatLocalizedDuration: (micros: number): string =>
       micros <= 200_000
         ? `${Math.round(micros / 1000)} ${words.units.ms}`
-        : `${(micros / 1_000_000).toFixed(micros < 10_000_000 ? 2 : 1)} ${words.units.s}`,
+        : `${formatDecimal(micros / 1_000_000, micros < 10_000_000 ? 2 : 1)} ${words.units.s}`,
   }
 }
 
