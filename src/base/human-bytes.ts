@@ -18,8 +18,3 @@ export function humanBytes(bytes: number): string {
   const value = tenths < 100 ? `${whole}.${rest}` : String(rounded)
   return `${value} ${units[unit] ?? ''}`
 }
-
-/** Formats a byte count with thousands separators: `438,272`. */
-export function formatExactBytes(bytes: number): string {
-  return String(bytes).replace(/\B(?=(\d{3})+$)/g, ',')
-}

@@ -92,6 +92,9 @@ export function createPhrases(locale: Locale, words: Vocabulary) {
       text: name === USER_CLIENT ? words.your : words.possessive(name),
     }),
 
+    /** Formats an integer with digit grouping: `64,000,000`. */
+    formatInteger: (value: number): string => value.toLocaleString(locale.intl),
+
     /** Joins items into a list: `a, b and c`. */
     formatList: (items: readonly string[]): string =>
       partsToPlainText(listParts(items.map((text) => ({ kind: 'text', text, strong: false })))),

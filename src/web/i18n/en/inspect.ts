@@ -1,5 +1,5 @@
-import { formatExactBytes, humanBytes } from '../../../base/human-bytes.ts'
-import { formatList, pluralize } from './phrases.ts'
+import { humanBytes } from '../../../base/human-bytes.ts'
+import { formatList, pluralize, formatInteger } from './phrases.ts'
 
 const DEFRAG_BLOCKS =
   'A member serves no requests while it is being defragmented; --cluster does one member at a time.'
@@ -161,7 +161,7 @@ export const inspectTexts = {
   backupChangedHow: 'Use another backup. The readable parts of this one are under Space and Key history.',
   backupCut: 'This backup is truncated: restore rejects it.',
   backupCutHow: (p: { bytes: number; declaredBytes: number }) =>
-    `It has ${formatExactBytes(p.bytes)} bytes, but its db alone had ${formatExactBytes(p.declaredBytes)}: the copy was interrupted. Copy it again, or use another backup.`,
+    `It has ${formatInteger(p.bytes)} bytes, but its db alone had ${formatInteger(p.declaredBytes)}: the copy was interrupted. Copy it again, or use another backup.`,
   backupNoHash:
     'It has no hash: it was copied from a data dir, not saved. Restore it without the hash check.',
 

@@ -40,6 +40,7 @@ export const {
   clientPossessive,
   entryRangeParts,
   formatEntryLabel,
+  formatInteger,
   formatList,
   formatLocalizedDuration,
   logPointParts,

@@ -1,7 +1,6 @@
-import { formatExactBytes } from '../../../base/human-bytes.ts'
 import type { TranslatedCatalog } from '../catalog.ts'
 import { inspectTexts as en } from '../en/inspect.ts'
-import { formatList } from './phrases.ts'
+import { formatList, formatInteger } from './phrases.ts'
 
 const DEFRAG_BLOCKS = '整理碎片的时候，那个成员不响应任何请求；--cluster 会一个一个地来。'
 
@@ -124,7 +123,7 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   backupChangedHow: '换一个备份。这里还读得出来的，在“空间”和“键的历史”里。',
   backupCut: '这个备份不完整：restore 不收。',
   backupCutHow: (p) =>
-    `文件只有 ${formatExactBytes(p.bytes)} 字节，光是里面的 db 就应该有 ${formatExactBytes(p.declaredBytes)}：复制到一半断了。重新复制一份，或者换一个备份。`,
+    `文件只有 ${formatInteger(p.bytes)} 字节，光是里面的 db 就应该有 ${formatInteger(p.declaredBytes)}：复制到一半断了。重新复制一份，或者换一个备份。`,
   backupNoHash: '没有哈希：它是从数据目录里复制的，不是存下来的备份。恢复时跳过哈希检查。',
 
   'way-start': '这里的数据目录够选出领导者了。把它们启动起来，缺的由新成员顶上。',

@@ -36,6 +36,7 @@ export const {
   clientPossessive,
   entryRangeParts,
   formatEntryLabel,
+  formatInteger,
   formatList,
   formatLocalizedDuration,
   logPointParts,
