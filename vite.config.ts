@@ -91,7 +91,7 @@ export default defineConfig({
 
 /** Names a lazy chunk after its entry module, or a language's chunk after its folder. */
 function chunkName(moduleId: string): string {
-  const [, lang] = /\/i18n\/([^/]+)\/index\.ts$/.exec(moduleId) ?? []
+  const [, lang] = /\/i18n\/([^/]+)\/language\.ts$/.exec(moduleId) ?? []
   if (lang !== undefined) return `part-lang-${lang}`
   const [, guideLang, kind] = /\/guide\/([^/]+)\/index\.md\?(pages|loaders)$/.exec(moduleId) ?? []
   if (guideLang !== undefined) return `part-${kind}-${guideLang}`

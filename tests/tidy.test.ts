@@ -130,11 +130,11 @@ test.each([
   expect(entries.filter((name) => !list.includes(`./${name}`))).toEqual([])
 })
 
-test('both languages have catalogs for the same areas', () => {
+test('all languages have catalogs for the same areas', () => {
   const areas = (lang: string): string[] =>
     source.filter((file) => dirname(file) === `src/web/i18n/${lang}`).map((file) => basename(file))
   expect(areas('en').length).toBeGreaterThan(0)
-  expect(areas('zh')).toEqual(areas('en'))
+  for (const lang of LANGS) expect(areas(lang)).toEqual(areas('en'))
 })
 
 test("no file mentions a registry host or a developer's local path", () => {

@@ -5,7 +5,7 @@ import { PREDICATES } from './predicates.ts'
 import { STORY_METRICS } from './story-metrics.ts'
 import { splitConditionWords } from './pattern.ts'
 import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
-import { translateCondition } from '../../web/i18n/zh/conditions.ts'
+import { translateCondition } from '../../web/i18n/zh/from-model/conditions.ts'
 
 const inChinese = (text: string): string => translateCondition(parseCondition(text).syntax)
 const examples = [...PREDICATES, ...CLUSTER_CONDITIONS].map(({ example }) => example)

@@ -11,7 +11,7 @@ import type { Phrases } from './phrases.ts'
 import type { CaptionData, EventCaptionTemplate, FactTemplate, NotableEventLabels } from './text-part.ts'
 import type { StoryWording } from './story-wording.ts'
 
-/** Everything that a language folder exports from its `index.ts`. A missing text is a type error there. */
+/** Everything that a language folder exports from its own `language.ts`. A missing text is a type error there. */
 export interface Language {
   readonly locale: Locale
   readonly phrases: Phrases

@@ -1,7 +1,7 @@
 import { type Lang, DEFAULT_LANG } from '../../base/lang.ts'
 import { defined } from '../../base/assert.ts'
 import type { MessageCatalog, CatalogTranslator, Catalogs, CatalogName } from './catalog.ts'
-import { language as english } from './en/index.ts'
+import { language as english } from './en/language.ts'
 import type { Language } from './language.ts'
 
 /** Key of a text in any catalog, in the form `area.key`. */
@@ -44,7 +44,7 @@ export function hasTranslations(lang: Lang): boolean {
 export async function loadTranslations(lang: Lang): Promise<void> {
   if (hasTranslations(lang)) return
   // The bundlers expand this pattern into one lazy chunk per language folder.
-  const { language } = (await import(`./${lang}/index.ts`)) as { readonly language: Language }
+  const { language } = (await import(`./${lang}/language.ts`)) as { readonly language: Language }
   register(lang, language)
 }
 

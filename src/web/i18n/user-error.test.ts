@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UrlError, UserError } from '../../model/recording/user-error.ts'
 import { getTranslator, loadTranslations } from './translator.ts'
-import { formatUserErrorZh as inChinese } from './zh/user-error.ts'
+import { formatUserErrorZh as inChinese } from './zh/from-model/user-error.ts'
 
 const member = 'n1'
 const name = 'n1'

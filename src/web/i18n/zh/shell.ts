@@ -1,5 +1,5 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import { formatUserErrorZh } from './user-error.ts'
+import { formatUserErrorZh } from './from-model/user-error.ts'
 import type { appShellTexts as en } from '../en/shell.ts'
 
 export const appShellTexts: TranslatedCatalog<typeof en> = {

@@ -1,5 +1,5 @@
 import type { StoryWording } from '../story-wording.ts'
-import { translateCondition } from './conditions.ts'
+import { translateCondition } from './from-model/conditions.ts'
 
 export const storyWording: StoryWording = {
   formatGoal: ({ syntax }) => translateCondition(syntax),

@@ -3,8 +3,8 @@ import type {
   OperandSyntax,
   PatternMatch,
   SubjectSyntax,
-} from '../../../model/story/condition-syntax.ts'
-import { fillPattern } from '../../../model/story/pattern.ts'
+} from '../../../../model/story/condition-syntax.ts'
+import { fillPattern } from '../../../../model/story/pattern.ts'
 import { METRIC_NAMES } from './metric-names.ts'
 
 /** Translations by English pattern. Uppercase words are slots, which are filled in order. */
