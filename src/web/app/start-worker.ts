@@ -21,7 +21,7 @@ export async function startWorker(): Promise<Worker> {
   if (first !== null) return first
   const second = await spawnWorkerAndWait(await blobWorker())
   if (second !== null) return second
-  throw new Error('This browser did not start the worker that the cluster lives in.')
+  throw new Error('This browser could not start the worker that runs the cluster.')
 }
 
 async function blobWorker(): Promise<() => Worker> {

@@ -3,14 +3,14 @@ import type { StoryWording } from '../story-wording.ts'
 export const storyWording: StoryWording = {
   // Conditions are written in English. To translate them, build a sentence from `syntax`.
   formatGoal: ({ text }) => text,
-  formatAlert: (alert) => `${alert} rings. `,
+  formatAlert: (alert) => `${alert} is firing. `,
   goalInstructions: {
     writes: () => 'Make writes succeed again.',
     writesAndUpToDate: () => 'Make writes succeed, and bring every member up to date.',
     leader: () => 'Get a leader elected again.',
     upToDate: () => 'Bring every member up to date.',
     memberLeads: (name) => `Make ${name} the leader.`,
-    memberRemoved: (name) => `Take ${name} out of the cluster.`,
+    memberRemoved: (name) => `Remove ${name} from the cluster.`,
   },
   questions: {
     keyVersion: ({ history, choices }) => ({
@@ -21,18 +21,18 @@ export const storyWording: StoryWording = {
         'It has version {version of color}: a deletion resets the version. The revision is {revision}, and never resets.',
     }),
     walFirstEntry: ({ choices, hex }) => ({
-      given: 'A new log file is called {newest log file of n1}.',
-      question: 'With which entry does it begin?',
+      given: 'A new WAL segment is named {newest log file of n1}.',
+      question: 'Which entry does it start with?',
       choices,
-      explanation: `It begins with entry {entry of color=blue}. The second half of its name is that number, and \`${hex}\` is hexadecimal.`,
+      explanation: `It starts with entry {entry of color=blue}. The second half of its name is that number, and \`${hex}\` is hexadecimal.`,
     }),
     voteGrant: ({ candidate, voter, isYes }) => ({
       given: `${candidate} asks ${voter} for its vote. Their logs end with {end of ${candidate}} and {end of ${voter}}: term, then index.`,
       question: `What does ${voter} say?`,
       choices: ['Yes', 'No'],
       explanation: isYes
-        ? `Yes: the log of ${candidate} is at least as new as that of ${voter}.`
-        : `No: the log of ${voter} is newer. First the terms count, then the length.`,
+        ? `Yes: ${candidate}’s log is at least as up to date as ${voter}’s.`
+        : `No: ${voter}’s log is more up to date. Terms are compared first, then length.`,
     }),
     isCommitted: ({ isYes }) => ({
       given:
@@ -45,10 +45,10 @@ export const storyWording: StoryWording = {
     }),
     faultTolerance: ({ choices }) => ({
       given: 'There are {voters} members, and {how many are up} are up.',
-      question: 'How many more may fail, so that a write still gets its ok?',
+      question: 'How many more can fail while writes still succeed?',
       choices,
       explanation:
-        'A write needs {quorum} of {voters}. With {quorum} left, red had its ok; with one fewer, blue gets no answer.',
+        'A write needs {quorum} of {voters}. With {quorum} left, writing red succeeds; with one fewer, writing blue gets no response.',
     }),
   },
 }
