@@ -320,7 +320,7 @@ class RoutePlayer {
     if (refused !== undefined)
       throw new StorySyntaxError(parsed.lineNumber, refused.replace(/^line \d+: /, ''))
     const { kind } = line.action
-    const isDone = kind === 'input' && exit === 0 && / already$/.test(stdout.trim())
+    const isDone = kind === 'input' && exit === 0 && stdout.includes(' is already ')
     if (isDone && route.role !== 'solution' && route.role !== 'near-miss')
       throw new StorySyntaxError(parsed.lineNumber, stdout.trim())
     if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind === 'wait-until'))
