@@ -2,11 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
-import { diagnosisTexts as en } from '../../web/i18n/en/diagnosis.ts'
-import { diagnosisTexts as zh } from '../../web/i18n/zh/diagnosis.ts'
 import { reportedMemberName, summarizeCluster, type Diagnosis } from './diagnosis.ts'
 import { diagnoseText } from './diagnose-text.ts'
 import { KNOWN_ERROR_IDS, matchKnownError } from './known-errors.ts'
+import { getLanguage } from '../../web/i18n/translator.ts'
 
 /** etcdctl output captured from three real servers of each release: all up, one killed, and two killed. */
 const FIXTURES_DIR = new URL('../../../tests/fixtures/pasted/', import.meta.url)
@@ -121,8 +120,8 @@ test('rejects unrecognized, empty and truncated input', () => {
 })
 
 test('every known error has text in each language, and a specific pattern wins over a general one', () => {
-  const texts = { en, zh } as const
-  for (const id of KNOWN_ERROR_IDS) for (const lang of LANGS) expect(texts[lang][`says-${id}`]).not.toBe('')
+  for (const id of KNOWN_ERROR_IDS)
+    for (const lang of LANGS) expect(getLanguage(lang).catalogs.diagnosis[`says-${id}`]).not.toBe('')
   expect(matchKnownError('etcdserver: request timed out, possibly due to previous leader failure')).toBe(
     'elections',
   )
