@@ -169,7 +169,7 @@ test('a hostile link either plays or shows an error, and makes no third-party re
     [task(markup, 'at 3s\ngoal n1 is down'), '<img src='],
     [task('Wrong', 'goal the moon is cheese'), 'no condition reads'],
     [task('Large', `at 1s\n${'# filler\n'.repeat(230_000)}`), 'longer than a story may be'],
-    [task('Endless', 'set members=9\nat 3599s\ngoal n1 is down'), 'more work than a story may'],
+    [task('Endless', 'set members=9\nat 3599s\ngoal n1 is down'), 'too much work to simulate'],
   ] as const) {
     await page.goto(`${site}#story=${encodeLinkText(text)}`)
     await expect(page.getByText(shown).first()).toBeVisible({ timeout: 90_000 })

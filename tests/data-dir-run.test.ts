@@ -240,7 +240,7 @@ describe('invalid input is rejected with a message', () => {
   }
 
   test('files without a WAL, data dirs of two clusters, and two copies of one member', () => {
-    expect(errorOf(filesOf('a-single').filter(({ path }) => path.endsWith('/db')))).toContain('with a WAL')
+    expect(errorOf(filesOf('a-single').filter(({ path }) => path.endsWith('/db')))).toContain('needs a WAL')
     expect(errorOf([...filesOf('a-single'), ...filesOf('b-three')])).toContain('different clusters')
     const copies = filesOf('a-single').map((file) => ({ ...file, path: `copy/${file.path}` }))
     expect(errorOf([...filesOf('a-single'), ...copies])).toContain('of the same member')
@@ -263,9 +263,9 @@ describe('invalid input is rejected with a message', () => {
       dataDirs.slice(0, -40),
       `${dataDirs.slice(0, 200)}A${dataDirs.slice(201)}`,
     ])
-      expect(validateDataDirs({ ...config, dataDirs: text })).toContain('This recording is refused')
+      expect(validateDataDirs({ ...config, dataDirs: text })).toContain('This recording is invalid')
     const renamed = config.initialCluster.map((member) => ({ ...member, name: 'other' }))
-    expect(validateDataDirs({ ...config, initialCluster: renamed })).toContain('This recording is refused')
+    expect(validateDataDirs({ ...config, initialCluster: renamed })).toContain('This recording is invalid')
   })
 })
 

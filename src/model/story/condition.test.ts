@@ -41,7 +41,7 @@ test.each([
 test.each([
   ['n2 is leading', 'there is no condition "n2 is leading". Did you mean "n2 leads"?'],
   ['n2 laeds', 'there is no condition "n2 laeds". Did you mean "n2 leads"?'],
-  ['3 has color=red on disks', 'Do you mean "3 have color=red on disk"?'],
+  ['3 has color=red on disks', 'Did you mean "3 have color=red on disk"?'],
   ['terms of n3 > 2', 'there is no {terms of n3}. Did you mean {term of n3}?'],
   ['n1 leads and', 'a condition is missing next to "and" or "or"'],
   ['"get color says red', 'a " is not closed'],

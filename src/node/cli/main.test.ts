@@ -327,7 +327,7 @@ test('check-links handles minified pages, shortcodes and story files, and fails 
   expect(rows).toEqual(
     [
       /^ok /,
-      /Do you mean "two-leaders"\?$/,
+      /Did you mean "two-leaders"\?$/,
       /step is a number/,
       /^CHANGED.*line 4/,
       /there is no story/,

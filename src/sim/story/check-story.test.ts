@@ -77,7 +77,7 @@ test.each([
   [
     'two questions in one step',
     [['\n```lab\nwait until the leader', '\nAnd?\n\n- [x] Yes\n\n```lab\nwait until the leader']],
-    /a stop has one question/,
+    /a step can have only one question/,
   ],
   ['no right answer', [['[x]', '[ ]']], 'line 20: no answer is marked correct: mark one with - [x]'],
   [
@@ -125,7 +125,7 @@ test.each([
       ['set members=3', 'set members=7\nset workload=1000'],
       ['crash n1 ', 'wait 3600s\ncrash n1 '],
     ],
-    /^line \d+: this \w+ more .* than a story may/,
+    /^line \d+: this story takes too much work to simulate/,
   ],
 ] as const)('reports the error for: %s', (_, changes, text) => {
   expect(errorAfter(...changes)).toEqual(typeof text === 'string' ? text : expect.stringMatching(text))
@@ -144,12 +144,12 @@ test('an exercise needs a goal that is initially false and a solution that reach
 const PREAMBLE = '# A stranger\n\n~~~lab\nwait until everybody is up\n~~~\n\n'
 
 test.each([
-  ['a megabyte of text', 'word '.repeat(210_000), 'letters at most'],
+  ['a megabyte of text', 'word '.repeat(210_000), 'characters at most'],
   ['quotes in quotes', `${'> '.repeat(40_000)}x`, 'too deep'],
-  ['a condition without an end', `~~~lab\ncheck ${'not '.repeat(30_000)}n1 leads\n~~~`, 'letters at most'],
-  ['thousands of steps', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'stops and answers at most'],
-  ['thousands of clusters', '~~~lab new\nset members=9\n~~~\n\n'.repeat(3000), 'more work'],
-  ['thousands of starts', `~~~lab\n${'crash n1\nrestart n1\n'.repeat(5000)}~~~`, 'more work'],
+  ['a condition without an end', `~~~lab\ncheck ${'not '.repeat(30_000)}n1 leads\n~~~`, 'characters at most'],
+  ['thousands of steps', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'steps and answers at most'],
+  ['thousands of clusters', '~~~lab new\nset members=9\n~~~\n\n'.repeat(3000), 'too much work'],
+  ['thousands of starts', `~~~lab\n${'crash n1\nrestart n1\n'.repeat(5000)}~~~`, 'too much work'],
 ])('an untrusted page with %s fails with a single error message', (_, rest, text) => {
   const { fault } = checkStory(PREAMBLE + rest, { seed: 1, limits: { ...COSTS, steps: 15_000 } })
   expect(fault?.text).toContain(text)
