@@ -243,7 +243,7 @@ describe('invalid input is rejected with a message', () => {
     expect(errorOf(filesOf('a-single').filter(({ path }) => path.endsWith('/db')))).toContain('needs a WAL')
     expect(errorOf([...filesOf('a-single'), ...filesOf('b-three')])).toContain('different clusters')
     const copies = filesOf('a-single').map((file) => ({ ...file, path: `copy/${file.path}` }))
-    expect(errorOf([...filesOf('a-single'), ...copies])).toContain('of the same member')
+    expect(errorOf([...filesOf('a-single'), ...copies])).toContain('belong to the same member')
   })
 
   test('more than 128 MB of data', () => {
