@@ -25,7 +25,7 @@ export interface RecoveryStep {
   readonly on: Name
   /** The shell command to run. */
   readonly command: string
-  /** Equivalent lab script lines for the simulated run of the plan. Empty if the run already starts in that state. */
+  /** Lab script lines that simulate this step's shell command. Empty if the simulated run starts after this step. */
   readonly lab: readonly string[]
 }
 

@@ -43,7 +43,7 @@ export function formatVerdictHeadline(opened: OpenedFilesView, t: InspectTransla
   if (worst !== undefined && worst.kind !== 'snapshot-before-3.7')
     return adviceForWarning(worst, opened, t).summary
   return verdict.noWal !== null && verdict.boots
-    ? t('bootsAnew')
+    ? t('bootsAsNew')
     : formatStartableReleases(opened, verdict, t)
 }
 
@@ -211,7 +211,7 @@ export function adviceForWarning(
       if (members.length === 1 && verdict !== null)
         return { summary: formatStartableReleases(opened, verdict, t), ...restoreAdvice(opened, t) }
       const rest = verdict?.serves === true
-      return { summary: t('someDie', { dirs, rest }), details: rest ? t('joinAnew') : '', commands: none }
+      return { summary: t('someDie', { dirs, rest }), details: rest ? t('rejoin') : '', commands: none }
     }
     case 'other-cluster':
       return { summary: t('otherClusters', warning), details: t('otherClustersHow'), commands: none }

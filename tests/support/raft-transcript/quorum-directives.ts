@@ -9,7 +9,7 @@ import type { Directive } from './transcript-file.ts'
 export function runQuorumDirective(directive: Directive): Result<string> {
   const incoming = parseAll(findArgument(directive, 'cfg')?.values ?? [], parseIdArgument)
   if (!incoming.ok) return incoming
-  // `zero` means an empty outgoing voter set, so that the configuration is treated as joint.
+  // The argument `cfgj=zero` is an empty outgoing voter set.
   const outgoingText = findArgument(directive, 'cfgj')?.values ?? []
   const outgoing = parseAll(outgoingText[0] === 'zero' ? [] : outgoingText, parseIdArgument)
   if (!outgoing.ok) return outgoing

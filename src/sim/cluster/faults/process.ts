@@ -6,7 +6,7 @@ import { setClockSpeed } from '../set-clock.ts'
 import { validateMember, validateNotRunning, type InputHandlers } from './fault.ts'
 import { launchHandler } from './launch.ts'
 
-/** Handlers for inputs that start, stop, pause or crash a member's process. */
+/** Handlers for inputs that act on a member's process: start, stop, pause, crash, upgrade and clock speed. */
 export const processFaults = {
   launch: launchHandler,
 

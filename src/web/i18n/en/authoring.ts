@@ -44,9 +44,9 @@ export const authoringTexts = {
   breakFirst: 'Break something first.',
   breakHow:
     'Click a member and crash it, or cut a link. Your actions become the starting point of the assignment.',
-  mendFirst: 'Now fix it:',
-  mendWhy: 'that proves it can be done.',
-  mendHow:
+  fixFirst: 'Now fix it:',
+  fixWhy: 'that proves it can be done.',
+  fixHow:
     'Use the stage or the console. You can break more first: your solution starts after the last fault.',
   unsolved: 'Your solution does not reach a goal yet.',
   unsolvedHow: 'Keep fixing, or move the handle to change where the assignment starts.',

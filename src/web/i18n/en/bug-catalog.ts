@@ -12,7 +12,7 @@ export const bugCatalogTexts = {
   has: (p: { n: number; of: number; release: string }) =>
     p.n === 0 ? `${p.release} has none of these ${p.of}.` : `${p.release} has ${p.n} of these ${p.of}.`,
   upgradeTo: 'An upgrade to',
-  mends: (p: { n: number; of: number }) =>
+  fixes: (p: { n: number; of: number }) =>
     p.n === p.of
       ? `fixes ${pluralize(p.of, 'it', 'them all')}.`
       : p.n === 0
@@ -26,7 +26,7 @@ export const bugCatalogTexts = {
   open: 'still open',
   inReleases: (p: { releases: string }) => `Affected releases: ${p.releases}`,
   inReleasesOrPart: (p: { releases: string }) => `Fully or partly affected releases: ${p.releases}`,
-  mended: (p: { release: string }) => `You are affected. Fixed in ${p.release}`,
+  fixedIn: (p: { release: string }) => `You are affected. Fixed in ${p.release}`,
   stays: (p: { target: string; release: string | null }) =>
     `${p.target} still has it${p.release === null ? '' : `; fixed in ${p.release}`}`,
   notYours: (p: { release: string }) => `Not in ${p.release}`,

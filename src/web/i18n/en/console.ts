@@ -56,7 +56,7 @@ export const consoleTexts = {
   done: (p: { at: string }) => `${p.at} gets the response`,
   failed: (p: { at: string }) => `${p.at} gets an error`,
   unknown: 'timeout: outcome unknown',
-  anew: (p: { setting: string }) =>
+  newCluster: (p: { setting: string }) =>
     `Started a new cluster with ${p.setting}. Use the browser’s Back button to return to the old one.`,
   outOfReach: (p: { verb: string }) => `${p.verb} is not available while you are on call.`,
 } as const

@@ -45,7 +45,7 @@ export const inspectTexts = {
   startsNowhere: (p: { disks: number; older: readonly string[] }) =>
     `${p.older.length === 0 ? 'No etcd starts' : 'Its own release does not start'} on ${pluralize(p.disks, 'this disk', 'these disks')}.`,
   oneByOne: (p: { next: string }) => `Upgrade one release at a time: ${p.next} is next.`,
-  bootsAnew: 'It starts, but as a new cluster, because there is no WAL.',
+  bootsAsNew: 'It starts, but as a new cluster, because there is no WAL.',
   noLeader: (p: { release: string }) =>
     `${p.release} starts here, but no leader can be elected: requests time out.`,
   nothingLost: (p: { revision: number }) =>
@@ -119,7 +119,7 @@ export const inspectTexts = {
     `Do not start ${formatList(p.dirs)}: ${pluralize(p.dirs.length, 'its log has', 'their logs have')} lost entries.`,
   logCutHow:
     'Such a member can make the others crash or lose acknowledged writes. Have it rejoin with an empty disk:',
-  joinAnew: 'A member that crashes can rejoin with an empty disk:',
+  rejoin: 'A member that crashes can rejoin with an empty disk:',
   otherClusters: (p: {
     clusters: readonly { readonly cluster: string; readonly dirs: readonly string[] }[]
   }) =>

@@ -10,7 +10,7 @@ export const bugCatalogTexts: TranslatedCatalog<typeof en> = {
   has: (p) =>
     p.n === 0 ? `这 ${p.of} 个，${p.release} 一个也没有。` : `这 ${p.of} 个里，${p.release} 有 ${p.n} 个。`,
   upgradeTo: '升级到',
-  mends: (p) =>
+  fixes: (p) =>
     p.n === p.of ? '就都修好了。' : p.n === 0 ? '也修不好。' : `能修好 ${p.n} 个，还剩 ${p.of - p.n} 个。`,
   byWayOf: (p) => `中间要先升到 ${p.minors.join('、')}。`,
   hit: '我遇到了吗？',
@@ -20,7 +20,7 @@ export const bugCatalogTexts: TranslatedCatalog<typeof en> = {
   open: '尚未修复',
   inReleases: (p) => `受影响的版本：${p.releases}`,
   inReleasesOrPart: (p) => `受影响的版本（含只修了一部分的）：${p.releases}`,
-  mended: (p) => `要升到 ${p.release} 才修好`,
+  fixedIn: (p) => `要升到 ${p.release} 才修好`,
   stays: (p) => `${p.target} 还有${p.release === null ? '' : `，${p.release} 才修复`}`,
   notYours: (p) => `${p.release} 没有`,
   hatched: '斜线表示：这些版本里，这个 bug 只剩下一部分。',

@@ -42,7 +42,7 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   startsNowhere: (p) =>
     `${p.older.length === 0 ? '哪个版本的 etcd 都' : '原来的版本'}没法用${p.disks === 1 ? '这份数据' : '这几份数据'}启动。`,
   oneByOne: (p) => `一次只升一个版本：先到 ${p.next}。`,
-  bootsAnew: '能启动，但会变成一个新集群：这里没有 WAL。',
+  bootsAsNew: '能启动，但会变成一个新集群：这里没有 WAL。',
   noLeader: (p) => `${p.release} 能启动，但选不出领导者：请求会超时。`,
   nothingLost: (p) => `什么也没丢：回复过成功的写入都在，到修订号 ${p.revision}。`,
   goingBack: '退回旧版本',
@@ -94,7 +94,7 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   someDie: (p) => `${formatList(p.dirs)} 一启动就会退出。${p.rest ? '其他成员照常运行。' : ''}`,
   logCut: (p) => `先别启动 ${formatList(p.dirs)}：日志丢了条目。`,
   logCutHow: '带上这样的成员，其他成员可能丢掉回复过成功的写入，甚至一起退出。让它用空磁盘重新加入：',
-  joinAnew: '退出的成员可以用空磁盘重新加入：',
+  rejoin: '退出的成员可以用空磁盘重新加入：',
   otherClusters: (p) =>
     `这些目录分属 ${p.clusters.length} 个集群：${p.clusters.map(({ cluster, dirs }) => `${formatList(dirs)} 属于 ${cluster}`).join('；')}。`,
   otherClustersHow: '它们互不往来。请一个集群一个集群地看。',

@@ -256,7 +256,7 @@ export function AssignmentEditorStrip() {
     )
   if (actions === setupLength)
     return (
-      <EditorStrip headline={t('mendFirst')} detail={t('mendWhy')} note={t('mendHow')}>
+      <EditorStrip headline={t('fixFirst')} detail={t('fixWhy')} note={t('fixHow')}>
         {none}
       </EditorStrip>
     )

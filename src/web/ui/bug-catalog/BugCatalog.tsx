@@ -128,7 +128,7 @@ function UpgradePicker({
         </select>
       </label>{' '}
       <span role="status">
-        {t('mends', { n: fixed.length, of: affecting.length })}{' '}
+        {t('fixes', { n: fixed.length, of: affecting.length })}{' '}
         {minors.length > 0 && t('byWayOf', { minors })}
       </span>
     </>

@@ -46,7 +46,7 @@ export function BugRow({
           {userRelease !== null && variant === null && <span>{t('notYours', { release: userRelease })}</span>}
           {variant !== null && isInTarget && <b>{t('stays', { target, release: fixedIn })}</b>}
           {variant !== null && !isInTarget && fixedIn !== null && (
-            <span>{t('mended', { release: fixedIn })}</span>
+            <span>{t('fixedIn', { release: fixedIn })}</span>
           )}
           <a href={issueUrl(reported)} target="_blank" rel="noreferrer" title={t('issue', reported)}>
             etcd#{reported.issue}

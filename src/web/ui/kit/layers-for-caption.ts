@@ -43,7 +43,7 @@ const BY_MESSAGE: Partial<Record<Flight['type'], readonly Layer[]>> = {
 
 /**
  * Returns the minimal layers that a caption needs, based on its text and highlights. An applied write needs the key
- * lists, an unapplied one the logs, and one not yet on disk the full detail.
+ * lists, an unapplied one the logs, and a highlighted disk with unsynced entries the full detail.
  */
 export function layersForCaption(
   highlighted: readonly HighlightTarget[],

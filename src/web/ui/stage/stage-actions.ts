@@ -137,7 +137,7 @@ function linkActions(a: Name, b: Name, world: World, t: Translator): readonly St
     cut(from, to)
       ? {
           id: `${from}-${to}`,
-          label: t('stage.mendThere', { from, to }),
+          label: t('stage.restoreOneWay', { from, to }),
           inputs: [{ kind: 'restore-link', from, to }],
         }
       : { id: `${from}-${to}`, label: t('stage.cutThere', { from, to }), inputs: [{ kind: 'cut', from, to }] }
@@ -150,7 +150,7 @@ function linkActions(a: Name, b: Name, world: World, t: Translator): readonly St
   ]
   return [
     anyCut
-      ? { id: 'both', label: t('stage.mend'), inputs: restoreInputs }
+      ? { id: 'both', label: t('stage.restoreLink'), inputs: restoreInputs }
       : { id: 'both', label: t('stage.cutBoth'), inputs: cutLinkInputs(a, b) },
     one(a, b),
     one(b, a),

@@ -65,7 +65,7 @@ export function useConsoleInput(
       const restarted = recordingFromSetLines(text, session.recording())
       if (restarted !== null) {
         if (!restarted.ok) return session.showNotice('error', restarted.error)
-        const message = t('anew', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
+        const message = t('newCluster', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
         return void session.startRun(restarted.value).then(() => session.showNotice('info', message))
       }
       const type = async (): Promise<void> => {
